@@ -8,6 +8,7 @@
  *   `repeatedQuery: { command: ['ls', '-l'] }`. The body is a ProcessStream. What the program reads is `bodyText`. If it
  *   should go on reading after that, send `query: { stdin: 'true' }`, then call `write` and `endInput`.
  * - `POST …/attach` is the same without a command. It ends when the container does, or with `close`.
+ * - `POST …/portforward` needs no query. The body is a PortForwarder.
  *
  * `exec` in full:
  *
@@ -48,6 +49,12 @@ export interface ProcessStream extends OutputStream {
   write(text: string): void;
   /** Ctrl-D. */
   endInput(): void;
+}
+
+/** Connections to a Pod's ports. `L` is what answers on one: a `Listener` of linux/network.ts. */
+export interface PortForwarder<L> {
+  /** Makes one connection. `error` is the text that the kubelet sends on the error stream. */
+  connect(port: number): Promise<{ readonly listener: L } | { readonly error: string }>;
 }
 
 /** A request to the kubelet's port 10250. Source: pkg/kubelet/server/server.go, 1.36.4. */

@@ -48,7 +48,7 @@ import { Trace } from '../trace/trace.ts';
 import type { Certificate } from '../wire/certificate.ts';
 import { Network } from '../wire/connection.ts';
 import type { OutsideClients, ServeOptions } from '../wire/outside-clients.ts';
-import type { Fault } from './faults.ts';
+import type { Fault, FaultChange } from './faults.ts';
 import { initialObjects, nodeOptions, podCidrOf } from './initial-objects.ts';
 import type { NodeOptions } from './node-options.ts';
 import type { ClusterOptions } from './options.ts';
@@ -80,7 +80,6 @@ export class Cluster implements Displayable {
   #refused: unknown;
   readonly #kubelets: readonly Kubelet[];
   readonly #deadline: Duration;
-  #faults: readonly Fault[] = [];
   /** With the reader's hooks and plugins that are in use. */
   #options: ClusterOptions;
   #startUp: Process | undefined;
@@ -348,6 +347,19 @@ export class Cluster implements Displayable {
   }
 
   /**
+   * Stops a program or a machine: `kube-scheduler`, `kube-apiserver`, `kubelet/node-1`, `containerd/node-1`, or the
+   * whole `node-1`. It adds the fault `{ component }`. Rejects with an Error if the cluster doesn't have such a part.
+   */
+  stop(component: string): Promise<void> {
+    return this.#call(`cluster.stop('${component}')`, () => this.#changeFaults({ stop: component }));
+  }
+
+  /** Starts what `stop` has stopped. Nothing happens if it's already running. */
+  start(component: string): Promise<void> {
+    return this.#call(`cluster.start('${component}')`, () => this.#changeFaults({ start: component }));
+  }
+
+  /**
    * Replaces the hooks, plugins and faults with those in `options` and ignores its other options. The components keep
    * what they know. It's used when a run continues from an earlier moment with a changed program. Throws an Error if
    * the options don't fit together.
@@ -444,10 +456,9 @@ export class Cluster implements Displayable {
     return serviceNetwork(this.#sim, this.#network);
   }
 
-  async #changeFaults(faults: readonly Fault[]): Promise<void> {
+  async #changeFaults(change: FaultChange): Promise<void> {
     const { changeFaults } = await this.#sim.load(() => import('./faults.ts'));
-    changeFaults(this.#faults, faults, { sim: this.#sim, trace: this.trace, kubelets: this.#kubelets });
-    this.#faults = faults;
+    await changeFaults(change, { sim: this.#sim, trace: this.trace, kubelets: this.#kubelets });
   }
 
   #dial({ certificate }: { readonly certificate?: ClientCertificate } = kubeconfig): Promise<Transport> {

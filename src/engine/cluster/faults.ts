@@ -2,9 +2,8 @@
  * Faults that a program injects: `new Cluster({ faults })` from the beginning, `cluster.setFaults` at a moment. Each
  * takes something away that others count on, and what they make of it is theirs: nothing else here changes anything.
  */
-import type { Simulation } from '../sim/simulation.ts';
 import type { Step } from '../sim/step.ts';
-import type { Trace } from '../trace/trace.ts';
+import { type ClusterParts, type Switch, switchesOf } from './switches.ts';
 
 /** A part of the cluster that's broken or can't be reached. */
 export type Fault =
@@ -14,8 +13,8 @@ export type Fault =
    * tolerate that any longer, by default after five more minutes.
    */
   | { readonly node: string }
-  /** The scheduler is down, so new Pods don't get a node. */
-  | { readonly component: 'kube-scheduler' }
+  /** A program or a machine is stopped, such as `kube-scheduler`. `cluster.stop` lists the names. */
+  | { readonly component: string }
   /** The registry, such as `docker.io`, doesn't respond. New pulls fail after 30 seconds. */
   | { readonly registry: string }
   /** The webhook doesn't respond, so the API server waits for the hook's `timeoutSeconds`. */
@@ -37,32 +36,40 @@ function outOfOrder(fault: Fault): string[] {
 /** The step that a fault keeps from being done. */
 function stepOf(fault: Fault): Step {
   if ('node' in fault) return 16;
-  if ('component' in fault) return 13;
   return 'registry' in fault ? 19 : 7;
 }
 
-/** From now on these are the faults, and no others. Throws an Error in words when the cluster cannot have one. */
-export function changeFaults(
-  before: readonly Fault[],
-  after: readonly Fault[],
-  {
-    sim,
-    trace,
-    kubelets,
-  }: { sim: Simulation; trace: Trace; kubelets: readonly { readonly nodeName: string }[] },
-): void {
+/** A new list of faults, or one component to stop or start. */
+export type FaultChange = readonly Fault[] | { readonly stop: string } | { readonly start: string };
+
+const without = (faults: readonly Fault[], others: readonly Fault[]): Fault[] =>
+  faults.filter((fault) => !others.some((other) => JSON.stringify(other) === JSON.stringify(fault)));
+
+/** Throws an Error in words when the cluster cannot have one of the faults. */
+export async function changeFaults(change: FaultChange, parts: ClusterParts): Promise<void> {
+  const { sim, trace, kubelets } = parts;
+  const switches = switchesOf(parts);
+  const switchOf = (fault: Fault): Switch | undefined =>
+    'component' in fault ? switches.get(fault.component) : undefined;
+  const named = 'length' in change ? change : [{ component: 'stop' in change ? change.stop : change.start }];
   const nodes = kubelets.map(({ nodeName }) => nodeName);
-  for (const fault of after) check(fault, nodes);
+  for (const fault of named) check(fault, nodes, [...switches.keys()]);
+  const before = (sim.shared.get('faults') ?? []) as readonly Fault[];
+  const after = 'length' in change ? change : [...without(before, named), ...('stop' in change ? named : [])];
+  sim.shared.set('faults', after);
+
+  const [ended, began] = [without(before, after), without(after, before)];
   const emit = trace.emitter('operator');
-  const [old, now] = [before, after].map((faults) => new Set(faults.map((fault) => JSON.stringify(fault))));
-  for (const fault of before)
-    if (!now?.has(JSON.stringify(fault))) emit('fault.ended', stepOf(fault), fault, { aside: true });
-  for (const fault of after)
-    if (!old?.has(JSON.stringify(fault))) emit('fault.began', stepOf(fault), fault, { aside: true });
-  sim.outages.set(after.flatMap(outOfOrder));
+  for (const fault of ended)
+    emit('fault.ended', switchOf(fault)?.step ?? stepOf(fault), fault, { aside: true });
+  for (const fault of began)
+    emit('fault.began', switchOf(fault)?.step ?? stepOf(fault), fault, { aside: true });
+  sim.outages.set(after.flatMap((fault) => switchOf(fault)?.outages ?? outOfOrder(fault)));
+  for (const fault of began) await switchOf(fault)?.stop?.();
+  for (const fault of ended) await switchOf(fault)?.start?.();
 }
 
-function check(fault: Fault, nodes: readonly string[]): void {
+function check(fault: Fault, nodes: readonly string[], components: readonly string[]): void {
   const [key = '', ...others] = Object.keys(fault);
   const name = (fault as Readonly<Record<string, unknown>>)[key];
   const refuse = (why: string): never => {
@@ -77,5 +84,8 @@ function check(fault: Fault, nodes: readonly string[]): void {
   )
     return refuse("it doesn't name one part of the cluster");
   if (key === 'node' && !nodes.includes(name)) refuse(`the nodes are ${nodes.join(', ')}`);
-  if (key === 'component' && name !== 'kube-scheduler') refuse('only kube-scheduler can be stopped');
+  if (key === 'component' && !components.includes(name))
+    throw new Error(
+      `There's no ${name} to stop or start. Use a name such as ${components.slice(0, 12).join(', ')}.`,
+    );
 }

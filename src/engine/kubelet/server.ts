@@ -1,6 +1,6 @@
 /**
- * The kubelet's own server, on port 10250: logs, exec and attach. The API server is its client. Loads with the first
- * request. Source: pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go, 1.36.4.
+ * The kubelet's own server, on port 10250: logs, exec, attach and port forwarding. The API server is its client. Loads
+ * with the first request. Source: pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go, 1.36.4.
  */
 import type { ContainerStatus, PodStatus } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
@@ -10,6 +10,7 @@ import type { KubeletRequest, KubeletServer } from '../api/pod-streams.ts';
 import { readLog } from './container-logs.ts';
 import { writePodFiles } from './pod-files.ts';
 import type { PodWorker } from './pod-worker.ts';
+import { portForwarder } from './port-forward.ts';
 import { resourceMetrics } from './resource-metrics.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -27,6 +28,7 @@ async function answer(context: WorkerContext, workers: Iterable<PodWorker>, requ
   const [, action = '', namespace = '', name = '', container = ''] = request.path.split('/');
   const worker = [...workers].find(({ pod }) => objectKey(pod) === `${namespace}/${name}`);
   if (!worker) return { status: 404, body: `pod "${name}" not found` };
+  if (action === 'portForward') return { status: 200, body: portForwarder(context, worker.pod) };
   const status = context.statuses.get(worker.pod);
   if (action === 'containerLogs') return containerLogs(context, status, name, container, request);
   const running = statusOf(status, container)?.state?.running && statusOf(status, container);

@@ -96,7 +96,7 @@ test('the same faults at the same times give the same trace', async () => {
 
 test.each<[Fault, RegExp]>([
   [{ node: 'node-9' }, /the nodes are control-plane, node-1, node-2/],
-  [{ component: 'etcd' as 'kube-scheduler' }, /only kube-scheduler can be stopped/],
+  [{ component: 'scheduler' }, /There's no scheduler to stop or start. Use a name such as kube-scheduler/],
   [
     { nod: 'node-1' } as unknown as Fault,
     /it doesn't name one part of the cluster\. Write \{ node: 'node-1' \}/,
