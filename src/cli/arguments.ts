@@ -1,0 +1,15 @@
+/** Checks for the values on a command line. They throw a UsageError. */
+import { UsageError } from './user-error.ts';
+
+export function oneFile([file, ...others]: readonly string[]): string {
+  if (file === undefined) throw new UsageError('Name the file with your program.');
+  if (others.length > 0) throw new UsageError(`Name only one file. You also named ${others.join(', ')}.`);
+  return file;
+}
+
+export function wholeNumber(flag: string, text: string, min: number, max: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+  throw new UsageError(`${flag} must be a whole number from ${min} to ${max}, not "${text}".`);
+}
+
+export const parsePort = (text: string): number => wholeNumber('--port', text, 0, 65_535);

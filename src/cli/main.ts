@@ -1,0 +1,59 @@
+#!/usr/bin/env node
+/** The `one-pod` command. It loads a subcommand and runs it, and prints the user's mistakes without a stack trace. */
+import manifest from '../../package.json' with { type: 'json' };
+import { UsageError, UserError } from './user-error.ts';
+
+interface Command {
+  readonly summary: string;
+  load(): Promise<{ run(args: readonly string[]): Promise<number> }>;
+}
+
+const commands: Readonly<Record<string, Command>> = {
+  trace: {
+    summary: 'Run a program, and print what happened in its cluster',
+    load: () => import('./trace/command.ts'),
+  },
+};
+
+const help = `Usage: one-pod COMMAND [OPTIONS]
+
+Commands:
+${Object.entries(commands)
+  .map(([name, { summary }]) => `  ${name.padEnd(10)}${summary}`)
+  .join('\n')}
+
+Run "one-pod COMMAND --help" to see a command's options.`;
+
+async function main([name = '--help', ...args]: readonly string[]): Promise<number> {
+  if (name === 'help') return main([...args, '--help']);
+  if (['--help', '-h', '--version'].includes(name)) {
+    console.log(name === '--version' ? manifest.version : help);
+    return 0;
+  }
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  if (!command) {
+    console.error(`one-pod: There's no command "${name}".\n\n${help}`);
+    return 2;
+  }
+  try {
+    return await (await command.load()).run(args);
+  } catch (error) {
+    const { code, syscall, message } = error as NodeJS.ErrnoException;
+    const isUsage = error instanceof UsageError || String(code).startsWith('ERR_PARSE_ARGS');
+    if (!isUsage && !syscall && !(error instanceof UserError)) throw error;
+    console.error(`one-pod ${name}: ${message}`);
+    if (isUsage) console.error(`Run "one-pod ${name} --help" to see the options.`);
+    return isUsage ? 2 : 1;
+  }
+}
+
+// In `one-pod trace FILE | head`, head closes the pipe when it has seen enough.
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EPIPE') throw error;
+});
+
+const exitCode = await main(process.argv.slice(2));
+// The user's program may have left a timer or a server behind, which would keep Node running.
+for (const stream of [process.stdout, process.stderr])
+  await new Promise((flushed) => stream.write('', flushed));
+process.exit(exitCode);

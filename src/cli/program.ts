@@ -1,0 +1,74 @@
+/**
+ * Runs a program from the book in Node, in any folder. As in the book, it's an ES module whatever the nearest
+ * package.json says, and `#engine` is the engine that runs the command. So is `one-pod`.
+ */
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { registerHooks } from 'node:module';
+import { relative } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { type Cluster, host } from '#engine';
+import { decodedText } from '../bridge/decoded-text.ts';
+import { cellErrorFrom } from '../programs/errors.ts';
+import { readSource } from '../programs/link.ts';
+import { type LinkedModule, originalPosition } from '../programs/linked-module.ts';
+import { UserError } from './user-error.ts';
+
+export interface ProgramRun {
+  readonly exports: Readonly<Record<string, unknown>>;
+  /** In the order the program created them. */
+  readonly clusters: readonly Cluster[];
+  /** Why the program didn't get to its end, with the file and line. */
+  readonly failure?: UserError;
+}
+
+/** Marks the URLs of the program's own files. */
+const OWN = '?program';
+const modules = new Map<string, LinkedModule>();
+
+/** Runs a program to its end. Call it once in a process or thread. Throws a UserError if there's no such file. */
+export async function runProgram(file: string): Promise<ProgramRun> {
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new UserError(`There's no file ${file}.`);
+  loadAsInTheBook();
+  const clusters: Cluster[] = [];
+  host.clusterCreated = (cluster) => void clusters.push(cluster);
+  try {
+    return { exports: await import(`${pathToFileURL(realpathSync(file))}${OWN}`), clusters };
+  } catch (cause) {
+    return { exports: {}, clusters, failure: new UserError(describeError(cause), { cause }) };
+  } finally {
+    host.clusterCreated = () => {};
+  }
+}
+
+/** An error from the program's code: `my-hook.ts:7:12: TypeError: …`. */
+export function describeError(error: unknown): string {
+  const { file, line, column, name, message, hint } = originalPosition(
+    cellErrorFrom(error, (url) => modules.get(url)?.file),
+    [...modules.values()],
+  );
+  const place = [file, line, column].filter((part) => part !== undefined).join(':');
+  return `${place && `${place}: `}${name}: ${message}${hint ? `\n${hint}` : ''}`;
+}
+
+/** The program's files that have been loaded, starting with the main one. Paths are relative to the current folder. */
+export const programFiles = (): { file: string; source: string }[] =>
+  [...modules.values()].map(({ file, source }) => ({ file, source }));
+
+function loadAsInTheBook(): void {
+  const engine = import.meta.resolve('#engine');
+  registerHooks({
+    resolve(specifier, context, next) {
+      if (!context.parentURL?.endsWith(OWN)) return next(specifier, context);
+      if (specifier === '#engine' || specifier === 'one-pod') return { url: engine, shortCircuit: true };
+      const resolved = next(specifier, context);
+      return /^\..*\.m?[jt]s$/.test(specifier) ? { url: `${resolved.url}${OWN}` } : resolved;
+    },
+    load(url, context, next) {
+      if (!url.endsWith(OWN)) return next(url, context);
+      const path = fileURLToPath(url);
+      const module = readSource(decodedText(readFileSync(path)).replace(/^\uFEFF/, ''), relative('.', path));
+      modules.set(url, module);
+      return { format: 'module', source: module.js, shortCircuit: true };
+    },
+  });
+}

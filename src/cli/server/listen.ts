@@ -1,0 +1,155 @@
+/** How the servers listen: on loopback unless told otherwise, with TLS anywhere else, and with limits on slow clients. */
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import {
+  createSecureServer,
+  type Http2ServerRequest,
+  type Http2ServerResponse,
+  type ServerHttp2Session,
+} from 'node:http2';
+import { type AddressInfo, isIPv4, isIPv6, type Server, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { TlsOptions } from 'node:tls';
+import { UserError } from '../user-error.ts';
+
+export type Request = IncomingMessage | Http2ServerRequest;
+export type Response = ServerResponse | Http2ServerResponse;
+export type Handler = (request: Request, response: Response) => void | Promise<void>;
+
+export const defaultLimits = {
+  /** For the TLS handshake, and again for a request's headers. */
+  headersMs: 10_000,
+  /** For a whole request to arrive, and for a client that has stopped reading its response. */
+  requestMs: 30_000,
+  /** For a connection without requests. Go's clients close theirs after 90 seconds, so they never hit a closed one. */
+  idleMs: 120_000,
+  /** For requests to finish when the server shuts down. */
+  shutdownMs: 5_000,
+  connections: 10_000,
+  /** Requests at the same time on one HTTP/2 connection. */
+  streams: 1_000,
+};
+
+export type Limits = Readonly<typeof defaultLimits>;
+
+export interface ListenOptions {
+  /** The default is 127.0.0.1. */
+  readonly host?: string | undefined;
+  /** 0 picks a free port. */
+  readonly port: number;
+  /** With TLS, the server speaks HTTP/2 as well as HTTP/1.1. */
+  readonly tls?: TlsOptions | undefined;
+  readonly limits?: Partial<Limits>;
+  /** Gets what the handler throws. The client's request is then aborted. */
+  readonly onError?: (error: unknown) => void;
+}
+
+export interface Listener {
+  /** Such as `https://127.0.0.1:6443`. If the server listens on all addresses, this is the loopback one. */
+  readonly url: string;
+  readonly port: number;
+  /** For events such as `upgrade`. */
+  readonly server: Server;
+  /** Stops listening, gives open requests time to finish, and closes all connections. */
+  close(): Promise<void>;
+}
+
+export const isLoopback = (host: string): boolean =>
+  host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'));
+
+/** Resolves when the user presses Ctrl+C, or the process gets SIGTERM. */
+export const interrupted = (): Promise<void> =>
+  new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => resolve());
+  });
+
+/** Rejects with a UserError if the address is taken, or needs TLS. */
+export async function listen(options: ListenOptions, handler: Handler): Promise<Listener> {
+  const { host = '127.0.0.1', tls, onError = console.error } = options;
+  if (!tls && !isLoopback(host))
+    throw new UserError(`Other machines can reach ${host}, so the server needs TLS to listen there.`);
+  const limits = { ...defaultLimits, ...options.limits };
+  const server = serverWith(tls, limits);
+  const sockets = new Set<Socket>();
+  let openRequests = 0;
+  server.on('connection', (socket) => {
+    sockets.add(socket);
+    socket.once('close', () => sockets.delete(socket));
+  });
+  server.on('request', async (request: Request, response: Response) => {
+    openRequests++;
+    response.once('close', () => openRequests--);
+    // A watch may be quiet for hours. A client is only stuck if there's something that it hasn't read.
+    response.setTimeout(limits.requestMs, () => {
+      if (response.writableLength > 0) response.destroy();
+    });
+    try {
+      await handler(request, response);
+    } catch (error) {
+      onError(error);
+      response.destroy();
+    }
+  });
+  await once(server.listen({ port: options.port, host, backlog: 4096 }), 'listening').catch(
+    (error: NodeJS.ErrnoException) => {
+      throw new UserError(
+        error.code === 'EADDRINUSE'
+          ? `Port ${options.port} is already in use. Stop the program that uses it, or choose another port with --port.`
+          : `Couldn't listen on ${host}: ${error.message}`,
+      );
+    },
+  );
+  server.on('error', onError);
+  const { port } = server.address() as AddressInfo;
+  const reachable = host === '0.0.0.0' || host === '::' ? '127.0.0.1' : host;
+  return {
+    url: `${tls ? 'https' : 'http'}://${isIPv6(reachable) ? `[${reachable}]` : reachable}:${port}`,
+    port,
+    server,
+    async close() {
+      server.close();
+      const deadline = performance.now() + limits.shutdownMs;
+      do await sleep(10);
+      while (openRequests > 0 && performance.now() < deadline);
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+function serverWith(tls: TlsOptions | undefined, limits: Limits): Server {
+  const server = tls
+    ? createSecureServer({
+        ...tls,
+        allowHTTP1: true,
+        noDelay: true,
+        handshakeTimeout: limits.headersMs,
+        settings: { maxConcurrentStreams: limits.streams },
+        // In megabytes. With Node's 10, one large response makes the connection refuse other requests.
+        maxSessionMemory: 256,
+      }).on('session', (session) => closeWhenIdle(session, limits))
+    : createServer();
+  return Object.assign(server, {
+    maxConnections: limits.connections,
+    headersTimeout: limits.headersMs,
+    requestTimeout: limits.requestMs,
+    keepAliveTimeout: limits.idleMs,
+    connectionsCheckingInterval: limits.headersMs / 10,
+  });
+}
+
+/** Node's time limits only cover HTTP/1.1. */
+function closeWhenIdle(session: ServerHttp2Session, limits: Limits): void {
+  const closeIn = (ms: number) => setTimeout(() => session.destroy(), ms).unref();
+  let idle = closeIn(limits.headersMs);
+  let streams = 0;
+  session.once('close', () => clearTimeout(idle));
+  session.on('stream', (stream) => {
+    streams++;
+    clearTimeout(idle);
+    const late = setTimeout(() => stream.state.remoteClose || stream.destroy(), limits.requestMs).unref();
+    stream.once('close', () => {
+      clearTimeout(late);
+      if (--streams === 0 && !session.destroyed) idle = closeIn(limits.idleMs);
+    });
+  });
+}
