@@ -4,7 +4,7 @@ import sitemap from '@astrojs/sitemap';
 import { defineConfig } from 'astro/config';
 import { claimParagraphs } from './src/book/claim-paragraphs.ts';
 import { codeTheme } from './src/book/code-theme.ts';
-import { pages } from './src/book/pages.ts';
+import { isDraft, pages } from './src/book/pages.ts';
 import { surroundings } from './src/book/site.ts';
 import { thirdPartyNotices } from './src/book/third-party-notices.ts';
 import { offline } from './src/offline/integration.ts';
@@ -51,9 +51,7 @@ export default defineConfig({
     thirdPartyNotices(),
     ...(site ? [sitemap({ filter: isText })] : []),
     pages(),
-    search(),
-    offline(),
-    workshopPack(),
+    ...(isDraft ? [] : [search(), offline(), workshopPack()]),
   ],
   markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs] }) },
   build: { inlineStylesheets: 'never' },

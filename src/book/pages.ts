@@ -33,6 +33,13 @@ const rankOf = (file: string): number => order.findIndex((pattern) => pattern.te
 export const inOrder = <Page>(all: readonly Page[], fileOfPage: (page: Page) => string): Page[] =>
   all.toSorted((a, b) => rankOf(fileOfPage(a)) - rankOf(fileOfPage(b)));
 
+/** `ONE_POD_PAGES='score|filter' npm run build` makes a draft: only the pages whose paths match, and the title page. */
+const draftPages = process.env['ONE_POD_PAGES'];
+export const isDraft = Boolean(draftPages);
+
+const isBuilt = (file: string): boolean =>
+  !draftPages || /^\w+\.html$|\.json$/.test(file) || new RegExp(draftPages).test(file);
+
 export function pages(): AstroIntegration {
   let base = '/';
   let folder = '';
@@ -68,7 +75,7 @@ export function pages(): AstroIntegration {
               const fileOfPath = ({ pathname, route }: PathWithRoute): string => fileOf(pathname, route);
               const paths = inOrder(await standard.getStaticPaths(), fileOfPath);
               tell({ type: 'rendering' });
-              return paths;
+              return paths.filter((path) => isBuilt(fileOfPath(path)));
             },
             async render(request, options) {
               tellOfLast();
