@@ -134,7 +134,7 @@ export class Cluster implements Displayable {
       trace: this.trace,
       kubeconfig,
       addresses: [apiServerAddress, '10.96.0.1:443'],
-      connect: ({ certificate }) => this.#network.dial('kubectl', certificate),
+      connect: (used) => this.#network.dial('kubectl', used.certificate, { ...used, env: environment.env }),
       explain: async (plural, namespace, name) =>
         plural === 'pods'
           ? (await this.#explain({ pod: name, namespace, phase: 'Running' })).message

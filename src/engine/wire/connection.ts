@@ -1,7 +1,6 @@
 /**
- * The client's side of a connection to the API server: TCP and TLS once (step 3), then requests on it (step 4). The
- * bytes themselves are not modelled yet; what a connection carries is requests, and the client certificate that says
- * who its owner is. Everybody talks to the server this way, so every request of the cluster passes here.
+ * The client's side of a connection to the API server: TCP and TLS once (step 3), then requests on it (step 4).
+ * Every request of the cluster passes here, as an object. capture.ts works out the bytes afterward.
  */
 
 import type { ApiRequest, ApiResponse, ClientCertificate, Transport, Watch } from '../api/client.ts';
@@ -9,8 +8,9 @@ import { apiServerAddress } from '../api/client.ts';
 import { deepFreeze, type KubeObject } from '../api/object.ts';
 import type { Connection } from '../apiserver/authenticators/authenticator.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { micros, millis } from '../sim/time.ts';
+import { type Micros, micros, millis } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
+import { type ConnectionLog, type DialOptions, logged } from './connection-log.ts';
 
 /** What a connection needs of the server at its other end. */
 export interface RequestHandler {
@@ -19,11 +19,19 @@ export interface RequestHandler {
 }
 
 /** Modelled after `dialMilliseconds=0 tlsHandshakeMilliseconds=4` of kubectl -v=9 in golden/story/nginx.json. */
-const DIAL_MICROS = micros(300);
-const TLS_HANDSHAKE_MICROS = millis(4);
-const ONE_WAY_MICROS = micros(150);
+export const DIAL_MICROS: Micros = micros(300);
+export const TLS_HANDSHAKE_MICROS: Micros = millis(4);
+export const ONE_WAY_MICROS: Micros = micros(150);
+
+export const LOGS_KEPT = 100;
 
 export class Network {
+  /** The latest connections that clients have dialed, oldest first. */
+  readonly logs: ConnectionLog[] = [];
+  /** Answers in the API server's place, and reaches the API server with `connect` (proxy.ts). */
+  proxy:
+    | ((log: ConnectionLog, connect: (certificate?: ClientCertificate) => Transport) => Transport)
+    | undefined;
   readonly #sim: Simulation;
   readonly #trace: Trace;
   readonly #server: RequestHandler;
@@ -37,20 +45,29 @@ export class Network {
   }
 
   /** Opens a connection: a TCP dial and a TLS 1.3 handshake, in which the client shows a certificate or none. */
-  async dial(client: string, certificate: ClientCertificate | undefined): Promise<Transport> {
+  async dial(
+    client: string,
+    certificate: ClientCertificate | undefined,
+    options?: DialOptions,
+  ): Promise<Transport> {
     // region: dial
     const emit = this.#trace.emitter(client);
     await this.#sim.sleep(DIAL_MICROS);
     await this.#sim.sleep(TLS_HANDSHAKE_MICROS);
-    const connection = this.#open(certificate);
+    const { id } = this.#open(certificate);
+    const { now: at, cause } = this.#sim;
+    const log = { ...options, id, client, certificate, at, cause, exchanges: [] };
+    if (this.logs.push(log) > LOGS_KEPT) this.logs.shift();
+    const connect = (certificate?: ClientCertificate) => this.#transport({ id, certificate }, emit, client);
+    const transport = this.proxy?.(log, connect) ?? connect(certificate);
     emit('connection.opened', {
-      connection: connection.id,
+      connection: id,
       client,
       server: apiServerAddress,
       tls: 'TLS 1.3',
       user: certificate?.commonName ?? '',
     });
-    return this.#transport(connection, emit, client);
+    return logged(transport, log, this.#sim);
     // endregion
   }
 
