@@ -59,6 +59,12 @@ export interface ImageSpec {
   annotations?: Record<string, string>;
 }
 
+/** Credentials for a registry. */
+export interface AuthConfig {
+  username: string;
+  password: string;
+}
+
 export interface Mount {
   containerPath: string;
   hostPath: string;
@@ -217,7 +223,7 @@ export interface CriMethods {
   ListContainers: [Filter, { containers: Container[] }];
   ContainerStatus: [{ containerId: string }, { status: ContainerStatus }];
   ImageStatus: [{ image: ImageSpec }, { image?: Image }];
-  PullImage: [{ image: ImageSpec; sandboxConfig: PodSandboxConfig }, { imageRef: string }];
+  PullImage: [{ image: ImageSpec; auth?: AuthConfig; sandboxConfig: PodSandboxConfig }, { imageRef: string }];
   ListContainerStats: [Filter, { stats: ContainerStats[] }];
 }
 
@@ -231,7 +237,13 @@ export type CriRuntime = { [M in CriMethod]: (request: CriRequest<M>) => Promise
 /** A gRPC status other than OK. `message` is the part after `desc = `. */
 export class CriError extends Error {
   override readonly name = 'CriError';
-  readonly code: 'NotFound' | 'InvalidArgument' | 'AlreadyExists' | 'DeadlineExceeded' | 'Unknown';
+  readonly code:
+    | 'NotFound'
+    | 'InvalidArgument'
+    | 'AlreadyExists'
+    | 'DeadlineExceeded'
+    | 'FailedPrecondition'
+    | 'Unknown';
 
   constructor(code: CriError['code'], message: string) {
     super(message);

@@ -23,7 +23,8 @@ const plugins: Readonly<Record<string, CniPlugin>> = Object.fromEntries(
 /** What of a sandbox the plugins get to know. */
 export interface SandboxNetwork {
   readonly id: string;
-  readonly netns: string;
+  /** Empty once the namespace is gone. */
+  netns: string;
   readonly pod: { readonly name: string; readonly namespace: string; readonly uid: string };
   result?: CniResult;
 }
@@ -51,7 +52,7 @@ export class Cni {
   readonly #emit: Emit;
   readonly #random: RandomStream;
   readonly list: readonly Omit<CniConfig, 'cniVersion' | 'name'>[];
-  readonly #leases = new Map<string, string>();
+  readonly leases: Map<string, string> = new Map();
 
   constructor(sim: Simulation, trace: Trace, nodeName: string, podCidr: string) {
     this.#sim = sim;
@@ -102,7 +103,7 @@ export class Cni {
       delegate: (delegated, delegatedConfig) => this.invoke(delegated, command, delegatedConfig, env),
       mac: () => this.#mac(),
       vethName: () => `veth${this.#random.hex(8)}`,
-      leases: this.#leases,
+      leases: this.leases,
     };
     const span = command === 'ADD' ? plugin.addMicros : plugin.delMicros;
     await this.#sim.sleep(micros(span / 2));

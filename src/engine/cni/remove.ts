@@ -19,4 +19,6 @@ export async function removeNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<
     } as CniConfig;
     await cni.invoke(entry.type as string, 'DEL', config, environment('DEL', sandbox, 'eth0'));
   }
+  sandbox.netns = '';
+  delete sandbox.result;
 }

@@ -1,33 +1,58 @@
 /** How a container ends when its program has. Source: containerd 2.1, internal/cri/server/events.go. */
 
 import { SIGKILL } from '../linux/signals.ts';
-import { kill, remove } from '../runc/rare-commands.ts';
+import { ensureRemoved, kill, remove } from '../runc/rare-commands.ts';
 import { millis } from '../sim/time.ts';
 import { type Node, podKey, type Sandbox, type Task } from './task.ts';
 
 const EXIT_MICROS = millis(14);
 
 /** The program has ended: the shim kills what is left in the container and deletes it. */
-export async function exitContainer(
-  { sim, emit, runc, sandboxes }: Node,
-  task: Task,
-  exitCode: number,
-): Promise<void> {
+export async function exitContainer(node: Node, task: Task, exitCode: number): Promise<void> {
+  const { sim, runc } = node;
   if (task.state !== 'CONTAINER_RUNNING') return;
+  noteExit(node, task, exitCode);
+  await sim.sleep(EXIT_MICROS);
+  // In a PID namespace that isn't its own, the container's other processes don't end with the first one.
+  if (!task.spec?.linux.namespaces.some(({ type, path }) => type === 'pid' && !path))
+    await kill(runc, task.id, SIGKILL, true);
+  await kill(runc, task.id, SIGKILL, true);
+  await remove(runc, task.id);
+}
+
+export function noteExit({ sim, emit }: Node, task: Task, exitCode: number): void {
+  const { id, sandbox, config } = task;
   task.state = 'CONTAINER_EXITED';
   task.finishedAt = sim.now;
   task.exitCode = exitCode;
   emit('container.state', {
-    pod: podKey((sandboxes.get(task.podSandboxId) as Sandbox).config),
-    container: task.config.metadata.name,
-    id: task.id,
+    pod: podKey(sandbox.config),
+    container: config.metadata.name,
+    id,
     state: 'exited',
     exitCode,
   });
-  await sim.sleep(EXIT_MICROS);
-  // In a PID namespace that isn't its own, the container's other processes don't end with the first one.
-  if (task.spec?.linux.namespaces.some(({ type, path }) => type === 'pid' && path))
-    await kill(runc, task.id, SIGKILL, true);
-  await kill(runc, task.id, SIGKILL, true);
-  await remove(runc, task.id);
+}
+
+/** The shim deletes the pause container, and then ends itself. */
+export async function exitSandbox({ runc }: Node, { id }: Sandbox): Promise<void> {
+  await kill(runc, id, SIGKILL, true);
+  await remove(runc, id);
+  await ensureRemoved(runc, id);
+}
+
+/** Something other than containerd has ended pause. The sandbox keeps its network until it's stopped. */
+export async function pauseEnded(node: Node, sandbox: Sandbox, exitCode: number): Promise<void> {
+  if (sandbox.state !== 'SANDBOX_READY' || sandbox.stopping) return;
+  noteSandboxExit(node, sandbox, exitCode);
+  await kill(node.runc, sandbox.id, SIGKILL, true);
+  await remove(node.runc, sandbox.id);
+}
+
+export function noteSandboxExit({ emit }: Node, sandbox: Sandbox, exitCode: number): void {
+  const { id, config, state, processes } = sandbox;
+  if (state !== 'SANDBOX_READY') return;
+  sandbox.state = 'SANDBOX_NOTREADY';
+  emit('container.state', { pod: podKey(config), container: 'pause', id, state: 'exited', exitCode });
+  processes?.killAll();
 }

@@ -53,10 +53,10 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     const exitCode = await runToEnd(init);
     group.killAll();
     log.end();
+    group.exitCode = exitCode;
     for (const told of group.whenOver) told(exitCode);
     if (group.outOfMemory) task.reason = 'OOMKilled';
-    if (task.stopping) for (const told of task.whenEnded.splice(0)) told(exitCode);
-    else await exitContainer(node, task, exitCode);
+    if (!task.stopping) await exitContainer(node, task, exitCode);
   });
   return group;
 }

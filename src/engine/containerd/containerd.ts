@@ -156,7 +156,7 @@ export class Containerd implements CriRuntime {
       image,
       createdAt: this.#sim.now,
       state: 'CONTAINER_CREATED',
-      whenEnded: [],
+      sandbox,
     });
     this.#emit('container.state', {
       pod: podKey(sandbox.config),
@@ -173,9 +173,9 @@ export class Containerd implements CriRuntime {
   }: CriRequest<'StartContainer'>): Promise<CriResponse<'StartContainer'>> {
     const task = this.#task(containerId);
     const sandbox = this.#sandbox(task.podSandboxId);
-    await this.#sim.sleep(TASK_MICROS);
     const spec = await this.#containerSpec(task, sandbox);
     task.spec = deepFreeze(spec);
+    await this.#sim.sleep(TASK_MICROS);
     const { command, args } = task.config;
     if (command?.length || args?.length) {
       const { findProgram } = await this.#sim.load(() => import('./missing-program.ts'));
@@ -261,8 +261,8 @@ export class Containerd implements CriRuntime {
     return found ? { image: criImage(found) } : {};
   }
 
-  async PullImage({ image }: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>> {
-    return { imageRef: (await this.#images.pull(image.image)).config.digest };
+  async PullImage({ image, auth }: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>> {
+    return { imageRef: (await this.#images.pull(image.image, auth)).config.digest };
   }
 
   async #containerSpec({ id, config, image }: Task, sandbox: Sandbox): Promise<OciSpec> {
@@ -313,7 +313,7 @@ const isIdle = ({ process: { args, user }, root }: OciSpec): boolean =>
   String(args) === '/docker-entrypoint.sh,nginx,-g,daemon off;' && !user.uid && !root.readonly;
 
 function sandboxStatus({ id, config, createdAt, state, network }: Sandbox): DeepReadonly<PodSandboxStatus> {
-  const ip = state === 'SANDBOX_READY' ? network?.result?.ips?.[0]?.address.split('/')[0] : undefined;
+  const ip = network?.result?.ips?.[0]?.address.split('/')[0];
   return {
     id,
     metadata: config.metadata,

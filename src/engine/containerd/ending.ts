@@ -1,49 +1,61 @@
 /**
- * How containers and sandboxes are stopped. Loads for the first one that is.
+ * How containers and sandboxes are stopped. Each function can be called again, also while it's still at work.
  * Source: containerd 2.1, internal/cri/server/{container_stop,sandbox_stop}.go.
  */
 import { removeNetwork } from '../cni/remove.ts';
 import { SIGKILL, signalNumber } from '../linux/signals.ts';
-import { ensureRemoved, kill, remove } from '../runc/rare-commands.ts';
+import { ensureRemoved, kill } from '../runc/rare-commands.ts';
 import { type Micros, millis } from '../sim/time.ts';
-import { exitContainer } from './container-exit.ts';
-import { type Node, podKey, type Sandbox, type Task } from './task.ts';
+import { exitContainer, exitSandbox, noteSandboxExit } from './container-exit.ts';
+import type { Node, Sandbox, Task } from './task.ts';
+
+const RETRY_MICROS = millis(10);
+
+export const tasksIn = ({ tasks }: Node, { id }: Sandbox): Task[] =>
+  [...tasks.values()].filter(({ podSandboxId }) => podSandboxId === id);
 
 export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
-  const { sim, runc, cni, emit, tasks } = node;
-  const { id, config, network } = sandbox;
-  for (const task of tasks.values()) {
-    if (task.podSandboxId === id && task.state === 'CONTAINER_RUNNING')
-      await stop(node, task, SIGKILL, millis(0));
+  const { sim, runc, cni } = node;
+  while (sandbox.stopping) await sim.sleep(RETRY_MICROS);
+  sandbox.stopping = true;
+  const { id, network } = sandbox;
+  try {
+    for (const task of tasksIn(node, sandbox)) await killContainer(node, task);
+    if (sandbox.state === 'SANDBOX_READY') {
+      await kill(runc, id, SIGKILL, false);
+      await exitSandbox(node, sandbox);
+      noteSandboxExit(node, sandbox, 128 + SIGKILL);
+    } else if (runc.containers.has(id)) await ensureRemoved(runc, id);
+    if (network) await sim.inStep(18, () => removeNetwork(cni, network));
+  } finally {
+    sandbox.stopping = false;
   }
-  if (sandbox.state === 'SANDBOX_NOTREADY') return;
-  await kill(runc, id, SIGKILL, false);
-  await kill(runc, id, SIGKILL, true);
-  await remove(runc, id);
-  await ensureRemoved(runc, id);
-  sandbox.state = 'SANDBOX_NOTREADY';
-  emit('container.state', {
-    pod: podKey(config),
-    container: 'pause',
-    id,
-    state: 'exited',
-    exitCode: 137,
-  });
-  if (network) await sim.inStep(18, () => removeNetwork(cni, network));
+}
+
+/** Ends a container right away, whatever state it's in. */
+export async function killContainer(node: Node, task: Task): Promise<void> {
+  const { sim, runc } = node;
+  while (task.state === 'CONTAINER_CREATED' && task.spec) await sim.sleep(RETRY_MICROS);
+  if (task.state === 'CONTAINER_RUNNING') await stop(node, task, SIGKILL, millis(0));
+  // Its shim ended before it could clean up.
+  if (task.reason === 'Unknown' && runc.containers.has(task.id)) await ensureRemoved(runc, task.id);
 }
 
 export async function stopContainer(node: Node, task: Task, timeout: Micros): Promise<void> {
   if (task.state !== 'CONTAINER_RUNNING') return;
-  await stop(node, task, signalNumber(task.image.settings.stopSignal ?? 'SIGTERM') ?? 15, timeout);
+  const signal = signalNumber(task.image.settings.stopSignal ?? 'SIGTERM') ?? 15;
+  await stop(node, task, timeout > 0 ? signal : SIGKILL, timeout);
 }
 
 /** The stop signal, then SIGKILL when the time is up. */
 async function stop(node: Node, task: Task, signal: number, grace: Micros): Promise<void> {
   const { runc } = node;
-  await kill(runc, task.id, signal, false);
+  // Only the first request sends the stop signal. Signal 0 does nothing.
+  const sent = task.stopping && signal !== SIGKILL ? 0 : signal;
+  if (sent) await kill(runc, task.id, sent, false);
   if (task.state !== 'CONTAINER_RUNNING') return;
   task.stopping = true;
-  let exitCode = await endAfter(node, task, signal, grace);
+  let exitCode = await endAfter(node, task, sent, grace);
   if (exitCode === undefined) {
     await kill(runc, task.id, SIGKILL, false);
     exitCode = await endAfter(node, task, SIGKILL, grace);
@@ -54,19 +66,19 @@ async function stop(node: Node, task: Task, signal: number, grace: Micros): Prom
 /** The exit code with which the program ends after a signal, or undefined if it goes on. */
 async function endAfter(
   { sim }: Node,
-  task: Task,
+  { processes }: Task,
   signal: number,
   grace: Micros,
 ): Promise<number | undefined> {
   // A server that nobody has looked at ends like any other.
-  if (!task.processes) return signal === SIGKILL ? 128 + SIGKILL : 0;
-  const { main } = task.processes;
+  if (!processes) return signal === SIGKILL ? 128 + SIGKILL : 0;
+  if (processes.exitCode !== undefined) return processes.exitCode;
   return sim.block<number | undefined>('a container to end', (wake) => {
     const cancel = signal === SIGKILL ? undefined : sim.after(grace, () => wake(undefined));
-    task.whenEnded.push((exitCode) => {
+    processes.whenOver.push((exitCode) => {
       cancel?.();
       wake(exitCode);
     });
-    main?.signal(signal);
+    if (signal) processes.main?.signal(signal);
   });
 }

@@ -3,12 +3,14 @@
  * Source: containerd 2.1, core/transfer/local/pull.go; requests, order and times as in golden/story/nginx.json.
  */
 
-import { CriError, type Image } from '../api/cri-v1.ts';
+import type { AuthConfig, Image } from '../api/cri-v1.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { micros, millis, seconds } from '../sim/time.ts';
-import type { Emit, Trace } from '../trace/trace.ts';
+import { micros, millis } from '../sim/time.ts';
+import type { Trace } from '../trace/trace.ts';
+import type { Puller } from './registries.ts';
 import {
-  type Blob,
+  type Descriptor,
+  digestOf,
   formatReference,
   type ImageReference,
   parseReference,
@@ -22,138 +24,139 @@ const CONCURRENT_DOWNLOADS = 3;
 const RESOLVE_MICROS = millis(14);
 const FOUND_MICROS = millis(21);
 const REQUEST_MICROS = millis(9);
-/** containerd's dialer gives up then. Source: core/remotes/docker/config/hosts.go, `DialContext`. */
-const DIAL_TIMEOUT_MICROS = seconds(30);
 const DOWNLOAD_BYTES_PER_MICRO = 100;
 const UNPACK_BYTES_PER_MICRO = 35;
 const UNPACK_LAYER_MICROS = millis(4);
 
-const mediaTypes = {
-  index: 'application/vnd.oci.image.index.v1+json',
-  manifest: 'application/vnd.oci.image.manifest.v1+json',
-  config: 'application/vnd.oci.image.config.v1+json',
-  layer: 'application/vnd.oci.image.layer.v1.tar+gzip',
-};
-
 export class ImageStore {
-  readonly #sim: Simulation;
-  readonly #emit: Emit;
-  readonly #emitAsRegistry: Emit;
-  readonly #registry: Registry;
-  readonly #name: string;
+  readonly #puller: Puller;
   /** By id, the digest of the config. */
   readonly images: Map<string, RegistryImage> = new Map();
+  /** The number of each snapshot's folder: by digest for a layer, by id for what a container writes. */
+  readonly snapshots: Map<string, number> = new Map();
+  #lastSnapshot = 0;
 
   constructor(sim: Simulation, trace: Trace, nodeName: string, registry: Registry) {
-    this.#sim = sim;
-    this.#name = `containerd/${nodeName}`;
-    this.#emit = trace.emitter(this.#name);
-    this.#emitAsRegistry = trace.emitter('registry');
-    this.#registry = registry;
+    const name = `containerd/${nodeName}`;
+    this.#puller = {
+      sim,
+      name,
+      registry,
+      emit: trace.emitter(name),
+      emitAsRegistry: trace.emitter('registry'),
+    };
   }
 
   /** An image of this node by its id or any of its names. */
   find(name: string): RegistryImage | undefined {
-    if (name.startsWith('sha256:')) return this.images.get(name);
-    const wanted = formatReference(parseReference(name));
-    for (const image of this.images.values()) if (formatReference(image.reference) === wanted) return image;
-    return undefined;
+    const wanted = name.split('@')[1] ?? formatReference(parseReference(name));
+    return (
+      this.images.get(name) ??
+      [...this.images.values()].find(({ reference, index }) =>
+        [formatReference(reference), index.digest].includes(wanted),
+      )
+    );
   }
 
   /** An image that is on the node before time begins. */
   preload(name: string): void {
-    const image = this.#registry.image(parseReference(name));
+    const image = this.#puller.registry.image(parseReference(name));
     this.images.set(image.config.digest, image);
+    for (const { digest } of image.layers) this.addSnapshot(digest);
+  }
+
+  addSnapshot(key: string): void {
+    this.snapshots.set(key, ++this.#lastSnapshot);
   }
 
   // region: pull
   /** Always resolves the tag, then fetches and unpacks what the node doesn't have. Returns the image. */
-  async pull(name: string): Promise<RegistryImage> {
-    const reference = parseReference(name);
-    const repository = `/v2/${reference.repository}`;
-    const from = `?ns=${reference.registry}`;
-    const tag = `${repository}/manifests/${reference.tag}${from}`;
-    this.#emit('registry.requested', { method: 'HEAD', uri: tag });
-    await this.#reach(reference);
-    const image = await this.#resolve(reference);
-    await this.#sim.sleep(RESOLVE_MICROS);
-    if (!image) {
-      this.#emitAsRegistry('registry.answered', { uri: tag, status: 404, bytes: 0 });
-      const wanted = formatReference(reference);
-      throw new CriError(
-        'NotFound',
-        `failed to pull and unpack image "${wanted}": failed to resolve image: ${wanted}: not found`,
-      );
-    }
-    this.#emitAsRegistry('registry.answered', {
-      uri: tag,
-      status: 200,
-      bytes: image.index.bytes,
-      mediaType: mediaTypes.index,
-    });
-    if (this.images.has(image.config.digest)) {
-      await this.#sim.sleep(FOUND_MICROS);
+  async pull(name: string, auth?: AuthConfig): Promise<RegistryImage> {
+    const { sim, emit } = this.#puller;
+    const image = await this.#resolve(name, auth);
+    const id = image.config.digest;
+    if (this.images.has(id)) {
+      await sim.sleep(FOUND_MICROS);
       return image;
     }
-    await this.#fetch(`${repository}/manifests/`, image.index, mediaTypes.index, from);
-    await this.#fetch(`${repository}/manifests/`, image.manifest, mediaTypes.manifest, from);
-    await this.#fetch(`${repository}/blobs/`, image.config, mediaTypes.config, from);
-    await this.#fetchLayers(image, `${repository}/blobs/`, from);
-    for (const layer of image.layers) await this.#unpack(layer);
-    this.images.set(image.config.digest, image);
-    const id = image.config.digest;
-    this.#emit('image.created', { image: formatReference(reference), id }, { aside: true });
+    const index: Index = JSON.parse(await this.#fetch(image, 'manifests', image.index));
+    const manifest: Manifest = JSON.parse(await this.#fetch(image, 'manifests', index.manifests[0]));
+    await this.#fetch(image, 'blobs', manifest.config);
+    const missing = manifest.layers.filter(({ digest }) => !this.snapshots.has(digest));
+    await this.#fetchLayers(image, [...missing]);
+    for (const layer of missing) await this.#unpack(layer);
+    this.images.set(id, image);
+    emit('image.created', { image: formatReference(image.reference), id }, { aside: true });
     return image;
+  }
+
+  /** Downloads a document or a layer, and checks its digest. */
+  async #fetch(image: RegistryImage, kind: string, wanted: Descriptor): Promise<string> {
+    const { sim, emit, emitAsRegistry, registry } = this.#puller;
+    const { digest, size, mediaType } = wanted;
+    const uri = uriOf(image.reference, kind, digest);
+    emit('registry.requested', { method: 'GET', uri });
+    await sim.sleep(micros(REQUEST_MICROS + size / DOWNLOAD_BYTES_PER_MICRO));
+    const content = registry.blobs.get(digest) ?? '';
+    emitAsRegistry('registry.answered', { uri, status: 200, bytes: size, mediaType });
+    if (digestOf(content) !== digest) throw (await this.#registries()).damaged(image, wanted, content);
+    return content;
   }
   // endregion
 
-  /** Throws a CriError when nobody answers at the registry, or the node is cut off. */
-  async #reach(reference: ImageReference): Promise<void> {
-    const { outages } = this.#sim;
-    if (!outages.has(`registry ${reference.registry}`) && !outages.has(this.#name)) return;
-    await this.#sim.sleep(DIAL_TIMEOUT_MICROS);
-    throw (await this.#registries()).unreachable(reference);
-  }
-
-  async #resolve(reference: ImageReference): Promise<RegistryImage | undefined> {
-    const image = this.#registry.resolve(reference);
-    if (image && /^library.*latest|^pause/.test(reference.repository + reference.tag)) return image;
-    return (await this.#registries()).resolveOther(this.#registry, reference, image);
+  async #resolve(name: string, auth: AuthConfig | undefined): Promise<RegistryImage> {
+    const { sim, emit, emitAsRegistry, registry } = this.#puller;
+    const reference = parseReference(name);
+    const uri = uriOf(reference, 'manifests', name.split('@')[1] ?? reference.tag);
+    emit('registry.requested', { method: 'HEAD', uri });
+    const isPlain =
+      /^(nginx:latest|registry.k8s.io.pause:3.10)$/.test(name) &&
+      !sim.outages.has(`registry ${reference.registry}`) &&
+      !sim.outages.has(this.#puller.name);
+    await sim.sleep(RESOLVE_MICROS);
+    const image = isPlain
+      ? registry.image(reference)
+      : await (await this.#registries()).answerHead(this.#puller, name, uri, auth);
+    const { size, mediaType } = image.index;
+    emitAsRegistry('registry.answered', { uri, status: 200, bytes: size, mediaType });
+    return image;
   }
 
   #registries(): Promise<typeof import('./registries.ts')> {
-    return this.#sim.load(() => import('./registries.ts'));
+    return this.#puller.sim.load(() => import('./registries.ts'));
   }
 
-  async #fetch(path: string, { digest, bytes }: Blob, mediaType: string, from: string): Promise<void> {
-    const uri = `${path}${digest}${from}`;
-    this.#emit('registry.requested', { method: 'GET', uri });
-    await this.#sim.sleep(micros(REQUEST_MICROS + bytes / DOWNLOAD_BYTES_PER_MICRO));
-    this.#emitAsRegistry('registry.answered', { uri, status: 200, bytes, mediaType });
-  }
-
-  async #fetchLayers({ layers }: RegistryImage, path: string, from: string): Promise<void> {
-    const waiting = [...layers];
-    const downloads = Array.from({ length: Math.min(CONCURRENT_DOWNLOADS, layers.length) }, (_, lane) =>
-      this.#sim.spawn(`${this.#name} download ${lane + 1}`, async () => {
+  async #fetchLayers(image: RegistryImage, waiting: Descriptor[]): Promise<void> {
+    const { sim, name } = this.#puller;
+    const errors: unknown[] = [];
+    const downloads = waiting.slice(0, CONCURRENT_DOWNLOADS).map((_, lane) =>
+      sim.spawn(`${name} download ${lane + 1}`, async () => {
         for (let layer = waiting.shift(); layer; layer = waiting.shift())
-          await this.#fetch(path, layer, mediaTypes.layer, from);
+          await this.#fetch(image, 'blobs', layer).catch((error) => errors.push(error));
       }),
     );
-    for (const download of downloads) await this.#sim.join(download);
+    for (const download of downloads) await sim.join(download);
+    if (errors.length > 0) throw errors[0];
   }
 
-  async #unpack({ digest, bytes }: Blob): Promise<void> {
-    const span = micros(UNPACK_LAYER_MICROS + bytes / UNPACK_BYTES_PER_MICRO);
-    await this.#sim.sleep(span);
-    this.#emit('layer.unpacked', { digest, bytes, micros: span });
+  async #unpack({ digest, size }: Descriptor): Promise<void> {
+    const span = micros(UNPACK_LAYER_MICROS + size / UNPACK_BYTES_PER_MICRO);
+    await this.#puller.sim.sleep(span);
+    this.addSnapshot(digest);
+    this.#puller.emit('layer.unpacked', { digest, bytes: size, micros: span });
   }
 }
+
+type Index = { readonly manifests: readonly [Descriptor] };
+type Manifest = Pick<RegistryImage, 'config' | 'layers'>;
+
+const uriOf = ({ registry, repository }: ImageReference, kind: string, what: string): string =>
+  `/v2/${repository}/${kind}/${what}?ns=${registry}`;
 
 /** The image as CRI shows it. */
 export function criImage({ reference, index, manifest, config, layers, settings }: RegistryImage): Image {
   const user = settings.user?.split(':')[0] ?? '';
-  const size = [index, manifest, config, ...layers].reduce((sum, blob) => sum + blob.bytes, 0);
+  const size = [index, manifest, config, ...layers].reduce((sum, blob) => sum + blob.size, 0);
   return {
     id: config.digest,
     repoTags: [formatReference(reference)],

@@ -3,7 +3,7 @@
 import type { CriMethod, CriRequest, CriResponse } from '../api/cri-v1.ts';
 import { update } from '../runc/rare-commands.ts';
 import { EPOCH_SECONDS, millis, seconds } from '../sim/time.ts';
-import { stopContainer, stopSandbox } from './ending.ts';
+import { killContainer, stopContainer, stopSandbox, tasksIn } from './ending.ts';
 import { linuxResources } from './oci-spec.ts';
 import { type Node, notFound, type Task } from './task.ts';
 
@@ -16,25 +16,33 @@ const REMOVE_MICROS = millis(5);
 
 export const StopPodSandbox: Method<'StopPodSandbox'> = async (node, { podSandboxId }) => {
   const sandbox = node.sandboxes.get(podSandboxId);
-  if (!sandbox) throw notFound('sandbox', podSandboxId);
-  await stopSandbox(node, sandbox);
+  if (sandbox) await stopSandbox(node, sandbox);
   return {};
 };
 
-export const RemovePodSandbox: Method<'RemovePodSandbox'> = async ({ sim, sandboxes }, { podSandboxId }) => {
-  await sim.sleep(REMOVE_MICROS);
-  sandboxes.delete(podSandboxId);
+export const RemovePodSandbox: Method<'RemovePodSandbox'> = async (node, { podSandboxId }) => {
+  const sandbox = node.sandboxes.get(podSandboxId);
+  if (!sandbox) return {};
+  await stopSandbox(node, sandbox);
+  await node.sim.sleep(REMOVE_MICROS);
+  for (const { id } of tasksIn(node, sandbox)) await RemoveContainer(node, { containerId: id });
+  node.sandboxes.delete(podSandboxId);
+  node.images.snapshots.delete(podSandboxId);
   return {};
 };
 
 export const StopContainer: Method<'StopContainer'> = async (node, { containerId, timeout }) => {
-  await stopContainer(node, taskOf(node, containerId), seconds(Number(timeout)));
+  const task = node.tasks.get(containerId);
+  if (task) await stopContainer(node, task, seconds(Number(timeout)));
   return {};
 };
 
-export const RemoveContainer: Method<'RemoveContainer'> = async ({ sim, tasks }, { containerId }) => {
-  await sim.sleep(REMOVE_MICROS);
-  tasks.delete(containerId);
+export const RemoveContainer: Method<'RemoveContainer'> = async (node, { containerId }) => {
+  await node.sim.sleep(REMOVE_MICROS);
+  const task = node.tasks.get(containerId);
+  if (task) await killContainer(node, task);
+  node.tasks.delete(containerId);
+  node.images.snapshots.delete(containerId);
   return {};
 };
 

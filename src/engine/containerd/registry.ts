@@ -1,26 +1,29 @@
 /**
  * The image registry that a cluster's nodes pull from, and what it holds. It stands for Docker Hub behind the mirror
  * of the recordings (golden/story/nginx.json): plain requests, no tokens.
+ * `registries.ts` decides which names exist.
  *
- * What resolves: in docker.io/library the names of the catalog below, and in any other repository or registry every
- * name, because nobody can know them all. A tag resolves when it is `latest`, a version (`1.27`, `3.20.1-alpine`) or
- * one of the usual words; any other is not found, and so is every other name in docker.io/library, as it would be.
+ * Index, manifest and config are short forms of the OCI documents, and each digest is the SHA-256 of its content. A layer is one line of
+ * text that stands for the archive, so sizes are those of the real blobs (docs/decisions/082).
  */
-import { RandomStream } from '../sim/random.ts';
+import { hexadecimal, sha256 } from '../api/sha256.ts';
+import { utf8 } from '../api/utf8.ts';
 
-export interface Blob {
+/** How one OCI document points to another, or to a layer. */
+export interface Descriptor {
+  readonly mediaType: string;
   readonly digest: string;
-  readonly bytes: number;
+  readonly size: number;
 }
 
 /** An image as a registry describes it: index, manifest, config and layers, each by its digest. */
 export interface RegistryImage {
   readonly reference: ImageReference;
-  readonly index: Blob;
-  readonly manifest: Blob;
+  readonly index: Descriptor;
+  readonly manifest: Descriptor;
   /** The config's digest is the image's id. */
-  readonly config: Blob;
-  readonly layers: readonly Blob[];
+  readonly config: Descriptor;
+  readonly layers: readonly Descriptor[];
   readonly settings: ImageSettings;
 }
 
@@ -44,19 +47,14 @@ export interface ImageReference {
   readonly tag: string;
 }
 
-/** A name as containerd normalizes it. Source: github.com/distribution/reference, `ParseDockerRef`. */
+/** A name as containerd normalizes it, without its digest. Source: github.com/distribution/reference, `ParseDockerRef`. */
 export function parseReference(name: string): ImageReference {
-  const slash = name.indexOf('/');
-  const host = slash < 0 ? '' : name.slice(0, slash);
-  const hasRegistry = host.includes('.') || host.includes(':') || host === 'localhost';
-  const registry = hasRegistry ? host : 'docker.io';
-  const path = hasRegistry ? name.slice(slash + 1) : name;
-  const colon = path.lastIndexOf(':');
-  const repository = colon < 0 ? path : path.slice(0, colon);
+  const [, registry = 'docker.io', repository = '', tag = 'latest'] =
+    /^(?:(localhost|[^/]*[.:][^/]*)\/)?([^:@]*)(?::([^@]*))?/.exec(name) ?? [];
   return {
     registry,
     repository: registry === 'docker.io' && !repository.includes('/') ? `library/${repository}` : repository,
-    tag: colon < 0 ? 'latest' : path.slice(colon + 1),
+    tag,
   };
 }
 
@@ -125,41 +123,58 @@ const catalog: Readonly<Record<string, CatalogEntry>> = {
   'docker.io/library/hello-world': { layers: [2_479], cmd: ['/hello'] },
 };
 
-const usualTag =
-  /^(latest|stable|mainline|edge|lts|alpine|slim|musl|glibc|uclibc|bookworm|bullseye|trixie|noble|jammy)(-[a-z0-9.]+)*$/;
-const versionTag = /^v?\d+(\.\d+)*(-[a-z0-9.]+)*$/;
-
-export const isUsualTag = (tag: string): boolean => usualTag.test(tag) || versionTag.test(tag);
+/** Whether the engine knows what's in the image. */
+export const isInCatalog = (reference: ImageReference): boolean => repositoryOf(reference) in catalog;
 
 export class Registry {
-  readonly #images = new Map<string, RegistryImage>();
-
-  /** What `reference` resolves to, or undefined: not found. */
-  resolve(reference: ImageReference): RegistryImage | undefined {
-    const known =
-      !reference.repository.startsWith('library/') || catalog[repositoryOf(reference)] !== undefined;
-    return known && isUsualTag(reference.tag) ? this.image(reference) : undefined;
-  }
+  /** The images that have been asked for, by name. */
+  readonly images: Map<string, RegistryImage> = new Map();
+  /** Their documents and layers, by digest. */
+  readonly blobs: Map<string, string> = new Map();
 
   /** The image of this name, whether or not the registry has it. The same name always has the same digests. */
   image(reference: ImageReference): RegistryImage {
     const name = formatReference(reference);
-    let image = this.#images.get(name);
-    if (image) return image;
-    const { layers, ...settings } = catalog[repositoryOf(reference)] ?? { layers: [UNKNOWN_LAYER_BYTES] };
-    const digests = new RandomStream(0, name);
-    const blob = (bytes: number): Blob => ({ digest: `sha256:${digests.hex(64)}`, bytes });
-    image = {
-      reference,
-      index: blob(INDEX_BYTES),
-      manifest: blob(MANIFEST_BYTES + LAYER_ENTRY_BYTES * layers.length),
-      config: blob(CONFIG_BYTES + CONFIG_LAYER_BYTES * layers.length),
-      layers: layers.map(blob),
-      settings: { ...settings, env: [PATH, ...(settings.env ?? [])] },
-    };
-    this.#images.set(name, image);
+    const image = this.images.get(name) ?? this.#build(name, reference);
+    this.images.set(name, image);
     return image;
   }
+
+  #build(name: string, reference: ImageReference): RegistryImage {
+    const known = catalog[repositoryOf(reference)];
+    const { layers: sizes, ...rest } = known ?? { layers: [UNKNOWN_LAYER_BYTES] };
+    const settings = { ...rest, env: [PATH, ...(rest.env ?? [])] };
+    // Images with the same base and tag share their first layer.
+    const layers = sizes.map((size, at) =>
+      this.#store('layer.v1.tar+gzip', size, [known && !at ? reference.tag : name, size]),
+    );
+    const config = this.#store('config.v1+json', CONFIG_BYTES + CONFIG_LAYER_BYTES * layers.length, {
+      config: settings,
+      rootfs: layers,
+    });
+    const manifest = this.#store('manifest.v1+json', MANIFEST_BYTES + LAYER_ENTRY_BYTES * layers.length, {
+      config,
+      layers,
+    });
+    const index = this.#store('index.v1+json', INDEX_BYTES, { manifests: [manifest] });
+    return { reference, index, manifest, config, layers, settings };
+  }
+
+  #store(type: string, size: number, content: object): Descriptor {
+    const text = JSON.stringify(content);
+    const digest = digestOf(text);
+    this.blobs.set(digest, text);
+    return { mediaType: `application/vnd.oci.image.${type}`, digest, size };
+  }
+}
+
+/** Every node hashes the same content, so the results are kept. */
+const digests = new Map<string, string>();
+
+export function digestOf(content: string): string {
+  const digest = digests.get(content) ?? `sha256:${hexadecimal(sha256(utf8(content)))}`;
+  digests.set(content, digest);
+  return digest;
 }
 
 const repositoryOf = ({ registry, repository }: ImageReference): string => `${registry}/${repository}`;

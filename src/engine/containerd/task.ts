@@ -32,11 +32,16 @@ export interface Sandbox {
   readonly network: SandboxNetwork | undefined;
   readonly createdAt: Micros;
   state: 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
+  /** pause. Absent until something looks at it. */
+  processes?: ProcessGroup;
+  /** A request is stopping it right now. */
+  stopping?: boolean;
 }
 
 export interface Task {
   readonly id: string;
   readonly podSandboxId: string;
+  readonly sandbox: Sandbox;
   readonly config: DeepReadonly<ContainerConfig>;
   readonly logDirectory: string;
   readonly image: RegistryImage;
@@ -46,13 +51,11 @@ export interface Task {
   spec?: OciSpec;
   /** What runs in it. Absent while nobody has looked at a server that only waits for requests. */
   processes?: ProcessGroup;
-  /** Resolves a wait for its program's end. */
-  readonly whenEnded: ((exitCode: number) => void)[];
   startedAt?: Micros;
   finishedAt?: Micros;
   exitCode?: number;
   /** Why it ended, where the exit code alone does not say. */
-  reason?: 'OOMKilled' | 'StartError';
+  reason?: 'OOMKilled' | 'StartError' | 'Unknown';
   /** Why it never started. */
   message?: string;
   /** A stop signal was sent: the program ends by that. */

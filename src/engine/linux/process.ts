@@ -55,6 +55,8 @@ export class ProcessGroup {
   catchingUp: Micros | undefined;
   /** What `attach -i` types into, and the line that the first process hasn't ended yet, such as a shell's prompt. */
   terminal: { readonly input: ClientInput; readonly line: () => string } | undefined;
+  /** Of the first process, once it has ended. */
+  exitCode: number | undefined;
   /** Told the exit code of the first process. */
   readonly whenOver: ((exitCode: number) => void)[] = [];
   readonly #listeners = new Set<readonly [output: Output, errors: Output]>();

@@ -16,36 +16,27 @@ const lasts =
 export async function exec(runc: Runc, id: string, bundle: string, process: string): Promise<void> {
   const argv = ['exec', '--process', `/tmp/runc-process${process.slice(0, 10)}`, '--detach'];
   const pidFile = ['--pid-file', `${bundle}/${process}.pid`];
-  await runc.run(
-    'exec',
-    runc.container(id),
-    [...argv, ...pidFile, id],
-    EXEC_MICROS,
-    lasts(runc, EXEC_MICROS),
-  );
+  await runc.run('exec', { id }, [...argv, ...pidFile, id], EXEC_MICROS, lasts(runc, EXEC_MICROS));
 }
 
 export async function kill(runc: Runc, id: string, signal: number, all: boolean): Promise<void> {
   const argv = ['kill', ...(all ? ['--all'] : []), id, String(signal)];
-  await runc.run('kill', runc.container(id), argv, KILL_MICROS, lasts(runc, KILL_MICROS));
+  await runc.run('kill', { id }, argv, KILL_MICROS, lasts(runc, KILL_MICROS));
 }
 
-export async function remove(runc: Runc, id: string): Promise<void> {
-  const container = runc.container(id);
-  await runc.run('delete', container, ['delete', id], DELETE_MICROS, async () => {
+export async function remove(runc: Runc, id: string, ...flags: string[]): Promise<void> {
+  await runc.run('delete', { id }, ['delete', ...flags, id], DELETE_MICROS, async () => {
     await runc.sim.sleep(DELETE_MICROS);
+    runc.containers.get(id)?.fifo.close();
     runc.containers.delete(id);
   });
-  container.fifo.close();
 }
 
-/** What a shim's own `delete` does when its sandbox has gone: it makes sure of it. Nothing is left to delete. */
-export async function ensureRemoved(runc: Runc, id: string): Promise<void> {
-  await runc.run('delete', { id }, ['delete', '--force', id], DELETE_MICROS, lasts(runc, DELETE_MICROS));
-}
+/** What containerd runs when a shim has ended. Usually, there's nothing left to delete. */
+export const ensureRemoved = (runc: Runc, id: string): Promise<void> => remove(runc, id, '--force');
 
 /** Writes other limits into the container's cgroup. It reads them from standard input. */
 export async function update(runc: Runc, id: string): Promise<void> {
   const argv = ['update', '--resources=-', id];
-  await runc.run('update', runc.container(id), argv, KILL_MICROS, lasts(runc, KILL_MICROS));
+  await runc.run('update', { id }, argv, KILL_MICROS, lasts(runc, KILL_MICROS));
 }

@@ -1,4 +1,5 @@
 /** Finds the program that a process names, and runs it. */
+
 import { Errno } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { awk, sed } from './commands/editors.ts';
@@ -6,6 +7,7 @@ import { filePrograms } from './commands/files.ts';
 import { networkPrograms } from './commands/network.ts';
 import { shell } from './commands/shell.ts';
 import { systemPrograms } from './commands/system.ts';
+import { tar } from './commands/tar.ts';
 import { textPrograms } from './commands/text.ts';
 import { perl, stress } from './commands/workloads.ts';
 import { UsageError } from './options.ts';
@@ -56,6 +58,7 @@ const programs: Readonly<Record<string, Program>> = {
   'nginx-debug': nginx,
   awk,
   sed,
+  tar,
   httpd,
   python,
   python3: python,

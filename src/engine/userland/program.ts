@@ -60,9 +60,12 @@ export async function readAll(
   return { text, status };
 }
 
+/** busybox and the GNU programs word their errors differently. */
+export const isBusybox = ({ group }: LinuxProcess): boolean => group.files.exists('/bin/busybox');
+
 /** busybox says `cat: can't open 'x'`, the GNU programs `cat: x`. */
 const openWords = (process: LinuxProcess, operand: string): string =>
-  process.group.files.exists('/bin/busybox') ? `can't open '${operand}'` : operand;
+  isBusybox(process) ? `can't open '${operand}'` : operand;
 
 export const linesOf = (text: string): string[] => {
   const lines = text.split('\n');

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { resolve } from '../../../src/engine/containerd/registries.ts';
 import { formatReference, parseReference, Registry } from '../../../src/engine/containerd/registry.ts';
 
 test.each([
@@ -22,13 +23,13 @@ describe('what resolves', () => {
     'someone/app:v2',
     'ghcr.io/a/b:1.0',
   ])('%s does', (name) => {
-    expect(registry.resolve(parseReference(name))).toBeDefined();
+    expect(resolve(registry, name)).toBeDefined();
   });
   test.each(['nginx:no-such-tag', 'ngnix', 'not-here:1', 'someone/app:nope'])('%s does not', (name) => {
-    expect(registry.resolve(parseReference(name))).toBeUndefined();
+    expect(resolve(registry, name)).toBeUndefined();
   });
   test('a name has the same digests in every registry, two tags have different ones', () => {
-    const digest = (name: string) => new Registry().resolve(parseReference(name))?.config.digest;
+    const digest = (name: string) => resolve(new Registry(), name)?.config.digest;
     expect(digest('nginx')).toBe(digest('docker.io/library/nginx:latest'));
     expect(digest('nginx')).not.toBe(digest('nginx:1.27'));
     expect(digest('nginx')).toMatch(/^sha256:[0-9a-f]{64}$/);

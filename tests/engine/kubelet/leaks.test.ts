@@ -83,7 +83,7 @@ test.each([1, 2, 3, 4])('sequence %i', async (seed) => {
     sandboxes: sandboxes.size,
     tasks: tasks.size,
     processes: runc.containers.size,
-    addresses: [...privateField<Map<string, string>>(cni, '#leases').keys()],
+    addresses: [...cni.leases.keys()],
     podFolders: names(disk, '/var/lib/kubelet/pods'),
     logFolders: names(disk, '/var/log/pods'),
   }).toEqual({

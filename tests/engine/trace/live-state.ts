@@ -2,8 +2,10 @@
  * What the components of a running cluster hold at this moment, in the words of the folds. Kubelets change their state
  * right after the event that tells of it, all others right before; so theirs is read when the next event comes.
  */
+
 import type { Cluster } from '#engine';
 import { objectKey } from '../../../src/engine/api/object.ts';
+import type { Cni } from '../../../src/engine/cni/cni.ts';
 import type { Containerd } from '../../../src/engine/containerd/containerd.ts';
 import type { ImageStore } from '../../../src/engine/containerd/image-store.ts';
 import type { RegistryImage } from '../../../src/engine/containerd/registry.ts';
@@ -74,7 +76,7 @@ function tapNode(kubelet: Kubelet): TappedNode {
     tasks: privateField(containerd, '#tasks'),
     images: privateField<ImageStore>(containerd, '#images').images,
     processes: privateField<Runc>(containerd, '#runc').containers,
-    leases: privateField(privateField<object>(containerd, '#cni'), '#leases'),
+    leases: privateField<Cni>(containerd, '#cni').leases,
     statuses: privateField(privateField<object>(kubelet, '#statuses'), '#entries'),
     mounted: () => {
       const [worker] = workers.values();
