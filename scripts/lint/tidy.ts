@@ -78,7 +78,7 @@ const entries = [
   /^[^/]+$/,
   /^src\/pages\//,
   /^src\/content\.config\.ts$/,
-  /\.(?:test|spec|bench)\.ts$/,
+  /\.(?:test|spec|bench|interop)\.ts$/,
   /\.mdx$/,
   // Each stands on the source page of the built-in that it swaps in.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,

@@ -1,0 +1,92 @@
+/** A real kube-apiserver and its etcd, on loopback and in a folder of their own. There are no controllers or nodes. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { freePort } from '../../scripts/free-port.ts';
+import { kubeconfigText } from '../../src/cli/serve/kubeconfig.ts';
+import { authorityIn, clientCertificate, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import { kubectl, start } from './real-programs.ts';
+
+export interface RunningApiServer {
+  readonly url: string;
+  /** A temporary folder with `ca.crt` and `ca.key`. */
+  readonly folder: string;
+  /** The path of the administrator's kubeconfig. */
+  readonly kubeconfig: string;
+  /** Stops the server and deletes the folder. */
+  stop(): Promise<void>;
+}
+
+/** What `startRealApiServer` needs. */
+export const API_SERVER_PROGRAMS = ['etcd', 'kube-apiserver', 'kubectl'] as const;
+
+/** Writes a kubeconfig for a user, and returns its path. */
+export async function kubeconfigFor(
+  { url, folder }: Pick<RunningApiServer, 'url' | 'folder'>,
+  user: string,
+  groups: readonly string[] = [],
+): Promise<string> {
+  const authority = await authorityIn(folder);
+  const path = join(folder, `${user.replaceAll(':', '-')}.kubeconfig`);
+  writeFileSync(path, kubeconfigText(url, authority, await clientCertificate(authority, user, groups)));
+  return path;
+}
+
+export async function startRealApiServer(flags: readonly string[] = []): Promise<RunningApiServer> {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-real-'));
+  const { cert, key } = await serverCertificate(await authorityIn(folder), LOOPBACK_NAMES);
+  writeFileSync(join(folder, 'server.crt'), cert);
+  writeFileSync(join(folder, 'server.key'), key);
+  const [port, clientPort, peerPort] = await Promise.all([1, 2, 3].map(() => freePort('127.0.0.1')));
+  const [clients, peers] = [clientPort, peerPort].map((each) => `http://127.0.0.1:${each}`);
+  const etcd = start('etcd', [
+    `--data-dir=${folder}/etcd`,
+    `--listen-client-urls=${clients}`,
+    `--advertise-client-urls=${clients}`,
+    `--listen-peer-urls=${peers}`,
+    `--initial-advertise-peer-urls=${peers}`,
+    `--initial-cluster=default=${peers}`,
+  ]);
+  await etcd.printed(/ready to serve client requests/);
+  const server = start('kube-apiserver', [
+    '--bind-address=127.0.0.1',
+    '--advertise-address=127.0.0.1',
+    '--endpoint-reconciler-type=none',
+    `--secure-port=${port}`,
+    `--etcd-servers=${clients}`,
+    `--client-ca-file=${folder}/ca.crt`,
+    `--tls-cert-file=${folder}/server.crt`,
+    `--tls-private-key-file=${folder}/server.key`,
+    '--service-account-issuer=https://kubernetes.default.svc.cluster.local',
+    `--service-account-key-file=${folder}/server.crt`,
+    `--service-account-signing-key-file=${folder}/server.key`,
+    '--service-cluster-ip-range=10.96.0.0/12',
+    '--authorization-mode=Node,RBAC',
+    '--enable-admission-plugins=NodeRestriction',
+    '--allow-privileged',
+    ...flags,
+  ]);
+  const url = `https://127.0.0.1:${port}`;
+  const kubeconfig = await kubeconfigFor({ url, folder }, 'kubernetes-admin', ['system:masters']);
+  const stop = async (): Promise<void> => {
+    await Promise.all([server.stop(), etcd.stop()]);
+    rmSync(folder, { recursive: true, force: true });
+  };
+  try {
+    await server.printed(/Serving securely/);
+    await untilReady(kubeconfig);
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+  return { url, folder, kubeconfig, stop };
+}
+
+async function untilReady(kubeconfig: string, tries = 120): Promise<void> {
+  await kubectl(kubeconfig, 'get --raw /readyz').catch(async (error: unknown) => {
+    if (tries === 1) throw error;
+    await sleep(1_000);
+    await untilReady(kubeconfig, tries - 1);
+  });
+}

@@ -1,0 +1,111 @@
+/** Finds and runs the real programs of Kubernetes: in the oracle's folder ($ORACLE_DIR), or else on the PATH. */
+import { execFile, spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+
+export const oracleFolder = process.env['ORACLE_DIR'] ?? join(homedir(), '.cache/one-pod-oracle');
+
+const folders = [
+  join(oracleFolder, 'kube/bin'),
+  join(oracleFolder, 'sid/usr/bin'),
+  ...(process.env['PATH'] ?? '').split(delimiter),
+];
+
+export const pathOf = (name: string): string | undefined =>
+  folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+
+/** Why these programs can't be used, or undefined if they can. */
+export function whyUnavailable(...names: readonly string[]): string | undefined {
+  const missing = names.filter((name) => !pathOf(name));
+  if (missing.length === 0) return undefined;
+  return `Couldn't find ${missing.join(', ')} in ${oracleFolder} or on the PATH.`;
+}
+
+/** Skips a test, with the reason, unless all of these programs are installed. */
+export function needs(context: { skip(note: string): void }, ...names: readonly string[]): void {
+  const why = whyUnavailable(...names);
+  if (why) context.skip(why);
+}
+
+export interface RunningProgram {
+  readonly pid: number;
+  /** The end of what it has written to stdout and stderr. */
+  output(): string;
+  /** Resolves when the output matches. Rejects if the program ends first. */
+  printed(pattern: RegExp): Promise<RegExpExecArray>;
+  /** Resolves with the exit code. The default signal is SIGKILL. */
+  stop(signal?: NodeJS.Signals): Promise<number | null>;
+}
+
+const OUTPUT_KEPT = 1_000_000;
+
+/** Starts a program that keeps running, by its name or its path. */
+export function start(name: string, args: readonly string[]): RunningProgram {
+  const child = spawn(pathOf(name) ?? name, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
+  const waiting = new Set<() => void>();
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text) => {
+      output = (output + text).slice(-OUTPUT_KEPT);
+      for (const look of waiting) look();
+    });
+  return {
+    pid: child.pid as number,
+    output: () => output,
+    printed: (pattern) =>
+      new Promise((resolve, reject) => {
+        const look = (): void => {
+          const match = pattern.exec(output);
+          if (!match) return;
+          waiting.delete(look);
+          resolve(match);
+        };
+        waiting.add(look);
+        look();
+        void ended.then((code) => reject(new Error(`${name} ended with ${code}:\n${output.slice(-4_000)}`)));
+      }),
+    stop(signal = 'SIGKILL') {
+      child.kill(signal);
+      return ended;
+    },
+  };
+}
+
+export interface Outcome {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exitCode: number;
+}
+
+export interface RunOptions {
+  readonly input?: string;
+  readonly env?: NodeJS.ProcessEnv;
+  readonly cwd?: string;
+}
+
+/** Runs a program to its end. */
+export function runToEnd(file: string, args: readonly string[], { input, env, cwd }: RunOptions = {}): Promise<Outcome> {
+  const options = { env: { ...process.env, ...env }, cwd, maxBuffer: 1 << 28, timeout: 590_000 };
+  return new Promise((resolve) => {
+    const child = execFile(file, args, options, (_, stdout, stderr) =>
+      resolve({ stdout, stderr, exitCode: child.exitCode ?? -1 }),
+    );
+    // A program may end without reading its input.
+    child.stdin?.on('error', () => {}).end(input);
+  });
+}
+
+/** Runs the real kubectl and returns its stdout. Rejects if it fails. Its cache is next to the kubeconfig. */
+export async function kubectl(kubeconfig: string, args: string | readonly string[], options: RunOptions = {}): Promise<string> {
+  const words = typeof args === 'string' ? args.split(' ') : args;
+  const env = { HOME: dirname(kubeconfig), ...options.env };
+  const { stdout, stderr, exitCode } = await runToEnd(
+    pathOf('kubectl') ?? 'kubectl',
+    [`--kubeconfig=${kubeconfig}`, ...words],
+    { ...options, env },
+  );
+  if (exitCode !== 0) throw new Error(`kubectl ${words.join(' ')} ended with ${exitCode}:\n${stdout}${stderr}`);
+  return stdout;
+}
