@@ -4,11 +4,14 @@
  * authenticators. A server that speaks TLS gives the subject of the client's certificate here instead.
  * Source: k8s.io/kubectl/pkg/proxy/proxy_server.go, `FilterServer`.
  */
-import type { IncomingMessage } from 'node:http';
+import type { Incoming } from './request.ts';
 
 export interface ClientCertificate {
   readonly commonName: string;
   readonly organizations: readonly string[];
+  /** Set if the certificate isn't from the cluster's CA. */
+  readonly issuer?: string;
+  readonly notAfter?: string;
 }
 
 export type Caller =
@@ -16,7 +19,7 @@ export type Caller =
   /** `why` is for the Status that refuses it. */
   | { readonly allowed: false; readonly why: string };
 
-export type IdentifyCaller = (request: IncomingMessage) => Caller;
+export type IdentifyCaller = (request: Incoming) => Caller;
 
 const administrator: ClientCertificate = {
   commonName: 'kubernetes-admin',

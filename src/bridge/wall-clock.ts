@@ -6,7 +6,11 @@ const POLLED_MICROS = 1_500;
 
 /** A clock that reads `start` at `origin`, a time of `performance.now()`; now, if it is left out. */
 export function wallClock(start: Micros, origin: number = performance.now()): RealClock {
-  const now = (): Micros => Math.floor(start + (performance.now() - origin) * 1_000) as Micros;
+  return clockThatReads(() => Math.floor(start + (performance.now() - origin) * 1_000) as Micros);
+}
+
+/** `now` must never go backward. */
+export function clockThatReads(now: () => Micros): RealClock {
   let interrupt = (): void => {};
   return {
     now,

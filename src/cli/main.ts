@@ -9,6 +9,10 @@ interface Command {
 }
 
 const commands: Readonly<Record<string, Command>> = {
+  serve: {
+    summary: "Run the book's cluster as an API server for your own kubectl",
+    load: () => import('./serve/command.ts'),
+  },
   trace: {
     summary: 'Run a program, and print what happened in its cluster',
     load: () => import('./trace/command.ts'),

@@ -5,7 +5,12 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../scripts/free-port.ts';
 import { kubeconfigText } from '../../src/cli/serve/kubeconfig.ts';
-import { authorityIn, clientCertificate, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import {
+  authorityIn,
+  clientCertificate,
+  LOOPBACK_NAMES,
+  serverCertificate,
+} from '../../src/cli/server/certificates.ts';
 import { kubectl, start } from './real-programs.ts';
 
 export interface RunningApiServer {

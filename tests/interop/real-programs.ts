@@ -86,7 +86,11 @@ export interface RunOptions {
 }
 
 /** Runs a program to its end. */
-export function runToEnd(file: string, args: readonly string[], { input, env, cwd }: RunOptions = {}): Promise<Outcome> {
+export function runToEnd(
+  file: string,
+  args: readonly string[],
+  { input, env, cwd }: RunOptions = {},
+): Promise<Outcome> {
   const options = { env: { ...process.env, ...env }, cwd, maxBuffer: 1 << 28, timeout: 590_000 };
   return new Promise((resolve) => {
     const child = execFile(file, args, options, (_, stdout, stderr) =>
@@ -98,7 +102,11 @@ export function runToEnd(file: string, args: readonly string[], { input, env, cw
 }
 
 /** Runs the real kubectl and returns its stdout. Rejects if it fails. Its cache is next to the kubeconfig. */
-export async function kubectl(kubeconfig: string, args: string | readonly string[], options: RunOptions = {}): Promise<string> {
+export async function kubectl(
+  kubeconfig: string,
+  args: string | readonly string[],
+  options: RunOptions = {},
+): Promise<string> {
   const words = typeof args === 'string' ? args.split(' ') : args;
   const env = { HOME: dirname(kubeconfig), ...options.env };
   const { stdout, stderr, exitCode } = await runToEnd(
@@ -106,6 +114,7 @@ export async function kubectl(kubeconfig: string, args: string | readonly string
     [`--kubeconfig=${kubeconfig}`, ...words],
     { ...options, env },
   );
-  if (exitCode !== 0) throw new Error(`kubectl ${words.join(' ')} ended with ${exitCode}:\n${stdout}${stderr}`);
+  if (exitCode !== 0)
+    throw new Error(`kubectl ${words.join(' ')} ended with ${exitCode}:\n${stdout}${stderr}`);
   return stdout;
 }

@@ -1,6 +1,9 @@
 /** The kubeconfig for a server, with the certificates inside. */
-import { stringify } from 'yaml';
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { parseDocument, stringify } from 'yaml';
 import type { KeyPair } from '../server/certificates.ts';
+import { UserError } from '../user-error.ts';
 
 const NAME = 'one-pod';
 
@@ -12,8 +15,30 @@ export const kubeconfigText = (server: string, authority: KeyPair, client: KeyPa
     kind: 'Config',
     clusters: [{ name: NAME, cluster: { server, 'certificate-authority-data': base64(authority.cert) } }],
     users: [
-      { name: NAME, user: { 'client-certificate-data': base64(client.cert), 'client-key-data': base64(client.key) } },
+      {
+        name: NAME,
+        user: { 'client-certificate-data': base64(client.cert), 'client-key-data': base64(client.key) },
+      },
     ],
     contexts: [{ name: NAME, context: { cluster: NAME, user: NAME } }],
     'current-context': NAME,
   });
+
+/** Only its owner can read the file. Throws a UserError rather than replace a file that one-pod didn't write. */
+export function writeKubeconfig(path: string, text: string): void {
+  if (existsSync(path) && !(statSync(path).isFile() && isReplaceable(readFileSync(path, 'utf8'))))
+    throw new UserError(
+      `${path} already exists and isn't only for one-pod. Choose another file with --kubeconfig.`,
+    );
+  mkdirSync(dirname(path), { recursive: true });
+  const draft = `${path}.${process.pid}`;
+  writeFileSync(draft, text, { mode: 0o600 });
+  renameSync(draft, path);
+}
+
+function isReplaceable(text: string): boolean {
+  const config = parseDocument(text);
+  return (
+    text.trim() === '' || (config.getIn(['clusters', 0, 'name']) === NAME && !config.hasIn(['clusters', 1]))
+  );
+}

@@ -50,6 +50,8 @@ export interface ApiRequest {
    * they're built from the API's types.
    */
   readonly typed?: true;
+  /** Whether the connection can only carry one response, which isn't enough for exec, attach or port-forward. */
+  readonly cannotUpgrade?: true;
   /** Whether the response includes managedFields. By default, only the cluster's own components don't get them. */
   readonly managedFields?: boolean;
   /** The request's number in the trace. The connection sets it. */

@@ -62,7 +62,7 @@ export class ApiServer implements Server {
   moreKinds?: MoreKinds;
   readonly #aggregatedRoles: boolean;
   /** Until they are, the core of the bootstrap policy stands for roles and bindings. */
-  #rolesAreMade = false;
+  rolesAreMade = false;
   #requests = 0;
   #watches = 0;
 
@@ -91,19 +91,19 @@ export class ApiServer implements Server {
       group === RBAC || group === 'authorization.k8s.io' || attributes.verb === 'impersonate';
     if (!asksAboutRoles) {
       const verdict = this.authorize(attributes);
-      if (verdict.decision === 'Allow' || this.#rolesAreMade) return verdict;
+      if (verdict.decision === 'Allow' || this.rolesAreMade) return verdict;
     }
     await this.makeRoles();
     return this.authorize(attributes);
   }
 
   async makeRoles(): Promise<void> {
-    if (this.#rolesAreMade) return;
+    if (this.rolesAreMade) return;
     const { wholeBootstrapPolicy } = await this.sim.load(
       () => import('../plugin-api/authorization/bootstrap-policy/whole-policy.ts'),
     );
-    if (this.#rolesAreMade) return;
-    this.#rolesAreMade = true;
+    if (this.rolesAreMade) return;
+    this.rolesAreMade = true;
     const random = this.sim.random('bootstrap-policy');
     for (const object of wholeBootstrapPolicy(CREATED, this.#aggregatedRoles)) {
       const resource = findKind(object.apiVersion, object.kind) as Resource;
@@ -149,7 +149,7 @@ export class ApiServer implements Server {
     namespace: string,
     name: string,
   ): T | undefined {
-    if (group === RBAC && !this.#rolesAreMade)
+    if (group === RBAC && !this.rolesAreMade)
       return coreObjects(resource).find(({ metadata }) => metadata.name === name) as KubeObject as
         | T
         | undefined;
@@ -162,7 +162,7 @@ export class ApiServer implements Server {
    * @param resource the plural
    */
   list<T extends KubeObject>(group: string, resource: string, namespace = ''): readonly T[] {
-    if (group === RBAC && !this.#rolesAreMade)
+    if (group === RBAC && !this.rolesAreMade)
       return coreObjects(resource) as readonly KubeObject[] as readonly T[];
     const declared = this.#find(group, resource);
     return declared

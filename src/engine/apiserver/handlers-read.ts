@@ -7,7 +7,6 @@ import { parseFieldSelector, type Selector, SelectorError } from '../api/selecto
 import { badRequest } from '../api/status.ts';
 import type { Channel } from '../sim/channel.ts';
 import { seconds } from '../sim/time.ts';
-import { codecFor } from './decoding/codec-for.ts';
 import { integer } from './decoding/options.ts';
 import { externalView, presenter } from './endpoints/answer.ts';
 import type { RequestContext, Server } from './request-context.ts';
@@ -58,7 +57,9 @@ export async function list(
   const count = selects ? found.length : page.count;
   const more = limit > 0 && count > limit;
   const view = await externalView(context, resource);
-  const items = (more ? found.slice(0, limit) : found).map((object) => listed(view(object)));
+  const items = (more ? found.slice(0, limit) : found).map((object) =>
+    resource.goType ? view(object) : listed(view(object)),
+  );
   const resourceVersion = String(at ?? page.revision);
   const body = {
     kind: `${resource.kind}List`,
@@ -90,7 +91,9 @@ export async function watch(
   const query = request.query ?? {};
   await checkListOptions(server, query, true);
   const isTyped = request.typed || query.allowWatchBookmarks !== 'true';
-  const printBookmark = isTyped ? (object: KubeObject) => object : await bookmarkPrinter(server, resource);
+  const printBookmark = isTyped
+    ? (object: KubeObject) => object
+    : await (await server.sim.load(() => import('./bookmarks.ts'))).bookmarkPrinter(context, resource);
   const id = server.nextWatch();
   const matches = await selection(server, resource, query, info.name);
   const cache = server.storage.cache(resource);
@@ -118,7 +121,7 @@ export async function watch(
       ...triggerIn(resource, query),
       present: (object) => present(object) as KubeObject,
       view: JSON.stringify([
-        resource.group,
+        groupVersion(resource),
         request.headers?.accept,
         query.includeObject,
         request.managedFields ?? !request.typed,
@@ -131,15 +134,6 @@ export async function watch(
   const timeout = integer(query.timeoutSeconds);
   if (timeout) server.sim.after(seconds(timeout), close);
   return { events, stop: close };
-}
-
-/** A bookmark is an object that says nothing but a revision, printed with all that Go prints of such a one. */
-async function bookmarkPrinter(
-  server: Server,
-  resource: Resource,
-): Promise<(object: KubeObject) => KubeObject> {
-  const { finished } = await codecFor(undefined, server.sim);
-  return (object) => finished(object, resource);
 }
 
 /** The value of the resource's trigger field that a fieldSelector asks for. */
@@ -163,7 +157,7 @@ async function watchStart(server: Server, query: Readonly<Record<string, string>
   return revision === 0 ? { kind: 'current', endBookmark: false } : { kind: 'after', revision };
 }
 
-/** In a list the kind is said once, for all. */
+/** The items of a list have no kind, unless they're custom resources. */
 function listed({ kind: _, apiVersion: __, ...rest }: KubeObject): KubeObject {
   return Object.freeze(rest) as KubeObject;
 }

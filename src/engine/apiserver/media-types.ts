@@ -28,6 +28,9 @@ export function inAcceptedType(
   if (apiVersion === undefined || kind === undefined) return { plain, encoded: plain };
   const bytes = encodeObject({ ...(plain.body as object), apiVersion, kind });
   if (bytes) return { plain, encoded: as(type, plain, bytes) };
+  // A custom resource has no protobuf form, so the client gets its second choice.
+  if (kind !== 'Table' && /application\/json|\*\/\*/.test(request.headers?.accept ?? ''))
+    return { plain, encoded: plain };
   const what = `object *v1.${kind} does not implement the protobuf marshalling interface`;
   const refused = new StatusError(
     406,

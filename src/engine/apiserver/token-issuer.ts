@@ -43,7 +43,8 @@ const SIGNATURE_BYTES = 256;
 export class TokenIssuer {
   readonly #sim: Simulation;
   readonly #random: RandomStream;
-  #key: readonly number[] | undefined;
+  /** If it isn't set, it follows from the seed. */
+  key: readonly number[] | undefined;
 
   constructor(sim: Simulation) {
     this.#sim = sim;
@@ -89,11 +90,11 @@ export class TokenIssuer {
 
   /** What stands behind the last dot of a token with this header and these claims. */
   signature(signed: string): string {
-    this.#key ??= utf8(this.#random.hex(64));
-    const digest = hmacSha256(this.#key, utf8(signed));
+    this.key ??= utf8(this.#random.hex(64));
+    const digest = hmacSha256(this.key, utf8(signed));
     const bytes: number[] = [];
     for (let part = 0; bytes.length < SIGNATURE_BYTES; part++)
-      bytes.push(...hmacSha256(this.#key, [...digest, part]));
+      bytes.push(...hmacSha256(this.key, [...digest, part]));
     return base64Url(bytes);
   }
 }

@@ -98,7 +98,8 @@ export class Etcd {
   }
 
   /** Puts what was there before time began: without latency and without a trace. */
-  load(key: string, value: unknown): KeyValue {
+  load(key: string, value: unknown, revision: number = this.revision + 1): KeyValue {
+    this.#store.revision = revision - 1;
     const { events } = this.#store.apply({ success: [{ type: 'put', key, value }] });
     const { kv } = events[0] as StoreEvent;
     this.#trace.untraced.push({ after: this.#trace.length, kv });

@@ -7,11 +7,13 @@
 import { fromBase64 } from '../api/base64-text.ts';
 import type { ApiRequest, ApiResponse, ClientCertificate, Watch } from '../api/client.ts';
 import type { WatchEvent } from '../api/object.ts';
+import { frameOf, watchesInProtobuf } from '../apiserver/protobuf-watch.ts';
 import { requestInfo } from '../apiserver/request-info.ts';
 import { refusal } from '../apiserver/responses.ts';
 import type { Injection, RealClock, Simulation } from '../sim/simulation.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Network } from './connection.ts';
+import { type OpenStream, type StreamInput, type StreamOutput, streamIn } from './outside-streams.ts';
 
 /** The clock of a cluster that outside clients can use, and the requests it should repeat. */
 export interface ServeOptions {
@@ -33,15 +35,18 @@ export interface OutsideRequest {
   readonly certificate?: ClientCertificate;
 }
 
-/** What a client gets back: a response, or for a watch, that it's open, its events, and its end. */
+/** What a client gets back: a response, or that a watch or a stream is open, what it sends, and its end. */
 export type OutsideAnswer =
   | { readonly type: 'response'; readonly response: ApiResponse }
-  | { readonly type: 'opened' }
-  | { readonly type: 'event'; readonly event: WatchEvent }
+  | { readonly type: 'opened'; readonly contentType: string }
+  /** `frame` is the event in protobuf, if the client has asked for that. */
+  | { readonly type: 'event'; readonly event: WatchEvent; readonly frame?: Uint8Array | undefined }
+  | StreamOutput
   | { readonly type: 'closed' };
 
 type Message =
   | ({ readonly type: 'request'; readonly id: number } & OutsideRequest)
+  | { readonly type: 'input'; readonly id: number; readonly input: StreamInput }
   | { readonly type: 'gone'; readonly id: number }
   | { readonly type: 'end' };
 
@@ -54,8 +59,8 @@ export class OutsideClients {
   readonly #sim: Simulation;
   readonly #network: Network;
   readonly #receivers = new Map<number, (answer: OutsideAnswer) => void>();
-  /** Undefined for one that is not open yet, or that is no watch. */
-  readonly #open = new Map<number, Watch | undefined>();
+  /** The requests that aren't finished, each with its watch or stream once that's open. */
+  readonly #open = new Map<number, OpenStream | undefined>();
   readonly #end: () => void;
   #requests = 0;
 
@@ -81,11 +86,15 @@ export class OutsideClients {
   }
 
   /** Sends a request and calls `receive` with the answer. If the client doesn't need it anymore, call `gone`. */
-  send(request: OutsideRequest, receive: (answer: OutsideAnswer) => void): { gone(): void } {
+  send(
+    request: OutsideRequest,
+    receive: (answer: OutsideAnswer) => void,
+  ): { write(input: StreamInput): void; gone(): void } {
     const id = ++this.#requests;
     this.#receivers.set(id, receive);
     this.#inject({ type: 'request', id, ...request });
     return {
+      write: (input) => this.#inject({ type: 'input', id, input }),
       gone: () => {
         if (this.#receivers.delete(id)) this.#inject({ type: 'gone', id });
       },
@@ -104,6 +113,7 @@ export class OutsideClients {
 
   async #take(message: Message): Promise<void> {
     if (message.type === 'request') return this.#serve(message);
+    if (message.type === 'input') return this.#open.get(message.id)?.take?.(message.input);
     if (message.type === 'end') {
       for (const watch of this.#open.values()) watch?.stop();
       await this.#sim.sleep('0s'); // Until each watch has said that it is closed.
@@ -121,21 +131,38 @@ export class OutsideClients {
     const transport = this.#network.opened(client, certificate);
     this.#open.set(id, undefined);
     try {
-      if (requestInfo(request).verb === 'watch') await this.#watch(id, await transport.watch(request));
-      else this.#answer(id, { type: 'response', response: await transport.roundTrip(request) });
+      if (requestInfo(request).verb === 'watch')
+        await this.#watch(id, request, await transport.watch(request));
+      else await this.#respond(id, await transport.roundTrip(request));
     } catch (error) {
       this.#answer(id, { type: 'response', response: refusal(error) });
     }
     this.#receivers.delete(id);
+    this.#open.get(id)?.stop();
     this.#open.delete(id);
   }
 
-  async #watch(id: number, watch: Watch): Promise<void> {
-    if (!this.#open.has(id)) return watch.stop(); // The client went away before the watch was open.
-    this.#open.set(id, watch);
-    this.#answer(id, { type: 'opened' });
-    for (let event = await watch.events.receive(); event; event = await watch.events.receive())
-      this.#answer(id, { type: 'event', event });
+  async #respond(id: number, response: ApiResponse): Promise<void> {
+    const stream = streamIn(response.body, this.#sim, (output) => this.#answer(id, output));
+    if (stream) await this.#follow(id, stream, 'text/plain');
+    else this.#answer(id, { type: 'response', response });
+  }
+
+  #watch(id: number, request: ApiRequest, watch: Watch): Promise<void> {
+    const inProtobuf = watchesInProtobuf(request);
+    const run = async (): Promise<void> => {
+      for (let event = await watch.events.receive(); event; event = await watch.events.receive())
+        this.#answer(id, { type: 'event', event, frame: inProtobuf ? frameOf(event) : undefined });
+    };
+    const contentType = inProtobuf ? 'application/vnd.kubernetes.protobuf;stream=watch' : 'application/json';
+    return this.#follow(id, { run, stop: () => watch.stop() }, contentType);
+  }
+
+  async #follow(id: number, stream: OpenStream, contentType: string): Promise<void> {
+    if (!this.#open.has(id)) return stream.stop(); // The client went away before the stream was open.
+    this.#open.set(id, stream);
+    this.#answer(id, { type: 'opened', contentType });
+    await stream.run();
     this.#answer(id, { type: 'closed' });
   }
 

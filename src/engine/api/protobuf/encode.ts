@@ -74,6 +74,13 @@ function writeValue(bytes: number[], number: number, type: MessageField['type'],
   }
 }
 
+/** A field whose content is already encoded. */
+export function delimited(number: number, content: ArrayLike<number>): number[] {
+  const bytes: number[] = [];
+  writeBytes(bytes, number, content);
+  return bytes;
+}
+
 function writeBytes(bytes: number[], number: number, content: ArrayLike<number>): void {
   writeVarint(bytes, number * 8 + LENGTH_DELIMITED);
   writeVarint(bytes, content.length);

@@ -18,7 +18,7 @@ export function encodeObject(object: {
   const name = messageOfKind(apiVersion, kind);
   if (!name) return undefined;
   const raw = encodeMessage(name, object);
-  return Uint8Array.from([...PREFIX, ...encodeMessage('runtime.Unknown', { apiVersion, kind, raw })]);
+  return new Uint8Array(PREFIX.concat(encodeMessage('runtime.Unknown', { apiVersion, kind, raw })));
 }
 
 /** Reads what encodeObject writes. Throws a ProtobufFault in Go's words. */

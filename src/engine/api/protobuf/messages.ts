@@ -22,20 +22,21 @@ export interface MessageField {
 }
 
 const scalars: ReadonlySet<string> = new Set<Scalar>(['string', 'bytes', 'bool', 'int32', 'int64', 'double']);
-const known = new Map<string, readonly MessageField[] | undefined>();
+const known = new Map<string, readonly MessageField[]>();
 
 /** The fields of a message, or undefined if the schema has none of that name: `core.Pod`, `meta.ObjectMeta`. */
 export function messageOf(name: string): readonly MessageField[] | undefined {
   if (!known.has(name)) {
     const [from = '', own = ''] = name.split('.');
     const line = messageTables[from]?.split('\n').find((text) => text.split(' ', 1)[0] === own);
-    known.set(
-      name,
-      line
-        ?.split(' ')
-        .slice(1)
-        .map((text) => fieldOf(from, text)),
-    );
+    if (line)
+      known.set(
+        name,
+        line
+          .split(' ')
+          .slice(1)
+          .map((text) => fieldOf(from, text)),
+      );
   }
   return known.get(name);
 }

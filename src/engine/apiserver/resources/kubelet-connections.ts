@@ -6,8 +6,9 @@ import type { ApiRequest } from '../../api/client.ts';
 import type { Node, Pod } from '../../api/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { KubeletServer } from '../../api/pod-streams.ts';
-import { badRequest, notFound, StatusError } from '../../api/status.ts';
+import { badRequest, forbidden, notFound, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
+import { attributesOf } from '../authorization.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 
@@ -24,11 +25,20 @@ export async function podLog(context: RequestContext, pods: Resource): Promise<u
 export const connectTo =
   (action: 'exec' | 'attach' | 'portForward') =>
   async (context: RequestContext, pods: Resource): Promise<{ status: number; body: unknown }> => {
+    await checkMayCreate(context);
     const pod = await podOf(context, pods);
     const container = action === 'portForward' ? '' : containerOf(pod, context.request.query?.container);
     if (!pod.spec.nodeName) throw badRequest(`pod ${pod.metadata.name} does not have a host assigned`);
+    if (context.request.cannotUpgrade) throw badRequest('Upgrade request required');
     return { status: 200, body: await ask(context, pods, pod, action, container) };
   };
+
+/** A WebSocket begins with a GET, but permission to read isn't enough. Source: pkg/registry/core/pod/rest/authorize.go. */
+async function checkMayCreate({ server, info, user }: RequestContext): Promise<void> {
+  if (info.verb === 'create') return;
+  const { decision, reason } = await server.decide(attributesOf(user, { ...info, verb: 'create' }));
+  if (decision !== 'Allow') throw forbidden(info, info.name, reason);
+}
 
 async function podOf({ server, info }: RequestContext, pods: Resource): Promise<DeepReadonly<Pod>> {
   return (await server.storage.get(pods, info.namespace, info.name)) as unknown as DeepReadonly<Pod>;

@@ -100,9 +100,10 @@ class MoreKinds {
     if (resource.answer || resource.connect || this.#open.has(resource)) return;
     this.#open.add(resource);
     const { sim, storage } = this.#server;
-    if (resource.storedAs || storage.cachedList(resource, '').length > 0) return;
+    if (resource.storedAs) return;
+    const isNew = storage.cachedList(resource, '').length === 0;
     const random = sim.random(`${resource.kind} from the start`);
-    for (const object of objectsFromTheStart(resource.kind)) {
+    for (const object of isNew ? objectsFromTheStart(resource.kind) : []) {
       const metadata = metadataInOrder({ ...object.metadata, generation: 1, uid: random.uuid() });
       storage.load(resource, { ...object, metadata });
     }

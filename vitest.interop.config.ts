@@ -1,9 +1,7 @@
 /** `npm run interop`: tests with the real programs of Kubernetes. docs/interop.md lists them. */
-import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
-  root: resolve(import.meta.dirname, '../..'),
   test: {
     include: ['tests/interop/*.interop.ts'],
     // This reporter prints why a test was skipped.
@@ -12,5 +10,6 @@ export default defineConfig({
     hookTimeout: 300_000,
     expect: { poll: { timeout: 120_000, interval: 500 } },
     maxWorkers: 1,
+    maxConcurrency: 2,
   },
 });

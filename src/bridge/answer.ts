@@ -1,0 +1,150 @@
+/** Passes an HTTP request to the engine's API server, and writes what comes back: a response, a watch, or a log. */
+import { randomUUID } from 'node:crypto';
+import type { OutgoingHttpHeaders } from 'node:http';
+import type { Writable } from 'node:stream';
+import type { ApiRequest, ApiResponse, OutsideAnswer, OutsideClients } from '#engine';
+import type { IdentifyCaller } from './caller.ts';
+import { type Incoming, messageOf, readBody, requestOf } from './request.ts';
+
+export interface Backend {
+  readonly clients: OutsideClients;
+  readonly identify: IdentifyCaller;
+  /** Resolves when all writes so far are on disk. The response to a write waits for it. */
+  readonly saved?: () => Promise<void>;
+}
+
+/** What the responses of HTTP/1.1 and HTTP/2 have in common. */
+interface Outgoing extends Writable {
+  readonly headersSent: boolean;
+  writeHead(status: number, headers: OutgoingHttpHeaders): unknown;
+  flushHeaders?(): void;
+}
+
+/** As kube-apiserver's --request-timeout. */
+const REQUEST_TIMEOUT_MS = 60_000;
+
+/** A client that's this far behind is disconnected. A watcher then starts again from the last event it has seen. */
+export const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
+
+export async function answer(incoming: Incoming, outgoing: Outgoing, backend: Backend): Promise<void> {
+  const request: ApiRequest = { ...requestOf(incoming), cannotUpgrade: true };
+  const reply = new Reply(request, outgoing);
+  const caller = backend.identify(incoming);
+  if (!caller.allowed) return reply.respond(failure(403, 'Forbidden', `forbidden: ${caller.why}`));
+  const body = await readBody(incoming);
+  if (!body || reply.isOver) return;
+  const { certificate } = caller;
+  const sent = backend.clients.send(
+    { ...messageOf(request, body), ...(certificate && { certificate }) },
+    (part) => {
+      clearTimeout(late);
+      if (backend.saved && request.method !== 'GET')
+        backend
+          .saved()
+          .then(() => reply.take(part))
+          .catch(() => outgoing.destroy());
+      else reply.take(part);
+    },
+  );
+  const late = setTimeout(() => {
+    reply.respond(failure(504, 'Timeout', 'Timeout: request did not complete within the allotted timeout'));
+  }, REQUEST_TIMEOUT_MS);
+  outgoing.on('close', () => {
+    clearTimeout(late);
+    sent.gone();
+  });
+}
+
+class Reply {
+  isOver = false;
+  readonly #request: ApiRequest;
+  readonly #outgoing: Outgoing;
+  /** Events of the same moment go out in one write. */
+  readonly #unsent: Uint8Array[] = [];
+
+  constructor(request: ApiRequest, outgoing: Outgoing) {
+    this.#request = request;
+    this.#outgoing = outgoing.on('close', () => {
+      this.isOver = true;
+    });
+  }
+
+  take(part: OutsideAnswer): void {
+    if (this.isOver) return;
+    switch (part.type) {
+      case 'response':
+        return this.respond(part.response);
+      case 'opened':
+        this.#writeHead(200, { 'content-type': part.contentType });
+        return this.#outgoing.flushHeaders?.();
+      case 'event':
+        return this.#write(part.frame ?? lineOf(part.event));
+      case 'output':
+        return this.#write(Buffer.from(part.text));
+      case 'closed':
+        return this.respond(failure(503, 'ServiceUnavailable', 'the server is shutting down'));
+    }
+  }
+
+  /** If a stream has begun, it's too late for a response, and the stream just ends. */
+  respond({ status, headers, body }: ApiResponse): void {
+    if (this.#outgoing.headersSent) {
+      this.#outgoing.end(Buffer.concat(this.#unsent.splice(0)));
+    } else {
+      const content = bodyOf(body, wantsPretty(this.#request));
+      this.#writeHead(status, { ...headers, 'content-length': String(Buffer.byteLength(content)) });
+      this.#outgoing.end(this.#request.method === 'HEAD' ? undefined : content);
+    }
+    this.isOver = true;
+  }
+
+  #writeHead(status: number, headers: ApiResponse['headers']): void {
+    const all: OutgoingHttpHeaders = { 'audit-id': randomUUID(), 'cache-control': 'no-cache, private' };
+    for (const [name, value] of Object.entries(headers))
+      all[name] = typeof value === 'string' ? headerValue(value) : value.map(headerValue);
+    this.#outgoing.writeHead(status, all);
+  }
+
+  #write(bytes: Uint8Array): void {
+    if (this.#unsent.push(bytes) > 1) return;
+    setImmediate(() => {
+      if (this.isOver) return;
+      if (this.#outgoing.writableLength > UNREAD_BYTES_MAX) this.#outgoing.destroy();
+      else this.#outgoing.write(Buffer.concat(this.#unsent.splice(0)));
+    });
+  }
+}
+
+/** Go sends headers in UTF-8, and Node sends one byte for each character. A warning can quote any field's name. */
+const headerValue = (text: string): string =>
+  /^[ -~]*$/.test(text) ? text : Buffer.from(text.replace(/\p{Cc}/gu, ' ')).toString('latin1');
+
+/** Source: endpoints/handlers/negotiation/negotiate.go, `isPrettyPrint`. */
+const wantsPretty = ({ query, headers }: ApiRequest): boolean =>
+  query?.['pretty']
+    ? /^(?:1|t|true)$/i.test(query['pretty'])
+    : /^(?:curl|Wget|Mozilla\/5\.0)/.test(headers?.['user-agent'] ?? '');
+
+export function bodyOf(body: unknown, pretty = false): string | Uint8Array {
+  if (typeof body === 'string' || body instanceof Uint8Array) return body;
+  return body === undefined ? '' : goJson(body, pretty);
+}
+
+/** Watchers share events, so each event is printed once. */
+const lines = new WeakMap<object, Buffer>();
+
+function lineOf(event: object): Buffer {
+  let line = lines.get(event);
+  if (!line) lines.set(event, (line = Buffer.from(goJson(event, false))));
+  return line;
+}
+
+/** As encoding/json writes it, with the characters escaped that could end a script. */
+const goJson = (value: unknown, pretty: boolean): string =>
+  `${JSON.stringify(value, null, pretty ? 2 : undefined).replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
+
+export const failure = (code: number, reason: string, message: string): ApiResponse => ({
+  status: code,
+  headers: { 'content-type': 'application/json' },
+  body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code },
+});

@@ -1,0 +1,120 @@
+/** Requests that switch their connection to a WebSocket or to SPDY: exec, attach and port-forward. */
+import { type IncomingMessage, STATUS_CODES } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { createWebSocketStream, WebSocketServer } from 'ws';
+import type { ApiRequest, ApiResponse } from '#engine';
+import { type Backend, bodyOf, failure, UNREAD_BYTES_MAX } from '../answer.ts';
+import { messageOf, requestOf } from '../request.ts';
+import { forwardOverSpdy, forwardOverWebSocket } from './port-forward.ts';
+import { commandOverSpdy, commandOverWebSocket } from './remote-command.ts';
+import { Session } from './session.ts';
+
+/** kubectl port-forward speaks SPDY inside a WebSocket. */
+const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
+const [V4, V5] = ['v4.channel.k8s.io', 'v5.channel.k8s.io'];
+const MESSAGE_BYTES_MAX = 4 << 20;
+/** How long a client has to read the rest of the output. */
+const LINGER_MS = 30_000;
+
+interface Upgrade {
+  readonly action: string;
+  readonly isWebSocket: boolean;
+  readonly protocol: string;
+}
+
+/** For the server's `upgrade` event. */
+export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer, backend: Backend): void {
+  socket.on('error', () => socket.destroy()).unshift(head);
+  const caller = backend.identify(incoming);
+  if (!caller.allowed) return refuse(socket, failure(403, 'Forbidden', `forbidden: ${caller.why}`));
+  const request = withPlainOptions(requestOf(incoming));
+  const wanted = negotiate(incoming, request.path);
+  if (typeof wanted === 'string') return refuse(socket, failure(400, 'BadRequest', wanted));
+  const { certificate } = caller;
+  const sent = backend.clients.send(
+    { ...messageOf(request), ...(certificate && { certificate }) },
+    (part) => {
+      if (socket.writableLength > UNREAD_BYTES_MAX) socket.destroy();
+      else if (part.type === 'response') refuse(socket, part.response);
+      else if (part.type === 'opened')
+        (wanted.isWebSocket ? toWebSocket : toSpdy)(socket, session, wanted, incoming);
+      else if (part.type === 'closed') setTimeout(() => socket.destroy(), LINGER_MS).unref();
+      else if (part.type !== 'event') session.deliver(part);
+    },
+  );
+  const session = new Session(request.query ?? {}, sent.write);
+  socket.once('close', sent.gone);
+}
+
+/** The protocol that both sides know, or why there's none. */
+function negotiate({ headers }: IncomingMessage, path: string): Upgrade | string {
+  const [, action] =
+    /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)$/.exec(path) ?? [];
+  if (!action) return 'only exec, attach and portforward can upgrade a connection';
+  const isWebSocket = headers.upgrade?.toLowerCase() === 'websocket';
+  const [overWebSocket, overSpdy] =
+    action === 'portforward' ? [[TUNNEL, V4], ['portforward.k8s.io']] : [[V5, V4], [V4]];
+  const known = isWebSocket ? overWebSocket : overSpdy;
+  const offered = String(
+    headers[isWebSocket ? 'sec-websocket-protocol' : 'x-stream-protocol-version'] ?? '',
+  ).split(/, */);
+  const protocol = offered.find((each) => known.includes(each));
+  if (protocol) return { action, isWebSocket, protocol };
+  return `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${known.join(' ')}]`;
+}
+
+/** Clients write `true`, `True` or `1`, and some repeat `ports` instead of using commas. */
+function withPlainOptions(request: ApiRequest): ApiRequest {
+  const query = { ...request.query };
+  for (const name of ['stdin', 'stdout', 'stderr', 'tty'])
+    query[name] = String(!/^(?:0|false)$/i.test(query[name] ?? '0'));
+  const ports = request.repeatedQuery?.['ports']?.join();
+  return { ...request, query: { ...query, ...(ports && { ports }) } };
+}
+
+function toWebSocket(
+  socket: Duplex,
+  session: Session,
+  { action, protocol }: Upgrade,
+  incoming: IncomingMessage,
+): void {
+  const server = new WebSocketServer({
+    noServer: true,
+    maxPayload: MESSAGE_BYTES_MAX,
+    handleProtocols: () => protocol,
+  });
+  server.handleUpgrade(incoming, socket, Buffer.alloc(0), (webSocket) => {
+    webSocket.on('error', () => socket.destroy());
+    if (protocol === TUNNEL)
+      forwardOverSpdy(
+        createWebSocketStream(webSocket).on('error', () => socket.destroy()),
+        session,
+      );
+    else if (action === 'portforward') forwardOverWebSocket(webSocket, session);
+    else commandOverWebSocket(webSocket, session, action === 'attach');
+  });
+}
+
+function toSpdy(socket: Duplex, session: Session, { action, protocol }: Upgrade): void {
+  socket.write(
+    headOf(101, ['Connection: Upgrade', 'Upgrade: SPDY/3.1', `X-Stream-Protocol-Version: ${protocol}`]),
+  );
+  if (action === 'portforward') forwardOverSpdy(socket, session);
+  else commandOverSpdy(socket, session, action === 'attach');
+}
+
+function refuse(socket: Duplex, { status, headers, body }: ApiResponse): void {
+  const content = bodyOf(body);
+  const length = Buffer.byteLength(content);
+  socket.write(
+    headOf(status, [
+      'Connection: close',
+      `Content-Type: ${headers['content-type']}`,
+      `Content-Length: ${length}`,
+    ]),
+  );
+  socket.end(content, () => socket.destroy());
+}
+
+const headOf = (status: number, headers: readonly string[]): string =>
+  [`HTTP/1.1 ${status} ${STATUS_CODES[status]}`, ...headers, '', ''].join('\r\n');

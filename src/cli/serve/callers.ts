@@ -1,0 +1,47 @@
+/** Who is calling: the subject of the client's certificate, or the user of a static token. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { TLSSocket } from 'node:tls';
+import type { ClientCertificate, IdentifyCaller } from '../../bridge/caller.ts';
+import { decodedText } from '../../bridge/decoded-text.ts';
+import { UserError } from '../user-error.ts';
+
+/** Users by the hash of their token, so the time of a lookup says nothing about a token. */
+export type StaticTokens = ReadonlyMap<string, ClientCertificate>;
+
+const hashOf = (token: string): string => createHash('sha256').update(token).digest('hex');
+
+/** Reads kube-apiserver's --token-auth-file. */
+export function readTokenFile(path: string): StaticTokens {
+  const tokens = new Map<string, ClientCertificate>();
+  for (const [index, line] of decodedText(readFileSync(path)).split('\n').entries()) {
+    if (line.trim() === '') continue;
+    const [token, commonName, uid, ...groups] = line.trim().replaceAll('"', '').split(',');
+    if (!token || !commonName || uid === undefined)
+      throw new UserError(`${path}:${index + 1}: A line must look like token,user,uid,"group1,group2".`);
+    tokens.set(hashOf(token), { commonName, organizations: groups.filter(Boolean) });
+  }
+  return tokens;
+}
+
+/** The API server checks all other tokens itself, and a request without credentials is anonymous. */
+export function tlsCallers(tokens: StaticTokens = new Map()): IdentifyCaller {
+  const subjects = new WeakMap<object, ClientCertificate | undefined>();
+  return (request) => {
+    const connection = ('stream' in request && request.stream.session) || request.socket;
+    if (!subjects.has(connection)) subjects.set(connection, subjectOf(request.socket as TLSSocket));
+    const subject = subjects.get(connection);
+    const [, token] = /^bearer (\S+)/i.exec(request.headers.authorization ?? '') ?? [];
+    const isTrusted = subject && !subject.issuer;
+    const certificate = (!isTrusted && token && tokens.get(hashOf(token))) || subject;
+    return { allowed: true, ...(certificate && { certificate }) };
+  };
+}
+
+function subjectOf(socket: TLSSocket): ClientCertificate | undefined {
+  const { subject, valid_to: validTo } = socket.getPeerCertificate?.() ?? {};
+  const commonName = [subject?.CN ?? []].flat().at(-1);
+  if (!commonName) return undefined;
+  if (!socket.authorized) return { commonName, organizations: [], issuer: 'an unknown authority' };
+  return { commonName, organizations: [subject.O ?? []].flat(), notAfter: new Date(validTo).toISOString() };
+}

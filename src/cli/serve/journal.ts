@@ -1,0 +1,173 @@
+/**
+ * The file in which `--data` saves a cluster. Each line is a CRC-32 and a JSON record: first a header, then one record for
+ * each write to etcd. docs/decisions/093-saved-clusters.md gives the reasons.
+ */
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  fdatasync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  renameSync,
+} from 'node:fs';
+import { dirname } from 'node:path';
+import { promisify } from 'node:util';
+import { crc32 } from 'node:zlib';
+import type { SavedState, SavedWrite } from '../../engine/cluster/standalone/saved-state.ts';
+import { UserError } from '../user-error.ts';
+
+const FORMAT = 'one-pod journal';
+const VERSION = 1;
+/** The file is rewritten without its old records when it has doubled, and has grown by at least this much. */
+const GROWTH_BYTES_MIN = 8 << 20;
+
+export interface SavedCluster extends SavedState {
+  /** The nodes that have a kubelet. */
+  readonly kubelets: readonly string[];
+}
+
+interface Header extends Omit<SavedCluster, 'writes'> {
+  readonly format: string;
+  readonly version: number;
+}
+
+const checksumOf = (json: string): string => crc32(json).toString(16).padStart(8, '0');
+
+function lineOf(record: Header | SavedWrite): string {
+  const json = JSON.stringify(record);
+  return `${checksumOf(json)} ${json}\n`;
+}
+
+/** A last line without a newline was cut off by a crash. No client has been told about that write, so it's dropped. */
+function* recordsIn(path: string): Generator<unknown> {
+  const bytes = readFileSync(path);
+  for (let start = 0, number = 1; ; number++) {
+    const end = bytes.indexOf('\n', start);
+    if (end < 0) return;
+    const line = bytes.toString('utf8', start, end).trimEnd();
+    if (line.slice(0, 8) !== checksumOf(line.slice(9)))
+      throw new UserError(
+        `Line ${number} of ${path} is damaged. Restore the file from a backup, or use another folder.`,
+      );
+    yield JSON.parse(line.slice(9));
+    start = end + 1;
+  }
+}
+
+/** Undefined if there's no such file. Throws a UserError if it can't be used. */
+export function readJournal(path: string): SavedCluster | undefined {
+  if (!existsSync(path)) return undefined;
+  const records = recordsIn(path);
+  const header = records.next().value as Header | undefined;
+  if (header?.format !== FORMAT) throw new UserError(`${path} isn't a saved cluster. Use another folder.`);
+  if (header.version !== VERSION)
+    throw new UserError(
+      `${path} has format version ${header.version}, but this one-pod only reads version ${VERSION}. Update one-pod.`,
+    );
+  const contents = new Contents({ revision: header.revision, writes: [] });
+  for (const write of records) contents.apply(write as SavedWrite);
+  return { kubelets: header.kubelets, revision: contents.revision, writes: [...contents.writes.values()] };
+}
+
+/** What the writes so far add up to. */
+class Contents {
+  revision: number;
+  readonly writes: Map<string, SavedWrite>;
+
+  constructor({ revision, writes }: SavedState) {
+    this.revision = revision;
+    this.writes = new Map(writes.map((write) => [write.key, write]));
+  }
+
+  apply(write: SavedWrite): void {
+    this.revision = Math.max(this.revision, write.revision);
+    if (write.object) this.writes.set(write.key, write);
+    else this.writes.delete(write.key);
+  }
+}
+
+export class Journal {
+  readonly #path: string;
+  readonly #kubelets: readonly string[];
+  readonly #contents: Contents;
+  readonly #failed: (error: Error) => void;
+  #file: number;
+  #bytesUntilRewrite = 0;
+  /** Once it has rejected, it always does: after a failed write, nothing more is acknowledged. */
+  #synced: Promise<void> = Promise.resolve();
+  #isSyncQueued = false;
+  #error: unknown;
+
+  /** Replaces the file with this cluster. `failed` is called if a later write can't be saved. */
+  constructor(path: string, cluster: SavedCluster, failed: (error: Error) => void) {
+    this.#path = path;
+    this.#kubelets = cluster.kubelets;
+    this.#contents = new Contents(cluster);
+    this.#failed = failed;
+    this.#file = this.#rewrite();
+  }
+
+  /** When this returns, the write survives a kill. After `saved`, it also survives a power failure. */
+  append(write: SavedWrite): void {
+    if (this.#error) return;
+    try {
+      const line = lineOf(write);
+      appendFileSync(this.#file, line);
+      this.#contents.apply(write);
+      this.#bytesUntilRewrite -= line.length;
+    } catch (error) {
+      this.#error = error;
+    }
+    // All writes that arrive during one sync share the next one.
+    if (this.#isSyncQueued) return;
+    this.#isSyncQueued = true;
+    this.#synced = this.#synced.then(() => this.#sync());
+    this.#synced.catch(this.#failed);
+  }
+
+  saved(): Promise<void> {
+    return this.#synced;
+  }
+
+  async close(): Promise<void> {
+    await Promise.allSettled([this.#synced]);
+    closeSync(this.#file);
+  }
+
+  async #sync(): Promise<void> {
+    this.#isSyncQueued = false;
+    if (this.#error) throw this.#error;
+    if (this.#bytesUntilRewrite > 0) return promisify(fdatasync)(this.#file);
+    const old = this.#file;
+    this.#file = this.#rewrite();
+    closeSync(old);
+  }
+
+  /** The new file replaces the old one in one step, so a crash leaves one or the other. Returns it, still open. */
+  #rewrite(): number {
+    const { revision, writes } = this.#contents;
+    const header: Header = { format: FORMAT, version: VERSION, revision, kubelets: this.#kubelets };
+    const file = openSync(`${this.#path}.new`, 'w', 0o600);
+    let bytes = 0;
+    for (const record of [header, ...writes.values()]) {
+      const line = lineOf(record);
+      appendFileSync(file, line);
+      bytes += line.length;
+    }
+    fsyncSync(file);
+    renameSync(`${this.#path}.new`, this.#path);
+    syncFolder(dirname(this.#path));
+    this.#bytesUntilRewrite = Math.max(bytes, GROWTH_BYTES_MIN);
+    return file;
+  }
+}
+
+function syncFolder(path: string): void {
+  // Windows can't sync a folder.
+  if (process.platform === 'win32') return;
+  const folder = openSync(path, 'r');
+  fsyncSync(folder);
+  closeSync(folder);
+}

@@ -1,0 +1,103 @@
+/** Puts `one-pod serve` together: the cluster, its journal, the certificates, and the HTTPS server. */
+import { hkdfSync, randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import { answer, type Backend } from '../../bridge/answer.ts';
+import { upgrade } from '../../bridge/streams/upgrade.ts';
+import { clockThatReads } from '../../bridge/wall-clock.ts';
+import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
+import { firstState } from '../../engine/cluster/standalone/saved-state.ts';
+import { startStandalone } from '../../engine/cluster/standalone/standalone.ts';
+import { type Micros, micros, seconds } from '../../engine/sim/time.ts';
+import {
+  authorityIn,
+  clientCertificate,
+  createAuthority,
+  type KeyPair,
+  LOOPBACK_NAMES,
+  serverCertificate,
+} from '../server/certificates.ts';
+import { type Limits, listen } from '../server/listen.ts';
+import { readTokenFile, tlsCallers } from './callers.ts';
+import { Journal, readJournal, type SavedCluster } from './journal.ts';
+import { kubeconfigText, writeKubeconfig } from './kubeconfig.ts';
+import type { ServeOptions } from './options.ts';
+import { systemTime } from './system-clock.ts';
+
+export interface Surroundings {
+  /** Gets errors that the server survives. */
+  report(error: unknown): void;
+  /** Called if the disk refuses a write. From then on, no write is acknowledged. */
+  cannotSave(error: Error): void;
+  readonly limits?: Partial<Limits>;
+}
+
+export interface RunningServer {
+  readonly url: string;
+  close(): Promise<void>;
+}
+
+/** The components start in virtual time. They begin this much earlier, so they don't get ahead of the system's clock. */
+const START_UP = seconds(2);
+
+/** As kubeadm calls it. */
+const CA_NAME = 'kubernetes';
+
+const randomSeed = (): number => randomInt(2 ** 32);
+
+/** Resolves when the server listens and the kubeconfig is written. */
+export async function startServer(options: ServeOptions, surroundings: Surroundings): Promise<RunningServer> {
+  const { host, port, data, tokenFile } = options;
+  const { report, limits = {} } = surroundings;
+  const identify = tlsCallers(tokenFile ? readTokenFile(tokenFile) : undefined);
+  const authority = await (data ? authorityIn(data, CA_NAME) : createAuthority(CA_NAME));
+  const own = await serverCertificate(authority, [...LOOPBACK_NAMES, host, ...options.names]);
+  const administrator = await clientCertificate(authority, 'kubernetes-admin', ['system:masters']);
+  const { clients, journal } = await startCluster(options, authority, surroundings);
+  const backend: Backend = {
+    clients,
+    identify,
+    ...(journal && { saved: () => journal.saved() }),
+  };
+  // A certificate that's missing or not valid doesn't end the handshake: the client may have a token.
+  const tls = { ...own, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
+  const listener = await listen({ host, port, tls, limits, onError: report }, (request, response) =>
+    answer(request, response, backend),
+  );
+  listener.server.on('upgrade', (request, socket, head) => upgrade(request, socket, head, backend));
+  writeKubeconfig(options.kubeconfig, kubeconfigText(listener.url, authority, administrator));
+  return {
+    url: listener.url,
+    async close() {
+      await Promise.all([clients.close(), listener.close()]);
+      await journal?.close();
+    },
+  };
+}
+
+async function startCluster(options: ServeOptions, authority: KeyPair, { report, cannotSave }: Surroundings) {
+  const { data, without, disabledAdmissionPlugins } = options;
+  const time = systemTime();
+  const now = micros(Math.max(0, time() - START_UP));
+  const path = data && join(data, 'cluster.journal');
+  const state = (path && readJournal(path)) || (await newCluster(options, now));
+  const journal = path ? new Journal(path, state, cannotSave) : undefined;
+  const clients = await startStandalone({
+    seed: randomSeed(),
+    now,
+    wallClock: () => clockThatReads(time),
+    state,
+    tokenKey: [...new Uint8Array(hkdfSync('sha256', authority.key, '', 'service account tokens', 32))],
+    kubelets: without.includes('nodes') ? [] : state.kubelets,
+    scheduler: !without.includes('scheduler'),
+    controllers: !without.includes('controllers'),
+    disabledAdmissionPlugins,
+    written: (write) => journal?.append(write),
+    failed: report,
+  });
+  return { clients, journal };
+}
+
+async function newCluster({ nodes, without }: ServeOptions, now: Micros): Promise<SavedCluster> {
+  const all = without.includes('nodes') ? [] : nodeOptions(nodes);
+  return { ...(await firstState(all, randomSeed(), now)), kubelets: all.map(({ name }) => name) };
+}

@@ -1,0 +1,16 @@
+/** The system's time, on the engine's scale. */
+import { EPOCH_SECONDS, type Micros, millis } from '../../engine/sim/time.ts';
+
+/**
+ * Returns a function that reads the time. It never goes backward, even if the system's clock does, and it catches up
+ * after the machine has been asleep. The engine's time begins at EPOCH_SECONDS, so it's never earlier than that.
+ */
+export function systemTime(): () => Micros {
+  let offsetMs = 0;
+  return () => {
+    const system = Date.now() - EPOCH_SECONDS * 1_000;
+    const monotonic = performance.now();
+    offsetMs = Math.max(offsetMs, system - monotonic);
+    return millis(monotonic + offsetMs);
+  };
+}

@@ -1,0 +1,33 @@
+/** Keeps a cluster that runs for weeks from filling the memory with its past. */
+import type { Etcd } from '../../etcd/etcd.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { seconds } from '../../sim/time.ts';
+import type { SavedState } from './saved-state.ts';
+
+/** kube-apiserver's --etcd-compaction-interval. */
+const COMPACTION_PERIOD = seconds(300);
+/** Our etcd keeps its history in memory, so it's compacted early after this many writes. */
+const COMPACTION_WRITES = 10_000;
+
+/** Compacts etcd up to the revision of the round before, and drops the requests that a replay would need. */
+export async function forgetThePast(sim: Simulation, etcd: Etcd): Promise<never> {
+  let last = { revision: etcd.revision, at: sim.now };
+  for (;;) {
+    await sim.sleep('1s');
+    sim.injections.length = 0;
+    if (sim.now - last.at < COMPACTION_PERIOD && etcd.revision - last.revision < COMPACTION_WRITES) continue;
+    if (last.revision > etcd.compactedRevision) await etcd.compact(last.revision);
+    last = { revision: etcd.revision, at: sim.now };
+  }
+}
+
+/** Leases aren't saved. As in a real etcd, an Event gets its whole time to live again after a restart. */
+export async function expireSavedEvents(sim: Simulation, etcd: Etcd, { writes }: SavedState): Promise<void> {
+  await sim.sleep('1h');
+  for (const { key, revision } of writes)
+    if (key.startsWith('/registry/events/'))
+      await etcd.txn({
+        compare: [{ key, target: 'mod', result: '=', value: revision }],
+        success: [{ type: 'delete', key }],
+      });
+}

@@ -1,0 +1,134 @@
+/**
+ * The cluster of `one-pod serve`. It has the same components as a `Cluster`, but it starts from saved objects at any
+ * time, can leave components out, and keeps no trace.
+ */
+import { ApiClient } from '../../api/client.ts';
+import type { Node } from '../../api/core-v1.ts';
+import { createAdmissionChain } from '../../apiserver/admission/chain.ts';
+import type { ApiServer } from '../../apiserver/api-server.ts';
+import { Containerd } from '../../containerd/containerd.ts';
+import { Registry } from '../../containerd/registry.ts';
+import { ControllerManager } from '../../controllers/controller-manager.ts';
+import { Etcd } from '../../etcd/etcd.ts';
+import { Kubelet } from '../../kubelet/kubelet.ts';
+import { Scheduler } from '../../scheduler/scheduler.ts';
+import { Simulation } from '../../sim/simulation.ts';
+import type { Micros } from '../../sim/time.ts';
+import { Trace } from '../../trace/trace.ts';
+import { Network } from '../../wire/connection.ts';
+import { OutsideClients, type ServeOptions } from '../../wire/outside-clients.ts';
+import { serviceNetwork } from '../service-network.ts';
+import { expireSavedEvents, forgetThePast } from './housekeeping.ts';
+import {
+  ALL_KEYS,
+  openBuiltInKinds,
+  restoredServer,
+  type SavedState,
+  type SavedWrite,
+  savedWrite,
+} from './saved-state.ts';
+
+export interface StandaloneOptions extends Pick<ServeOptions, 'wallClock'> {
+  /** Use a new one for each start, or UIDs repeat. */
+  readonly seed: number;
+  readonly now: Micros;
+  readonly state: SavedState;
+  /** Signs the tokens of service accounts. */
+  readonly tokenKey: readonly number[];
+  /** The nodes that have a kubelet, as long as their Node exists. */
+  readonly kubelets: readonly string[];
+  readonly scheduler: boolean;
+  readonly controllers: boolean;
+  readonly disabledAdmissionPlugins: readonly string[];
+  /** Called with each write, before any client learns about it. */
+  written(write: SavedWrite): void;
+  /** Called with an error that has stopped one of the cluster's processes. */
+  failed(error: unknown): void;
+}
+
+interface Parts {
+  readonly sim: Simulation;
+  readonly trace: Trace;
+  readonly server: ApiServer;
+  connect(name: string, user: string, groups?: readonly string[]): ApiClient;
+}
+
+export async function startStandalone(options: StandaloneOptions): Promise<OutsideClients> {
+  const sim = new Simulation({ seed: options.seed });
+  const clients = await sim.call('start-up', async () => {
+    await sim.sleep(options.now);
+    return new OutsideClients(sim, await startComponents(sim, options), options);
+  });
+  // The simulation reports a failure to the calls that are waiting, so one call always waits.
+  const listenForFailure = (): void =>
+    void sim
+      .call('the cluster', () => sim.block('a failure', () => {}))
+      .catch((error: unknown) => {
+        options.failed(error);
+        listenForFailure();
+      });
+  listenForFailure();
+  void clients.ended.then(() => sim.letGo());
+  return clients;
+}
+
+async function startComponents(sim: Simulation, options: StandaloneOptions): Promise<Network> {
+  const { state } = options;
+  const trace = new Trace(sim);
+  trace.paused = true;
+  const etcd = new Etcd(sim, trace);
+  const plugins = options.disabledAdmissionPlugins.map((name) => ({
+    name,
+    handles: () => false,
+    validate() {},
+  }));
+  const server = await restoredServer(state, {
+    sim,
+    trace,
+    etcd,
+    admission: createAdmissionChain({ plugins }),
+  });
+  server.tokens.key = options.tokenKey;
+  const network = new Network(sim, trace, server);
+  sim.shared.set('services', () => serviceNetwork(sim, network));
+  const connect: Parts['connect'] = (name, commonName, organizations = []) =>
+    new ApiClient(network.opened(name, { commonName, organizations }), name);
+
+  const controllers = options.controllers ? new ControllerManager({ sim, connect }) : undefined;
+  const tellControllers = ({ key, object }: SavedWrite): void =>
+    controllers?.written(key.split('/')[2] ?? '', object);
+  followWrites(etcd, server, (write) => {
+    options.written(write);
+    tellControllers(write);
+  });
+  openBuiltInKinds(server);
+  state.writes.forEach(tellControllers);
+  if (options.scheduler)
+    await new Scheduler({ sim, trace, client: connect('kube-scheduler', 'system:kube-scheduler') }).start();
+  await startKubelets(options.kubelets, { sim, trace, server, connect });
+  sim.spawn('compaction', () => forgetThePast(sim, etcd));
+  sim.spawn('expiry of saved Events', () => expireSavedEvents(sim, etcd, state));
+  return network;
+}
+
+function followWrites(etcd: Etcd, { sim, storage }: ApiServer, take: (write: SavedWrite) => void): void {
+  const { responses } = etcd.watch(ALL_KEYS);
+  sim.spawn('writes to etcd', async () => {
+    for (let response = await responses.receive(); response; response = await responses.receive())
+      for (const { kv } of response.events) take(savedWrite(kv, storage));
+  });
+}
+
+async function startKubelets(
+  names: readonly string[],
+  { sim, trace, server, connect }: Parts,
+): Promise<void> {
+  const registry = new Registry();
+  for (const nodeName of names) {
+    const podCidr = server.lookup<Node>('', 'nodes', '', nodeName)?.spec.podCIDR;
+    if (!podCidr) continue;
+    const runtime = new Containerd({ sim, trace, nodeName, podCidr, registry, images: [] });
+    const client = connect(`kubelet/${nodeName}`, `system:node:${nodeName}`, ['system:nodes']);
+    await new Kubelet({ sim, trace, client, nodeName, runtime }).start();
+  }
+}

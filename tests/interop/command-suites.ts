@@ -1,0 +1,96 @@
+/** Runs kubectl's own command tests (test/cmd) from Kubernetes' source, in Go's module cache or $KUBERNETES_SOURCE. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import type { RunningApiServer } from './real-api-server.ts';
+import { pathOf } from './real-programs.ts';
+
+export const source =
+  process.env['KUBERNETES_SOURCE'] ?? join(homedir(), 'go/pkg/mod/k8s.io/kubernetes@v1.36.4');
+
+/** As in Kubernetes' own test run. Both API servers take these flags. */
+export const serverFlags = [
+  `--token-auth-file=${source}/hack/testdata/auth-tokens.csv`,
+  '--disable-admission-plugins=ServiceAccount,DefaultStorageClass,DefaultTolerationSeconds,StorageObjectInUseProtection',
+];
+
+/** A suite that prints nothing for this long is waiting for a controller. */
+const SILENCE_MS = 60_000;
+
+export interface Suite {
+  readonly name: string;
+  /** Whether it gives kubectl the address of another host. */
+  readonly usesInternet: boolean;
+}
+
+/** The suites that Kubernetes' own test run calls. There are none if the source isn't there. */
+export function commandSuites(): Suite[] {
+  const folder = join(source, 'test/cmd');
+  if (!existsSync(folder)) return [];
+  const text = readdirSync(folder)
+    .map((file) => readFileSync(join(folder, file), 'utf8'))
+    .join('\n');
+  const functions = text.split(/^(?:function )?(?=run_\w+ ?\(\))/m);
+  return [...text.matchAll(/^ +record_command (run_\w+)$/gm)].map(([, name = '']) => {
+    const body = functions.find((each) => new RegExp(`^${name}\\b`).test(each)) ?? '';
+    return { name, usesInternet: /-f https:|--server=[\w-]+\.\w/.test(body) };
+  });
+}
+
+export interface SuiteResult {
+  readonly passed: boolean;
+  /** How many of its checks succeeded. */
+  readonly checks: number;
+  readonly output: string;
+}
+
+/** Stops the server afterward. */
+export async function runSuite(name: string, server: RunningApiServer): Promise<SuiteResult> {
+  const cwd = workspaceIn(server.folder);
+  const env = {
+    PATH: process.env['PATH'],
+    TERM: 'xterm',
+    HOME: cwd,
+    TMPDIR: cwd,
+    SECURE_API_PORT: new URL(server.url).port,
+  };
+  const script = join(import.meta.dirname, 'command-suite.sh');
+  // In a process group of its own, because suites leave programs running in the background.
+  const child = spawn('bash', [script, name], {
+    cwd,
+    env,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  const silence = setTimeout(() => child.kill('SIGKILL'), SILENCE_MS);
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text) => {
+      output += text;
+      silence.refresh();
+    });
+  const [code] = await once(child, 'exit');
+  killGroup(child.pid as number);
+  await server.stop();
+  clearTimeout(silence);
+  return { passed: code === 0, checks: output.split('Successful').length - 1, output };
+}
+
+/** The suites write into their current folder, and the module cache is read-only. */
+function workspaceIn(parent: string): string {
+  const folder = join(parent, 'kubernetes');
+  mkdirSync(join(folder, '_output/bin'), { recursive: true });
+  for (const entry of readdirSync(source)) symlinkSync(join(source, entry), join(folder, entry));
+  symlinkSync(pathOf('kubectl') as string, join(folder, '_output/bin/kubectl'));
+  return folder;
+}
+
+function killGroup(pid: number): void {
+  try {
+    process.kill(-pid, 'SIGKILL');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+  }
+}

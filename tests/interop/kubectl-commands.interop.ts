@@ -1,0 +1,29 @@
+/** Each of kubectl's own test suites that passes on a real API server without controllers or nodes must pass on ours. */
+import { expect, test } from 'vitest';
+import { commandSuites, runSuite, serverFlags, source } from './command-suites.ts';
+import { startOurApiServer } from './our-api-server.ts';
+import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
+import { needs } from './real-programs.ts';
+
+const suites = commandSuites();
+
+if (suites.length === 0)
+  test("kubectl's command tests", ({ skip }) => skip(`Couldn't find Kubernetes' source in ${source}.`));
+
+for (const { name, usesInternet } of suites)
+  test.concurrent(name, async (context) => {
+    needs(context, ...API_SERVER_PROGRAMS);
+    if (usesInternet) context.skip('It names a host on the internet.');
+    const ours = await runSuite(
+      name,
+      await startOurApiServer([...serverFlags, '--without=scheduler,controllers,nodes']),
+    );
+    if (ours.passed) return;
+    const real = await runSuite(name, await startRealApiServer(serverFlags));
+    expect(real.passed, `It only passes on the real API server:\n${ours.output.slice(-3_000)}`).toBe(false);
+    expect(
+      ours.checks,
+      `The real API server gets further:\n${ours.output.slice(-3_000)}`,
+    ).toBeGreaterThanOrEqual(real.checks);
+    context.skip(`It also fails on the real API server, after ${real.checks} checks.`);
+  });

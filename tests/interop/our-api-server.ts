@@ -1,0 +1,26 @@
+/** `one-pod serve` in a process of its own, as a user starts it. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { RunningApiServer } from './real-api-server.ts';
+import { type RunningProgram, start } from './real-programs.ts';
+
+export const ONE_POD = join(import.meta.dirname, '../../src/cli/main.ts');
+
+export async function startOurApiServer(
+  flags: readonly string[] = [],
+  folder = mkdtempSync(join(tmpdir(), 'one-pod-serve-')),
+): Promise<RunningApiServer & { readonly program: RunningProgram }> {
+  const program = start(process.execPath, [ONE_POD, 'serve', '--port=0', `--data=${folder}`, ...flags]);
+  const [, url = ''] = await program.printed(/listening on (\S+)\n/);
+  return {
+    url,
+    folder,
+    kubeconfig: join(folder, 'one-pod.kubeconfig'),
+    program,
+    async stop() {
+      await program.stop();
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
