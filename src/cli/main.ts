@@ -13,6 +13,14 @@ const commands: Readonly<Record<string, Command>> = {
     summary: "Run the book's cluster as an API server for your own kubectl",
     load: () => import('./serve/command.ts'),
   },
+  webhook: {
+    summary: "Serve a program's admission hooks to a real cluster",
+    load: () => import('./webhook/command.ts'),
+  },
+  extender: {
+    summary: "Serve a program's scheduler plugins to a real kube-scheduler",
+    load: () => import('./extender/command.ts'),
+  },
   trace: {
     summary: 'Run a program, and print what happened in its cluster',
     load: () => import('./trace/command.ts'),
@@ -38,6 +46,10 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<numb
   if (!command) {
     console.error(`one-pod: There's no command "${name}".\n\n${help}`);
     return 2;
+  }
+  if (process.versions.node.localeCompare('22.18', 'en', { numeric: true }) < 0) {
+    console.error(`one-pod needs Node.js 22.18 or later, but this is ${process.versions.node}.`);
+    return 1;
   }
   try {
     return await (await command.load()).run(args);

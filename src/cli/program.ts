@@ -6,7 +6,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { type Cluster, host } from '#engine';
+import { type Cluster, type ClusterOptions, host } from '#engine';
 import { decodedText } from '../bridge/decoded-text.ts';
 import { cellErrorFrom } from '../programs/errors.ts';
 import { readSource } from '../programs/link.ts';
@@ -17,8 +17,16 @@ export interface ProgramRun {
   readonly exports: Readonly<Record<string, unknown>>;
   /** In the order the program created them. */
   readonly clusters: readonly Cluster[];
+  /** What the program passed to each of them. */
+  readonly options: readonly ClusterOptions[];
   /** Why the program didn't get to its end, with the file and line. */
   readonly failure?: UserError;
+}
+
+export interface ProgramFile {
+  /** Relative to the current folder. */
+  readonly file: string;
+  readonly source: string;
 }
 
 /** Marks the URLs of the program's own files. */
@@ -30,11 +38,15 @@ export async function runProgram(file: string): Promise<ProgramRun> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new UserError(`There's no file ${file}.`);
   loadAsInTheBook();
   const clusters: Cluster[] = [];
-  host.clusterCreated = (cluster) => void clusters.push(cluster);
+  const options: ClusterOptions[] = [];
+  host.clusterCreated = (cluster, given = {}) => {
+    clusters.push(cluster);
+    options.push(given);
+  };
   try {
-    return { exports: await import(`${pathToFileURL(realpathSync(file))}${OWN}`), clusters };
+    return { exports: await import(`${pathToFileURL(realpathSync(file))}${OWN}`), clusters, options };
   } catch (cause) {
-    return { exports: {}, clusters, failure: new UserError(describeError(cause), { cause }) };
+    return { exports: {}, clusters, options, failure: new UserError(describeError(cause), { cause }) };
   } finally {
     host.clusterCreated = () => {};
   }
@@ -50,8 +62,8 @@ export function describeError(error: unknown): string {
   return `${place && `${place}: `}${name}: ${message}${hint ? `\n${hint}` : ''}`;
 }
 
-/** The program's files that have been loaded, starting with the main one. Paths are relative to the current folder. */
-export const programFiles = (): { file: string; source: string }[] =>
+/** The program's files that have been loaded, starting with the main one. */
+export const programFiles = (): ProgramFile[] =>
   [...modules.values()].map(({ file, source }) => ({ file, source }));
 
 function loadAsInTheBook(): void {

@@ -26,7 +26,7 @@ const limits = { headersMs: 300, requestMs: 400, idleMs: 300 };
 const echo: Handler = (request, response) =>
   readBody(request, 10).then(
     (body) => void response.end(body),
-    ({ status }: RequestError) => void response.writeHead(status).end(),
+    ({ status }: RequestError) => void Object.assign(response, { statusCode: status }).end(),
   );
 
 async function start(options: Partial<ListenOptions>, handler = echo) {

@@ -117,7 +117,7 @@ export class Cluster implements Displayable {
       client: this.#client('kube-scheduler', 'system:kube-scheduler'),
     });
     this.#kubelets = nodes.map((node, index) => this.#kubelet(node, index, registry));
-    host.clusterCreated(this);
+    host.clusterCreated(this, options);
   }
 
   /**

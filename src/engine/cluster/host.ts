@@ -3,6 +3,7 @@ import { host as engineHost } from '../sim/host.ts';
 import type { HttpAnswer, HttpRequest } from '../sim/http.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Cluster } from './cluster.ts';
+import type { ClusterOptions } from './options.ts';
 
 /** What the engine needs from the program that runs it, such as a page or Node.js. */
 export interface Host {
@@ -13,7 +14,7 @@ export interface Host {
   /** Receives what `display` shows. */
   output(view: View, text: string): void;
   /** Called for each new Cluster. The page shows the last one. */
-  clusterCreated(cluster: Cluster): void;
+  clusterCreated(cluster: Cluster, options?: ClusterOptions): void;
   /**
    * Called before one of the reader's hooks or plugins runs. If it never returns, the page can say which one it was.
    */

@@ -45,7 +45,7 @@ import {
 import { scheduleOne } from './schedule-one.ts';
 import type { SchedulingContext } from './scheduling-context.ts';
 import type { StatusWriter } from './status-writer.ts';
-import { WatchedObjects } from './watched-resources.ts';
+import { UNFINISHED, WatchedObjects } from './watched-resources.ts';
 import type { NodeChange } from './what-if.ts';
 
 export interface SchedulerOptions extends ReaderPlugins {
@@ -57,9 +57,6 @@ export interface SchedulerOptions extends ReaderPlugins {
   /** The machine it runs on, as its Events say. The recorded one ran on a machine called node-1. */
   readonly hostname?: string;
 }
-
-/** A pod that has finished leaves the watch as if it were deleted. Source: scheduler.go, `newPodInformer`. */
-const UNFINISHED = 'status.phase!=Succeeded,status.phase!=Failed';
 
 export class Scheduler {
   #options: SchedulerOptions;

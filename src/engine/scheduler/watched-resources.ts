@@ -10,6 +10,9 @@ import type { ClusterEvent, EventResource } from '../plugin-api/scheduling/clust
 import type { ListedResource } from '../plugin-api/scheduling/framework.ts';
 import type { Simulation } from '../sim/simulation.ts';
 
+/** A pod that has finished leaves the watch as if it were deleted. Source: scheduler.go, `newPodInformer`. */
+export const UNFINISHED = 'status.phase!=Succeeded,status.phase!=Failed';
+
 interface WatchedResource {
   readonly resource: ListedResource;
   readonly root: string;
@@ -26,7 +29,7 @@ const watched = (root: string, resources: Readonly<Partial<Record<ListedResource
     }),
   );
 
-const watchedResources: readonly WatchedResource[] = [
+export const watchedResources: readonly WatchedResource[] = [
   ...watched('/api/v1', {
     namespaces: '',
     services: '',

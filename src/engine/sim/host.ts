@@ -33,7 +33,7 @@ export const host = {
   seed: 1,
   macrotask: nextMacrotask,
   output: (_view: unknown, text: string): void => console.log(text),
-  clusterCreated: (_cluster: unknown): void => {},
+  clusterCreated: (_cluster: unknown, _options?: unknown): void => {},
   entering: (_name: string): void => {},
   readerError: (_name: string, _error: unknown): void => {},
   clockMoved: (_now: number): void => {},

@@ -1,0 +1,12 @@
+# The image for `one-pod webhook --image` and `one-pod extender --image`. See docs/cli.md.
+FROM node:24-slim AS build
+WORKDIR /source
+COPY . .
+RUN npm ci && npm pack && mkdir /package && tar -xzf one-pod-*.tgz -C /package --strip-components=1
+
+FROM node:24-slim
+COPY --from=build /package /opt/one-pod
+# The manifests mount your program at /app/program. If it imports packages, install them in /app.
+WORKDIR /app
+USER 1000
+ENTRYPOINT ["node", "/opt/one-pod/lib/one-pod.js"]

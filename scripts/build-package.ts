@@ -1,0 +1,67 @@
+/** Builds the npm package: the engine, its types, and the `one-pod` command, with the libraries they use. */
+import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { type Plugin, rolldown } from 'rolldown';
+import { noticeOf, packagesOf } from '../src/book/third-party-notices.ts';
+import { nameEmitCalls } from './emit-calls.ts';
+import { engineDeclarations } from './engine-declarations.ts';
+import { onlyTypeStripping } from './only-type-stripping.ts';
+
+const root = resolve(import.meta.dirname, '..');
+
+/** Fills the folder, which it empties first. */
+export async function buildPackage(folder: string): Promise<void> {
+  await rm(folder, { recursive: true, force: true });
+  const bundle = await rolldown({
+    input: { index: join(root, 'src/engine/index.ts'), 'one-pod': join(root, 'src/cli/main.ts') },
+    platform: 'node',
+    resolve: { mainFields: ['module', 'main'] },
+    // ws uses these native packages if they're installed.
+    external: ['bufferutil', 'utf-8-validate'],
+    plugins: [nameEmitCalls(root), onlyTypeStripping, threadScripts, onlyKubeconfigReader],
+    logLevel: 'warn',
+  });
+  const { output } = await bundle.write({ dir: folder, minify: true, comments: false });
+  await chmod(join(folder, 'one-pod.js'), 0o755);
+  const modules = output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+  const files = {
+    'package.json': JSON.stringify({ type: 'module', imports: { '#engine': './index.js' } }),
+    'third-party-notices.txt': packagesOf(modules)
+      .map(noticeOf)
+      .join(`\n\n${'-'.repeat(80)}\n\n`),
+    ...engineDeclarations(),
+  };
+  for (const [path, text] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), text);
+  }
+}
+
+/** Of @kubernetes/client-node, we only use the kubeconfig reader. These imports are for its API clients, and weigh 700 kB. */
+const unusedImports = /^import \{[^}]*\} from '(?:undici|\.\/gen\/index\.js|\.\/middleware\.js)';$/gm;
+
+const onlyKubeconfigReader: Plugin = {
+  name: 'only-kubeconfig-reader',
+  transform: {
+    filter: { id: /client-node.dist.config\.js$/ },
+    handler: (code) => code.replace(unusedImports, ''),
+  },
+};
+
+const scriptUrl = /new URL\('(\.[^']+\.ts)', import\.meta\.url\)/g;
+
+/** Bundles the scripts of worker threads, which the code names with a URL instead of an import. */
+const threadScripts: Plugin = {
+  name: 'thread-scripts',
+  transform: {
+    filter: { code: 'import.meta.url' },
+    handler(code, importer) {
+      return code.replace(scriptUrl, (_, path: string) => {
+        const id = join(dirname(importer), path);
+        const fileName = `${basename(dirname(id))}-${basename(id, '.ts')}.js`;
+        this.emitFile({ type: 'chunk', id, fileName });
+        return `new URL('./${fileName}', import.meta.url)`;
+      });
+    },
+  },
+};

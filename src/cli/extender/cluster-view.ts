@@ -1,0 +1,121 @@
+/**
+ * The extender's own view of the cluster. kube-scheduler doesn't tell an extender which Pods are on a node, so the
+ * extender watches them, and keeps them in the same cache as the book's scheduler.
+ */
+import { EventEmitter, once } from 'node:events';
+import type { KubeObject, ListedResource, Node, Pod, ReadonlyPod } from '#engine';
+import { objectKey } from '../../engine/api/object.ts';
+import { SchedulerCache } from '../../engine/scheduler/cache.ts';
+import { UNFINISHED, watchedResources } from '../../engine/scheduler/watched-resources.ts';
+import { RequestError } from '../server/body.ts';
+import { UserError } from '../user-error.ts';
+import type { Connection } from './connection.ts';
+import { type Collection, Reflector } from './reflector.ts';
+
+/** How far our watches may be behind the scheduler's. */
+const WATCH_LAG_MS = 100;
+/** How long a binding may take before we go on without it. */
+const BINDING_MS = 1_000;
+
+export class ClusterView {
+  readonly cache = new SchedulerCache();
+  /** Undefined if there's no cluster to watch. */
+  connection: Connection | undefined;
+  readonly #reflectors = new Map<ListedResource, Pick<Reflector<KubeObject>, 'store' | 'connected'>>();
+  readonly #nominated = new Map<string, readonly ReadonlyPod[]>();
+  readonly #changes = new EventEmitter();
+
+  /** @param everything also the other resources that a plugin can look up with its handle */
+  async watch(connection: Connection, everything: boolean): Promise<void> {
+    this.connection = connection;
+    const start = async <T extends KubeObject>(
+      resource: ListedResource,
+      collection: Collection<T>,
+    ): Promise<void> => {
+      const reflector = new Reflector(connection, collection);
+      this.#reflectors.set(resource, reflector);
+      await reflector.start().catch((error: Error) => {
+        // An older cluster doesn't have all of the other resources.
+        if (!collection.changed && error instanceof RequestError && error.status === 404) return;
+        throw new UserError(
+          `Couldn't list ${resource} at ${connection.server}: ${error.message || String(error)}`,
+        );
+      });
+    };
+    // Nodes come first, because the cache looks through all Pods for each new node.
+    await start<Node>('nodes', { path: '/api/v1/nodes', changed: this.#nodeChanged });
+    await start<Pod>('pods', {
+      path: '/api/v1/pods',
+      query: { fieldSelector: UNFINISHED },
+      changed: this.#podChanged,
+    });
+    if (everything)
+      await Promise.all(
+        watchedResources.map(({ resource, root }) => start(resource, { path: `${root}/${resource}` })),
+      );
+  }
+
+  /** Without a cluster to watch, the nodes in a request are all we know. */
+  useNodes(nodes: readonly Node[]): void {
+    for (const name of this.cache.updateSnapshot().names) this.cache.removeNode(name);
+    for (const node of nodes) this.cache.addNode(node);
+  }
+
+  get upToDate(): boolean {
+    return [...this.#reflectors.values()].every(({ connected }) => connected);
+  }
+
+  store(resource: ListedResource): ReadonlyMap<string, KubeObject> | undefined {
+    return this.#reflectors.get(resource)?.store;
+  }
+
+  readonly nominatedPods = (nodeName: string): readonly ReadonlyPod[] => this.#nominated.get(nodeName) ?? [];
+
+  /**
+   * The scheduler goes on to the next Pod while it's still binding the last one. A plugin in the book already sees that
+   * Pod on its node, so we wait until we do, too.
+   */
+  async untilPlaced(pod: ReadonlyPod): Promise<void> {
+    const stored = (): Pod | undefined => {
+      const found = this.store('pods')?.get(objectKey(pod)) as Pod | undefined;
+      return found?.metadata.uid === pod.metadata.uid ? found : undefined;
+    };
+    const isWaiting = (found?: Pod): boolean => !!found && !found.spec.nodeName && !nominatedNodeOf(found);
+    await this.#until(() => stored() !== undefined, WATCH_LAG_MS);
+    await this.#until(() => !isWaiting(stored()), BINDING_MS);
+  }
+
+  /** The scheduler may hear of a new node before we do. */
+  untilKnown(nodeNames: readonly string[]): Promise<void> {
+    const nodes = this.store('nodes');
+    return this.#until(() => nodeNames.every((name) => nodes?.has(name)), WATCH_LAG_MS);
+  }
+
+  async #until(holds: () => boolean, ms: number): Promise<void> {
+    if (!this.connection || holds()) return;
+    const signal = AbortSignal.timeout(ms);
+    while (!signal.aborted && !holds()) await once(this.#changes, 'change', { signal }).catch(() => {});
+  }
+
+  readonly #nodeChanged = (before: Node | undefined, after: Node | undefined): void => {
+    if (after) this.cache.updateNode(after);
+    else this.cache.removeNode(before?.metadata.name ?? '');
+    this.#changes.emit('change');
+  };
+
+  readonly #podChanged = (before: Pod | undefined, after: Pod | undefined): void => {
+    if (before) this.cache.removePod(before);
+    if (after?.spec.nodeName) this.cache.addPod(after);
+    const [was, is] = [nominatedNodeOf(before), nominatedNodeOf(after)];
+    if (was)
+      this.#nominated.set(
+        was,
+        this.nominatedPods(was).filter((pod) => pod !== before),
+      );
+    if (is && after) this.#nominated.set(is, [...this.nominatedPods(is), after]);
+    this.#changes.emit('change');
+  };
+}
+
+const nominatedNodeOf = (pod: Pod | undefined): string | undefined =>
+  pod?.spec.nodeName ? undefined : pod?.status?.nominatedNodeName;

@@ -1,0 +1,123 @@
+/** `one-pod extender`: serves a program's scheduler plugins to a real kube-scheduler. */
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { delimiter, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { oneFile } from '../arguments.ts';
+import { addressFlags, addressHelp, addressOf } from '../service/address.ts';
+import { log } from '../service/log.ts';
+import { installationOf, installFlags, installHelp, toYaml } from '../service/manifests.ts';
+import { ProgramThread } from '../service/program-thread.ts';
+import { type Answer, type Route, runService } from '../service/service.ts';
+import { losses, PORT, schedulerConfiguration, TIMEOUT_SECONDS } from './configuration.ts';
+import type { Credentials } from './connection.ts';
+import { SCHEDULER_IMAGE, schedulerManifests } from './manifests.ts';
+import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './thread.ts';
+
+const help = `Usage: one-pod extender FILE [OPTIONS] > scheduler.yaml
+
+Serves the scheduler plugins in a program as an extender, and prints the
+configuration for a kube-scheduler that calls it. The log goes to standard error.
+
+Options:
+  --kubeconfig FILE   the cluster to watch (default: the one that kubectl uses)
+  --manifests         print manifests that run that kube-scheduler in the cluster
+  --scheduler-image IMAGE
+                      its image (default: ${SCHEDULER_IMAGE})
+${addressHelp(PORT)}
+${installHelp}
+  --quiet             serve without printing the configuration`;
+
+/** Enough for 5,000 whole nodes of 13 kB each. */
+const BODY_BYTES_MAX = 64 * 1024 * 1024;
+/** A little less than the scheduler waits, so that it gets our answer. */
+const TIMEOUT_MS = TIMEOUT_SECONDS * 1_000 - 200;
+
+type Thread = ProgramThread<PluginCall, Answer>;
+
+export async function run(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      ...addressFlags,
+      ...installFlags,
+      kubeconfig: { type: 'string' },
+      manifests: { type: 'boolean' },
+      'scheduler-image': { type: 'string', default: SCHEDULER_IMAGE },
+      quiet: { type: 'boolean' },
+      help: { type: 'boolean', short: 'h' },
+    },
+  });
+  if (values.help) {
+    console.log(help);
+    return 0;
+  }
+  const { image, 'scheduler-image': schedulerImage } = values;
+  const file = oneFile(positionals);
+  const installation = installationOf(file, values);
+  const credentials = image ? undefined : findCredentials(values.kubeconfig);
+  const options: PluginOptions = { file, credentials, timeoutMs: TIMEOUT_MS };
+  const thread: Thread = new ProgramThread(new URL('./thread.ts', import.meta.url), options);
+  const plugins = await thread.start<PluginProgram>();
+  const watches = Boolean(image || credentials);
+  const lost = losses(plugins, watches);
+  const comments = [`This scheduler only places Pods with schedulerName: ${installation.name}.`, ...lost];
+  if (image) {
+    process.stdout.write(
+      toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, { image })),
+    );
+    return 0;
+  }
+  const address = await addressOf(values, { port: PORT, tlsOnLoopback: Boolean(values.manifests) });
+  for (const loss of lost) log('warn', loss);
+  await runService({
+    name: 'extender',
+    address,
+    routes: new Map((['filter', 'prioritize'] as const).map((verb) => [`/${verb}`, verbRoute(verb, thread)])),
+    bodyBytesMax: BODY_BYTES_MAX,
+    isReady: () => isReady(thread),
+    failed: thread.failed,
+    instructions(url) {
+      if (values.quiet) return '';
+      const endpoint = { url, ca: address.tls?.ca, watches };
+      if (values.manifests)
+        return toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, endpoint));
+      const kubeconfig = credentials === 'in-cluster' ? undefined : credentials?.[0];
+      return toYaml(comments, [schedulerConfiguration(plugins, installation.name, endpoint, kubeconfig)]);
+    },
+  });
+  return 0;
+}
+
+/** Looks where kubectl does. */
+function findCredentials(flag: string | undefined): Credentials | undefined {
+  if (flag) return [resolve(flag)];
+  const { KUBECONFIG, KUBERNETES_SERVICE_HOST } = process.env;
+  const files = (KUBECONFIG || join(homedir(), '.kube/config'))
+    .split(delimiter)
+    .filter((file) => existsSync(file));
+  if (files.length > 0) return files.map((file) => resolve(file));
+  return KUBERNETES_SERVICE_HOST && !KUBECONFIG ? 'in-cluster' : undefined;
+}
+
+const verbRoute =
+  (verb: VerbCall['verb'], thread: Thread): Route =>
+  async (body) => {
+    const outcome = await thread.call({ verb, body }, TIMEOUT_MS);
+    if ('output' in outcome) return outcome.output;
+    const { error } = outcome;
+    // A filter's error ends up in the Pod's events, but only with status 200. A list of scores has no place for one.
+    return {
+      status: verb === 'filter' ? 200 : 500,
+      json: JSON.stringify({ Error: error }),
+      result: 'failed',
+      details: { error },
+    };
+  };
+
+async function isReady(thread: Thread): Promise<boolean> {
+  if (!thread.ready) return false;
+  const outcome = await thread.call('ready', TIMEOUT_MS);
+  return 'output' in outcome && outcome.output.result === 'ok';
+}

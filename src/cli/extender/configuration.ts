@@ -1,0 +1,58 @@
+/** The configuration for a kube-scheduler that calls the extender, and what gets lost compared to the book. */
+import { base64 } from '../service/manifests.ts';
+import type { PluginSettings } from './plugins.ts';
+
+export const PORT = 8888;
+
+/** kube-scheduler's default for an extender. */
+export const TIMEOUT_SECONDS = 5;
+
+export interface Endpoint {
+  readonly url: string;
+  /** As PEM, if the extender uses TLS. */
+  readonly ca?: string | undefined;
+  /** Whether the extender watches the cluster, so that the nodes' names are enough. */
+  readonly watches: boolean;
+}
+
+/** For a second scheduler, which only places the Pods that ask for it. In a Pod, it doesn't need a kubeconfig. */
+export function schedulerConfiguration(
+  { filters, weight, replaces }: PluginSettings,
+  schedulerName: string,
+  { url, ca, watches }: Endpoint,
+  kubeconfig?: string,
+): object {
+  const disabled = replaces.map((name) => ({ name }));
+  return {
+    apiVersion: 'kubescheduler.config.k8s.io/v1',
+    kind: 'KubeSchedulerConfiguration',
+    ...(kubeconfig && { clientConnection: { kubeconfig } }),
+    leaderElection: { leaderElect: false },
+    profiles: [{ schedulerName, ...(disabled.length > 0 && { plugins: { multiPoint: { disabled } } }) }],
+    extenders: [
+      {
+        urlPrefix: url,
+        ...(filters && { filterVerb: 'filter' }),
+        ...(weight > 0 && { prioritizeVerb: 'prioritize', weight }),
+        nodeCacheCapable: watches,
+        httpTimeout: `${TIMEOUT_SECONDS}s`,
+        ...(ca && { enableHTTPS: true, tlsConfig: { caData: base64(ca) } }),
+      },
+    ],
+  };
+}
+
+/** How these plugins will behave differently than in the book. */
+export function losses({ filters, weight, configured }: PluginSettings, watches: boolean): string[] {
+  return [
+    !watches && "There's no kubeconfig, so your plugins won't see any Pods on the nodes. Add --kubeconfig.",
+    weight > 0 &&
+      "Scores of 0 to 100 are rounded to an extender's 0 to 10, so small differences get lost: 85 and 94 both become 9.",
+    weight > 0 && 'If scoring fails, kube-scheduler places the Pod without your scores.',
+    filters &&
+      "Preemption doesn't ask your filter, so it won't make room on a node that your filter rejects.",
+    filters && 'In a cluster with more than 100 nodes, your filter may only be asked about some of them.',
+    configured &&
+      "From the program's scheduler configuration, only the settings for your own plugins are used.",
+  ].filter((loss) => loss !== false);
+}

@@ -1,0 +1,37 @@
+/** Reads what kube-scheduler sends an extender. Source: k8s.io/kube-scheduler/extender/v1, `ExtenderArgs`. */
+import type { Node, Pod } from '#engine';
+import { deepFreeze } from '../../engine/api/object.ts';
+import { RequestError } from '../server/body.ts';
+import { isObject, isStringList, type JsonObject, parseObject } from '../service/json.ts';
+
+export interface Args {
+  readonly pod: Pod;
+  readonly nodeNames: readonly string[];
+  /** The same nodes as objects, if the extender isn't configured as `nodeCacheCapable`. */
+  readonly nodes?: readonly Node[];
+}
+
+/** Throws a RequestError. Like Go, it ignores the case of the three fields' names. */
+export function readArgs(body: string): Args {
+  const fields = new Map(
+    Object.entries(parseObject(body)).map(([name, value]) => [name.toLowerCase(), value]),
+  );
+  const [sent, nodeNames, list] = ['pod', 'nodenames', 'nodes'].map((name) => fields.get(name));
+  if (!hasName(sent) || !isObject(sent['spec']))
+    throw new RequestError(400, 'The body needs a Pod with a name and a spec.');
+  const pod = typed<Pod>('Pod', sent);
+  const items = isObject(list) ? (list['items'] ?? []) : undefined;
+  if (Array.isArray(items) && items.every(hasName)) {
+    const nodes = items.map((item) => typed<Node>('Node', item));
+    return { pod, nodes, nodeNames: nodes.map(({ metadata }) => metadata.name ?? '') };
+  }
+  if (isStringList(nodeNames)) return { pod, nodeNames };
+  throw new RequestError(400, 'The body needs NodeNames, or Nodes with a list of items.');
+}
+
+const hasName = (value: unknown): value is JsonObject =>
+  isObject(value) && isObject(value['metadata']) && typeof value['metadata']['name'] === 'string';
+
+/** The scheduler's copies don't say what kind of object they are. */
+const typed = <T>(kind: string, object: JsonObject): T =>
+  deepFreeze({ kind, apiVersion: 'v1', ...object }) as T;

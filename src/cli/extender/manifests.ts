@@ -1,0 +1,107 @@
+/**
+ * The manifests that run a second kube-scheduler in the cluster. That also works on managed clusters, where you can't
+ * configure the default one.
+ */
+import {
+  clusterWideName,
+  deployment,
+  type Installation,
+  mountedProgram,
+  ownNamespace,
+  securityContext,
+  toYaml,
+} from '../service/manifests.ts';
+import { type Endpoint, PORT, schedulerConfiguration } from './configuration.ts';
+import type { PluginProgram } from './thread.ts';
+
+export const SCHEDULER_IMAGE = 'registry.k8s.io/kube-scheduler:v1.36.4';
+
+const SIDECAR: Endpoint = { url: `http://127.0.0.1:${PORT}`, watches: true };
+
+/** There's no memory limit, because both programs need more in a larger cluster. */
+const resources = { requests: { cpu: '100m', memory: '128Mi' } };
+
+/** @param extender where it runs outside the cluster, or the image that runs it in the scheduler's Pod */
+export function schedulerManifests(
+  plugins: PluginProgram,
+  installation: Installation,
+  schedulerImage: string,
+  extender: Endpoint | { readonly image: string },
+): object[] {
+  const { name } = installation;
+  const sidecar = 'image' in extender ? sidecarOf(plugins, installation, extender.image) : undefined;
+  const configuration = schedulerConfiguration(plugins, name, 'image' in extender ? SIDECAR : extender);
+  const configMaps = [
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: installation,
+      data: { 'config.yaml': toYaml([], [configuration]) },
+    },
+    ...(sidecar ? [sidecar.configMap] : []),
+  ];
+  const probe = (path: string) => ({ httpGet: { scheme: 'HTTPS', port: 10259, path }, timeoutSeconds: 15 });
+  const pod = {
+    serviceAccountName: name,
+    ...(sidecar && { initContainers: [sidecar.container] }),
+    containers: [
+      {
+        name: 'kube-scheduler',
+        image: schedulerImage,
+        command: ['kube-scheduler', '--config=/config/config.yaml'],
+        readinessProbe: probe('/readyz'),
+        livenessProbe: { ...probe('/livez'), failureThreshold: 8 },
+        resources,
+        securityContext,
+        volumeMounts: [{ name: 'config', mountPath: '/config', readOnly: true }],
+      },
+    ],
+    volumes: [{ name: 'config', configMap: { name } }, ...(sidecar ? [sidecar.volume] : [])],
+  };
+  return [
+    ...ownNamespace(installation),
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: installation },
+    binding(installation, 'system:kube-scheduler'),
+    binding(installation, 'system:volume-scheduler'),
+    binding(installation, 'extension-apiserver-authentication-reader', 'kube-system'),
+    ...configMaps,
+    // Without leader election, the old scheduler has to stop before the new one starts.
+    deployment(installation, { replicas: 1, strategy: { type: 'Recreate' } }, pod, configMaps),
+  ];
+}
+
+/** The scheduler only starts once this sidecar is ready. Otherwise, it would place Pods without the extender's scores. */
+function sidecarOf({ files }: PluginProgram, installation: Installation, image: string) {
+  const { configMap, volume, mount, entry } = mountedProgram(installation, files);
+  // The kubelet can't reach the Pod's loopback address with httpGet.
+  const probe = (path: string) => ({
+    exec: {
+      command: ['node', '-e', `fetch('${SIDECAR.url}${path}').then(({ ok }) => process.exit(ok ? 0 : 1))`],
+    },
+    timeoutSeconds: 10,
+  });
+  const container = {
+    name: 'extender',
+    image,
+    args: ['extender', entry, '--quiet'],
+    restartPolicy: 'Always',
+    startupProbe: { ...probe('/readyz'), periodSeconds: 5, failureThreshold: 120 },
+    livenessProbe: { ...probe('/healthz'), periodSeconds: 30 },
+    resources,
+    securityContext,
+    volumeMounts: [mount],
+  };
+  return { configMap, volume, container };
+}
+
+/** Gives the service account a ClusterRole, or a Role from a namespace. */
+function binding(installation: Installation, role: string, namespace?: string): object {
+  const kind = namespace ? 'Role' : 'ClusterRole';
+  return {
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: `${kind}Binding`,
+    metadata: { name: `${clusterWideName(installation)}:${role}`, namespace },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind, name: role },
+    subjects: [{ kind: 'ServiceAccount', ...installation }],
+  };
+}

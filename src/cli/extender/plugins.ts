@@ -1,0 +1,139 @@
+/** Finds the scheduler plugins in a program, and sets them up as the book's scheduler does. */
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ApiClient, type ClusterOptions, type Handle, type PluginOrFactory, parseDuration } from '#engine';
+import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
+import { loadConfigurationText } from '../../engine/scheduler/configuration/configuration-text.ts';
+import { defaultReferences } from '../../engine/scheduler/configuration/plugin-sets.ts';
+import { type ExtensionPoint, points } from '../../engine/scheduler/extension-points.ts';
+import { countAnew } from '../../engine/scheduler/fast-path/tallies.ts';
+import { Framework } from '../../engine/scheduler/framework-runtime.ts';
+import { makeProfiles } from '../../engine/scheduler/profile.ts';
+import { Simulation } from '../../engine/sim/simulation.ts';
+import type { ProgramRun } from '../program.ts';
+import { RequestError } from '../server/body.ts';
+import { isObject } from '../service/json.ts';
+import { UserError } from '../user-error.ts';
+import type { ClusterView } from './cluster-view.ts';
+
+type SchedulerOptions = NonNullable<ClusterOptions['scheduler']>;
+
+/** What kube-scheduler's configuration has to say about the plugins. */
+export interface PluginSettings {
+  readonly filters: boolean;
+  /** The sum of the scoring plugins' weights. It's 0 if none scores. */
+  readonly weight: number;
+  /** The built-in plugins with the same names. */
+  readonly replaces: readonly string[];
+  /** Whether the program has a scheduler configuration of its own. */
+  readonly configured: boolean;
+  /** Only a factory gets a handle, with which it can look up more than nodes and Pods. */
+  readonly usesHandle: boolean;
+}
+
+const servedPoints: readonly ExtensionPoint[] = ['preFilter', 'filter', 'preScore', 'score'];
+
+/** Throws a UserError if the program has no plugins, or they use other extension points. */
+export function pluginsIn(
+  program: ProgramRun,
+  file: string,
+  view: ClusterView,
+): { framework: Framework; settings: PluginSettings } {
+  const options = schedulerOptionsIn(program);
+  const { config } = options;
+  const configuration =
+    typeof config === 'string' ? loadConfigurationText(config) : loadConfiguration(config);
+  const framework = new Framework(new Simulation(), [], view.nominatedPods);
+  const profile = makeProfiles(configuration, options, () => handleOn(view, framework)).find(({ plugins }) =>
+    plugins.some(({ builtIn }) => !builtIn),
+  );
+  framework.use(profile?.plugins.filter(({ builtIn }) => !builtIn) ?? [], profile?.order);
+  rejectOtherPoints(framework);
+  const names = framework.plugins.map(({ plugin }) => plugin.name);
+  const settings = {
+    filters: framework.has('preFilter') || framework.has('filter'),
+    weight: framework.pluginsAt('score').reduce((sum, name) => sum + framework.weightOf(name), 0),
+    replaces: names.filter((name) => defaultReferences().some((builtIn) => builtIn.name === name)),
+    configured: config !== undefined,
+    usesHandle: ownPlugins(options).some((plugin) => 'create' in plugin),
+  };
+  if (!settings.filters && settings.weight === 0)
+    throw new UserError(
+      `${file} has no plugin that filters or scores. Export one, or pass it to a cluster: new Cluster({ scheduler: { plugins: [{ plugin: MyPlugin }] } }).`,
+    );
+  return { framework, settings };
+}
+
+const ownPlugins = ({ plugins = [], score = [] }: SchedulerOptions): PluginOrFactory[] =>
+  [...plugins, ...score].map(({ plugin }) => plugin);
+
+/** Those of the last cluster that has plugins, or else the exported plugins. */
+function schedulerOptionsIn({ options, exports }: ProgramRun): SchedulerOptions {
+  const exported = [...new Set(Object.values(exports).flat())].filter(isPlugin);
+  const found = options.findLast(({ scheduler = {} }) => ownPlugins(scheduler).length > 0);
+  return found?.scheduler ?? { plugins: exported.map((plugin) => ({ plugin })) };
+}
+
+const isPlugin = (value: unknown): value is PluginOrFactory =>
+  isObject(value) &&
+  'name' in value &&
+  ['create', ...points.map(([, , method]) => method)].some((method) => typeof value[method] === 'function');
+
+function rejectOtherPoints(framework: Framework): void {
+  const mistakes = framework.plugins.flatMap(({ plugin: { name } }) => {
+    const used = points
+      .filter(
+        ([point, , method]) => !servedPoints.includes(point) && framework.pluginsAt(method).includes(name),
+      )
+      .map(([, type]) => type.replace(/Plugin$/, ''));
+    return used.length > 0 ? [`${name} uses ${new Intl.ListFormat('en').format(used)}.`] : [];
+  });
+  if (mistakes.length > 0)
+    throw new UserError(
+      `${mistakes.join(' ')} This extender can only serve PreFilter, Filter, PreScore, Score and NormalizeScore. Remove the other methods, or build your plugin into kube-scheduler.`,
+    );
+}
+
+function unavailable(what: string): never {
+  throw new Error(`${what} isn't available in an extender.`);
+}
+
+function handleOn(view: ClusterView, framework: Framework): Handle {
+  const { snapshot } = view.cache;
+  return {
+    client: readOnlyClient(view),
+    nodes: () => snapshot.list,
+    node: (name) => snapshot.get(name),
+    nodesWithAffinity: () => snapshot.withAffinity,
+    nodesWithRequiredAntiAffinity: () => snapshot.withRequiredAntiAffinity,
+    tally: (tally) => countAnew(tally, snapshot.list),
+    list: (resource) => [...(view.store(resource)?.values() ?? [])],
+    get: (resource, key) => view.store(resource)?.get(key),
+    sleep: (span) => sleep(parseDuration(span) / 1_000),
+    runFilters: (...args) => framework.runFiltersWithNominatedPods(...args),
+    runAddPod: (...args) => framework.runAddPod(...args),
+    runRemovePod: (...args) => framework.runRemovePod(...args),
+    nominatedPods: view.nominatedPods,
+    volumeBinder: () => unavailable('handle.volumeBinder'),
+    waitingPod: () => unavailable('handle.waitingPod'),
+    isPreempting: () => unavailable('handle.isPreempting'),
+    preempt: () => unavailable('handle.preempt'),
+  };
+}
+
+const readOnlyClient = (view: ClusterView): ApiClient =>
+  new ApiClient(
+    {
+      async roundTrip({ method, path, query = {} }) {
+        if (method !== 'GET' || !view.connection) unavailable(`${method} with handle.client`);
+        try {
+          return { status: 200, headers: {}, body: await json(await view.connection.get(path, query)) };
+        } catch (error) {
+          if (!(error instanceof RequestError)) throw error;
+          return { status: error.status, headers: {}, body: { code: error.status, message: error.message } };
+        }
+      },
+      watch: () => unavailable('handle.client.watch'),
+    },
+    'one-pod-extender',
+  );

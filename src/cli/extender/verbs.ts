@@ -1,0 +1,122 @@
+/** An extender's two verbs, answered by plugins: `filter` runs PreFilter and Filter, and `prioritize` runs the rest. */
+import {
+  CycleState,
+  type ExtenderFilterResult,
+  type HostPriorityList,
+  type NodeInfo,
+  type Pod,
+  Status,
+} from '#engine';
+import { type Framework, MAX_NODE_SCORE } from '../../engine/scheduler/framework-runtime.ts';
+import { UserError } from '../user-error.ts';
+import type { ClusterView } from './cluster-view.ts';
+import type { Args } from './extender-args.ts';
+
+/** Source: k8s.io/kube-scheduler/extender/v1, `MaxExtenderPriority`. */
+const MAX_EXTENDER_PRIORITY = 10;
+
+/** The scheduler's attempt to place one Pod. */
+interface Cycle {
+  readonly pod: Pod;
+  readonly state: CycleState;
+  readonly preFilter: Awaited<ReturnType<Framework['runPreFilter']>>;
+  scored: boolean;
+}
+
+export interface Priorities {
+  readonly list: HostPriorityList;
+  /** How many nodes have the best node's score only because of rounding. */
+  readonly tiedByRounding: number;
+}
+
+/** Both verbs reject with a UserError if a plugin fails. Call one at a time, as a scheduler does. */
+export class Verbs {
+  readonly #framework: Framework;
+  readonly #view: ClusterView;
+  readonly #weight: number;
+  /** The last cycle, unless it left no node for its Pod. */
+  #last: Cycle | undefined;
+
+  /** @param weight the extender's weight in the scheduler's configuration */
+  constructor(framework: Framework, view: ClusterView, weight: number) {
+    this.#framework = framework;
+    this.#view = view;
+    this.#weight = weight;
+  }
+
+  async filter(args: Args): Promise<ExtenderFilterResult> {
+    const cycle = await this.#begin(args);
+    const filter = this.#framework.filtering(args.pod, cycle.state);
+    const passed = new Set<string>();
+    const [failed, unresolvable] = [new Map<string, string>(), new Map<string, string>()];
+    for (const name of args.nodeNames) {
+      const node = this.#view.cache.snapshot.get(name);
+      const answer = refusalByPreFilter(cycle, name) ?? (node ? filter(node) : unknownNode);
+      const status = answer && (await answer);
+      if (!status) passed.add(name);
+      else if (!status.rejected) throw new UserError(status.message);
+      else (status.code === 'Unschedulable' ? failed : unresolvable).set(name, status.message);
+    }
+    if (passed.size > 0) this.#last = cycle;
+    return {
+      ...(args.nodes
+        ? { Nodes: { items: args.nodes.filter(({ metadata }) => passed.has(metadata.name ?? '')) } }
+        : { NodeNames: [...passed] }),
+      FailedNodes: Object.fromEntries(failed),
+      FailedAndUnresolvableNodes: Object.fromEntries(unresolvable),
+    };
+  }
+
+  async prioritize(args: Args): Promise<Priorities> {
+    const { pod, nodeNames } = args;
+    // Score can read what Filter has written for the same Pod.
+    const last = this.#last;
+    const cycle = last && !last.scored && isSamePod(last.pod, pod) ? last : await this.#begin(args);
+    this.#last = { ...cycle, scored: true };
+    const nodes = nodeNames
+      .map((name) => this.#view.cache.snapshot.get(name))
+      .filter((node): node is NodeInfo => node !== undefined);
+    const scores =
+      (await this.#framework.runPreScore(pod, nodes, cycle.state)) ??
+      (await this.#framework.runScore(pod, nodes, cycle.state));
+    if (scores instanceof Status) throw new UserError(scores.message);
+    // The scheduler multiplies by 10 and by the weight again, which restores the book's total except for rounding.
+    const scaled = (total: number): number =>
+      total && Math.round((total * MAX_EXTENDER_PRIORITY) / (MAX_NODE_SCORE * this.#weight));
+    const totals = Array.from(scores.totals);
+    const best = totals.reduce((a, b) => Math.max(a, b), 0);
+    return {
+      list: nodes.map(({ name }, index) => ({ Host: name, Score: scaled(totals[index] ?? 0) })),
+      tiedByRounding: totals.filter((total) => total < best && scaled(total) === scaled(best)).length,
+    };
+  }
+
+  async #begin({ pod, nodes, nodeNames }: Args): Promise<Cycle> {
+    const view = this.#view;
+    const previous = this.#last?.pod;
+    this.#last = undefined;
+    if (previous && !isSamePod(previous, pod)) await view.untilPlaced(previous);
+    if (view.connection) await view.untilKnown(nodeNames);
+    else if (nodes) view.useNodes(nodes);
+    else
+      throw new UserError(
+        'The extender has no kubeconfig, so it needs whole nodes. Set nodeCacheCapable to false.',
+      );
+    const state = new CycleState();
+    const preFilter = await this.#framework.runPreFilter(pod, view.cache.updateSnapshot().list, state);
+    return { pod, state, preFilter, scored: false };
+  }
+}
+
+const unknownNode = Status.unresolvable("node(s) weren't known to the extender");
+
+const isSamePod = ({ metadata: a }: Pod, { metadata: b }: Pod): boolean =>
+  a.uid === b.uid && a.name === b.name;
+
+function refusalByPreFilter(
+  { preFilter: { status, nodeNames, narrowedBy } }: Cycle,
+  node: string,
+): Status | undefined {
+  if (status || !nodeNames || nodeNames.has(node)) return status;
+  return Status.unresolvable(`node(s) didn't satisfy plugin(s) [${narrowedBy.toSorted().join(' ')}]`);
+}

@@ -1,0 +1,88 @@
+/** Where a webhook or an extender listens, how the cluster reaches it, and which certificate it shows. */
+import { readFile } from 'node:fs/promises';
+import { parsePort } from '../arguments.ts';
+import {
+  authorityIn,
+  type KeyPair,
+  LOOPBACK_NAMES,
+  readKeyPair,
+  serverCertificate,
+} from '../server/certificates.ts';
+import { isLoopback } from '../server/listen.ts';
+import { UsageError } from '../user-error.ts';
+
+export const addressFlags = {
+  host: { type: 'string', default: '127.0.0.1' },
+  port: { type: 'string' },
+  url: { type: 'string' },
+  'cert-dir': { type: 'string', default: '.one-pod' },
+  'tls-cert': { type: 'string' },
+  'tls-key': { type: 'string' },
+  'tls-ca': { type: 'string' },
+} as const;
+
+export const addressHelp = (port: number): string => `\
+  --host ADDRESS      the address to listen on (default: 127.0.0.1)
+  --port NUMBER       the port to listen on (default: ${port})
+  --url URL           where the cluster reaches this server, if that's different
+  --cert-dir FOLDER   where to keep the CA (default: .one-pod)
+  --tls-cert FILE     use your own certificate,
+  --tls-key FILE      with its key,
+  --tls-ca FILE       and the CA that signed it`;
+
+type Flags = Readonly<
+  Partial<Record<keyof typeof addressFlags, string>> & Record<'host' | 'cert-dir', string>
+>;
+
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+  /** Without a slash at the end. */
+  readonly url: string | undefined;
+  readonly tls?: {
+    /** What clients have to trust, as PEM. */
+    readonly ca: string;
+    /** The current certificate. The user's files may change, and our own certificates expire. */
+    keyPair(): Promise<KeyPair>;
+  };
+}
+
+export async function addressOf(
+  flags: Flags,
+  defaults: { readonly port: number; readonly tlsOnLoopback: boolean },
+): Promise<Address> {
+  const { host, 'tls-cert': certFile, 'tls-key': keyFile, 'tls-ca': caFile } = flags;
+  if (host === '') throw new UsageError("--host is empty. Give it one of this machine's IP addresses.");
+  const url = flags.url === undefined ? undefined : httpsUrl(flags.url);
+  const port = flags.port === undefined ? defaults.port : parsePort(flags.port);
+  const address = { host, port, url: url?.href.replace(/\/$/, '') };
+  if (certFile || keyFile || caFile) {
+    if (!certFile || !keyFile)
+      throw new UsageError('To use your own certificate, add both --tls-cert and --tls-key.');
+    const ca = await certificatesIn(caFile ?? certFile);
+    return { ...address, tls: { ca, keyPair: () => readKeyPair(certFile, keyFile) } };
+  }
+  if (!defaults.tlsOnLoopback && isLoopback(host) && !url) return address;
+  if (!url && (host === '0.0.0.0' || host === '::'))
+    throw new UsageError(
+      `The TLS certificate needs the address that your cluster uses. Add it with --url, such as https://my-machine:${port}.`,
+    );
+  const authority = await authorityIn(flags['cert-dir']);
+  const names = [url?.hostname.replace(/^\[|\]$/g, '') ?? host, ...LOOPBACK_NAMES];
+  return { ...address, tls: { ca: authority.cert, keyPair: () => serverCertificate(authority, names) } };
+}
+
+function httpsUrl(text: string): URL {
+  const url = URL.parse(text);
+  if (url?.protocol === 'https:' && url.href === url.origin + url.pathname) return url;
+  throw new UsageError(`--url must look like https://HOST:PORT, not "${text}".`);
+}
+
+/** The file may also have a private key, which must not end up in a manifest. */
+async function certificatesIn(file: string): Promise<string> {
+  const found = (await readFile(file, 'utf8')).match(
+    /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g,
+  );
+  if (!found) throw new UsageError(`There's no PEM certificate in ${file}.`);
+  return `${found.join('\n')}\n`;
+}

@@ -1,0 +1,53 @@
+/** The inside of a ProgramThread: runs the user's program, and then answers the server's calls. */
+import { Console } from 'node:console';
+import { parentPort, workerData } from 'node:worker_threads';
+import { host } from '#engine';
+import { describeError, type ProgramRun, runProgram } from '../program.ts';
+import { UserError } from '../user-error.ts';
+import { log } from './log.ts';
+import { type Call, STARTUP, type ThreadData } from './thread-messages.ts';
+
+export interface Answerer<Input> {
+  /** What `ProgramThread.start` resolves with. */
+  readonly description: unknown;
+  answer(input: Input): Promise<unknown>;
+}
+
+export async function answerCalls<Options extends { readonly file: string }, Input>(
+  prepare: (program: ProgramRun, options: Options) => Promise<Answerer<Input>>,
+): Promise<void> {
+  const { options, lastStarted } = workerData as ThreadData<Options>;
+  // The server turns standard output into log entries.
+  globalThis.console = new Console(process.stdout);
+  await reply(STARTUP, async () => {
+    const { description, answer } = await prepare(await runQuietly(options.file), options);
+    parentPort?.on('message', ({ id, input }: Call<Input>) => {
+      lastStarted[0] = id;
+      void reply(id, async () => input && answer(input));
+    });
+    return description;
+  });
+}
+
+/** A program from the book tries its hooks and plugins on a simulated cluster. They're usable even if that fails. */
+async function runQuietly(file: string): Promise<ProgramRun> {
+  const { output } = host;
+  host.output = () => {};
+  const program = await runProgram(file);
+  host.output = output;
+  if (program.failure) {
+    if (program.clusters.length === 0) throw program.failure;
+    log('warn', 'the program failed after it created its simulated cluster', {
+      error: program.failure.message,
+    });
+  }
+  return program;
+}
+
+async function reply(id: number, work: () => Promise<unknown>): Promise<void> {
+  try {
+    parentPort?.postMessage({ id, output: await work() });
+  } catch (error) {
+    parentPort?.postMessage({ id, error: error instanceof UserError ? error.message : describeError(error) });
+  }
+}

@@ -1,0 +1,131 @@
+/** The parts of the manifests that run a webhook or an extender in a cluster. */
+import { createHash } from 'node:crypto';
+import { basename, dirname, relative, resolve, sep } from 'node:path';
+import { stringify } from 'yaml';
+import type { ProgramFile } from '../program.ts';
+import { UsageError, UserError } from '../user-error.ts';
+
+/** The name and namespace of all objects that belong to one webhook or extender. */
+export interface Installation {
+  readonly name: string;
+  readonly namespace: string;
+}
+
+export const installFlags = {
+  name: { type: 'string' },
+  namespace: { type: 'string' },
+  image: { type: 'string' },
+} as const;
+
+export const installHelp = `\
+  --image IMAGE       don't serve; print manifests that run it in the cluster
+  --name NAME         the name in the manifests (default: the file's name)
+  --namespace NAME    an existing namespace to use (default: create one-pod-NAME)`;
+
+/** `kubectl apply` copies an object into an annotation, which can have 256 KiB. */
+const PROGRAM_BYTES_MAX = 250_000;
+const PREFIX = 'one-pod-';
+
+export function installationOf(
+  file: string,
+  flags: { readonly name?: string; readonly namespace?: string },
+): Installation {
+  const words = basename(file)
+    .toLowerCase()
+    .replace(/\.\w+$/, '')
+    .slice(0, 50)
+    .match(/[a-z][a-z\d]*|(?<=[a-z].*)\d+/g);
+  const { name = words?.join('-') ?? 'program', namespace = PREFIX + name } = flags;
+  const rule = 'lowercase letters, digits and hyphens';
+  if (!/^[a-z](?:[a-z\d-]{0,53}[a-z\d])?$/.test(name))
+    throw new UsageError(`--name must start with a letter, and can have up to 55 ${rule}.`);
+  if (!/^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(namespace))
+    throw new UsageError(`--namespace can have up to 63 ${rule}.`);
+  return { name, namespace };
+}
+
+/** For objects without a namespace, which must not replace somebody else's. */
+export const clusterWideName = ({ name }: Installation): string => PREFIX + name;
+
+/** The Namespace, unless it's one of the user's: `kubectl delete -f` would delete everything in it. */
+export const ownNamespace = ({ name, namespace }: Installation): object[] =>
+  namespace === PREFIX + name ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }] : [];
+
+export const labelsOf = ({ name }: Installation): object => ({
+  'app.kubernetes.io/name': name,
+  'app.kubernetes.io/part-of': 'one-pod',
+});
+
+export const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+/** Kubernetes reads YAML 1.1, in which a plain `yes` isn't a string. */
+export function toYaml(comments: readonly string[], objects: readonly object[]): string {
+  const documents = objects.map((object) =>
+    stringify(object, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false }),
+  );
+  return (
+    comments.map((comment) => `# ${comment.replace(/[\s\p{Cc}]+/gu, ' ')}\n`).join('') +
+    documents.join('---\n')
+  );
+}
+
+/** Meets the `restricted` Pod Security level. */
+export const securityContext = {
+  runAsNonRoot: true,
+  runAsUser: 1000,
+  allowPrivilegeEscalation: false,
+  readOnlyRootFilesystem: true,
+  capabilities: { drop: ['ALL'] },
+  seccompProfile: { type: 'RuntimeDefault' },
+};
+
+/** The program as a ConfigMap, so one image can run any program. `entry` is the main file's path in the container. */
+export function mountedProgram({ name, namespace }: Installation, files: readonly ProgramFile[]) {
+  let folder = dirname(resolve(files[0]?.file ?? ''));
+  while (files.some(({ file }) => relative(folder, file).startsWith(`..${sep}`))) folder = dirname(folder);
+  const items = files.map(({ file }, index) => ({
+    key: `${index}-${basename(file).replace(/[^\w.-]/g, '_')}`,
+    path: relative(folder, file).replaceAll(sep, '/'),
+  }));
+  const data = Object.fromEntries(items.map(({ key }, index) => [key, files[index]?.source]));
+  if (Buffer.byteLength(JSON.stringify(data)) > PROGRAM_BYTES_MAX)
+    throw new UserError(
+      `The program's files are too large for the manifests. The limit is ${PROGRAM_BYTES_MAX} bytes.`,
+    );
+  const metadata = { name: `${name}-program`, namespace };
+  return {
+    configMap: { apiVersion: 'v1', kind: 'ConfigMap', metadata, data },
+    volume: { name: 'program', configMap: { name: metadata.name, items } },
+    mount: { name: 'program', mountPath: '/app/program', readOnly: true },
+    entry: `/app/program/${items[0]?.path}`,
+  };
+}
+
+/** @param mounted what the Pods only read when they start. If it changes, they're replaced. */
+export function deployment(
+  installation: Installation,
+  spec: object,
+  podSpec: object,
+  mounted: unknown,
+): object {
+  const labels = labelsOf(installation);
+  const checksum = createHash('sha256').update(JSON.stringify(mounted)).digest('hex').slice(0, 16);
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: installation,
+    spec: {
+      ...spec,
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels, annotations: { 'one-pod/checksum': checksum } },
+        spec: {
+          nodeSelector: { 'kubernetes.io/os': 'linux' },
+          // The control plane may be the only node.
+          tolerations: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }],
+          ...podSpec,
+        },
+      },
+    },
+  };
+}

@@ -1,0 +1,122 @@
+/** What a webhook and an extender have in common: JSON over POST, health checks, metrics, and a log entry per request. */
+import type { Server } from 'node:tls';
+import { Counter, collectDefaultMetrics, Histogram, Registry } from 'prom-client';
+import { RequestError, readBody } from '../server/body.ts';
+import { interrupted, listen, type Request } from '../server/listen.ts';
+import type { Address } from './address.ts';
+import { log } from './log.ts';
+
+export interface Answer {
+  readonly status?: number;
+  readonly json: string;
+  /** For the log and the metrics, such as `allowed`. */
+  readonly result: string;
+  /** For the log. */
+  readonly details: { readonly error?: string | undefined; readonly [field: string]: unknown };
+}
+
+/** Answers a POST. It can reject with a RequestError. */
+export type Route = (body: string) => Promise<Answer>;
+
+export interface Service {
+  readonly name: 'webhook' | 'extender';
+  readonly address: Address;
+  readonly routes: ReadonlyMap<string, Route>;
+  readonly bodyBytesMax: number;
+  isReady(): Promise<boolean>;
+  /** Rejects if the service can't go on. */
+  readonly failed: Promise<never>;
+  /** What to print on standard output, given the URL that the cluster uses. */
+  instructions(url: string): string;
+}
+
+type HttpAnswer = readonly [status: number, body: string, contentType?: string];
+
+const CERTIFICATE_RELOAD_MS = 60_000;
+const BUCKET_SECONDS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
+
+/** Serves until the user interrupts it. */
+export async function runService(service: Service): Promise<void> {
+  const { host, port, url, tls } = service.address;
+  const answer = answering(service);
+  const onError = (error: unknown): void => log('error', 'server error', { error: String(error) });
+  const listener = await listen(
+    { host, port, tls: await tls?.keyPair(), onError },
+    async (request, response) => {
+      const [status, body, type = 'text/plain; charset=utf-8'] = await answer(request);
+      response.statusCode = status;
+      response.setHeader('content-type', type);
+      response.end(body);
+    },
+  );
+  const reloading = setInterval(() => {
+    tls
+      ?.keyPair()
+      .then((keyPair) => (listener.server as Server).setSecureContext(keyPair))
+      .catch(onError);
+  }, CERTIFICATE_RELOAD_MS);
+  try {
+    const stopped = interrupted();
+    await new Promise((written) => process.stdout.write(service.instructions(url ?? listener.url), written));
+    log('info', 'listening', { url: listener.url, paths: [...service.routes.keys()] });
+    await Promise.race([stopped, service.failed]);
+  } finally {
+    clearInterval(reloading);
+    await listener.close();
+  }
+}
+
+function answering({
+  name,
+  routes,
+  bodyBytesMax,
+  isReady,
+}: Service): (request: Request) => Promise<HttpAnswer> {
+  const register = new Registry();
+  collectDefaultMetrics({ register });
+  const requests = new Counter({
+    name: `one_pod_${name}_requests_total`,
+    help: 'Requests, by path and result.',
+    labelNames: ['path', 'result'],
+    registers: [register],
+  });
+  const durations = new Histogram({
+    name: `one_pod_${name}_request_duration_seconds`,
+    help: 'The time it took to answer a request.',
+    labelNames: ['path'],
+    buckets: BUCKET_SECONDS,
+    registers: [register],
+  });
+  return async (request) => {
+    const [path = ''] = (request.url ?? '').split('?');
+    if (path === '/healthz' || path === '/livez') return [200, 'ok'];
+    if (path === '/readyz') return (await isReady()) ? [200, 'ok'] : [503, 'not ready'];
+    if (path === '/metrics') return [200, await register.metrics(), register.contentType];
+    const route = routes.get(path);
+    if (!route) return [404, `Not found. This ${name} serves ${[...routes.keys()].join(', ')}.\n`];
+    if (request.method !== 'POST') return [405, 'Use POST.\n'];
+    const stopTimer = durations.startTimer({ path });
+    const record = (result: string, details: Answer['details']): void => {
+      requests.inc({ path, result });
+      const ms = Math.round(stopTimer() * 10_000) / 10;
+      log(details.error ? 'error' : 'info', 'request', { path, result, ...details, ms });
+    };
+    try {
+      // Web pages can't send this type to another site, so they can't call a server on your machine.
+      if (!/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
+        throw new RequestError(415, 'The Content-Type must be application/json.');
+      const {
+        status = 200,
+        json,
+        result,
+        details,
+      } = await route(String(await readBody(request, bodyBytesMax)));
+      record(result, details);
+      return [status, json, 'application/json'];
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      record('invalid', { error: error.message });
+      return [error.status, `${error.message}\n`];
+    }
+  };
+}

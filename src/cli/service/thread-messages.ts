@@ -1,0 +1,20 @@
+/** What a server and the thread with the user's program send each other. */
+
+export interface ThreadData<Options> {
+  readonly options: Options;
+  /** Shared memory with the id of the last call that the thread has started. It's readable while the thread is stuck. */
+  readonly lastStarted: Float64Array;
+}
+
+/** A call without input only checks that the thread still responds. */
+export interface Call<Input> {
+  readonly id: number;
+  readonly input?: Input;
+}
+
+export type Outcome<Output> = { readonly output: Output } | { readonly error: string };
+
+/** The reply with this id describes the program, or says why it can't be used. */
+export const STARTUP = 0;
+
+export type Reply<Output> = { readonly id: number } & Outcome<Output>;

@@ -1,0 +1,65 @@
+/** `one-pod webhook`: serves a program's admission hooks to a real API server. */
+import { parseArgs } from 'node:util';
+import { oneFile } from '../arguments.ts';
+import { authorityIn } from '../server/certificates.ts';
+import { addressFlags, addressHelp, addressOf } from '../service/address.ts';
+import { installationOf, installFlags, installHelp } from '../service/manifests.ts';
+import { ProgramThread } from '../service/program-thread.ts';
+import { runService } from '../service/service.ts';
+import type { HookOptions, WireResponse } from './hooks.ts';
+import { manifestsForImage, manifestsForUrl, PORT } from './manifests.ts';
+import { reviewRoute } from './review.ts';
+import type { HookCall, HookProgram } from './thread.ts';
+
+const help = `Usage: one-pod webhook FILE [OPTIONS] > webhook.yaml
+
+Serves the admission hooks in a program over HTTPS, and prints the manifests
+that install them. The log goes to standard error.
+
+Options:
+${addressHelp(PORT)}
+${installHelp}
+  --validating        treat exported hooks as validating instead of mutating
+  --quiet             serve without printing the manifests`;
+
+/** A review has the old and the new object, and the API server allows 3 MiB for each. */
+const BODY_BYTES_MAX = 7 * 1024 * 1024;
+
+export async function run(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      ...addressFlags,
+      ...installFlags,
+      validating: { type: 'boolean', default: false },
+      quiet: { type: 'boolean' },
+      help: { type: 'boolean', short: 'h' },
+    },
+  });
+  if (values.help) {
+    console.log(help);
+    return 0;
+  }
+  const options: HookOptions = { file: oneFile(positionals), validating: values.validating };
+  const installation = installationOf(options.file, values);
+  const thread = new ProgramThread<HookCall, WireResponse>(new URL('./thread.ts', import.meta.url), options);
+  const program = await thread.start<HookProgram>();
+  if (values.image) {
+    const authority = await authorityIn(values['cert-dir']);
+    process.stdout.write(await manifestsForImage(program, installation, values.image, authority));
+    return 0;
+  }
+  const address = await addressOf(values, { port: PORT, tlsOnLoopback: true });
+  await runService({
+    name: 'webhook',
+    address,
+    routes: new Map(program.hooks.map((hook) => [hook.path, reviewRoute(hook, thread)])),
+    bodyBytesMax: BODY_BYTES_MAX,
+    isReady: async () => thread.ready,
+    failed: thread.failed,
+    instructions: (url) =>
+      values.quiet ? '' : manifestsForUrl(program.hooks, installation, url, address.tls?.ca ?? ''),
+  });
+  return 0;
+}

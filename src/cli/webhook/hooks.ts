@@ -1,0 +1,126 @@
+/** Finds the hooks in a program, and calls them as the book's API server does. */
+import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
+import { deepFreeze } from '../../engine/api/object.ts';
+import type { ProgramRun } from '../program.ts';
+import { isObject, isStringList } from '../service/json.ts';
+import { UserError } from '../user-error.ts';
+
+type Hook = MutatingHook<KubeObject>;
+
+/** A hook without its code, and with its defaults. */
+export interface HookSettings extends Pick<Hook, 'name' | 'rules'> {
+  readonly mutates: boolean;
+  /** Where the server answers for it. */
+  readonly path: string;
+  readonly failurePolicy: 'Fail' | 'Ignore';
+  readonly timeoutSeconds: number;
+  readonly sideEffects: 'None' | 'NoneOnDryRun';
+  readonly namespaceSelector: Hook['namespaceSelector'];
+  readonly objectSelector: Hook['objectSelector'];
+  readonly reinvocationPolicy: Hook['reinvocationPolicy'];
+}
+
+export interface FoundHook {
+  readonly hook: Hook;
+  readonly settings: HookSettings;
+}
+
+export interface HookOptions {
+  readonly file: string;
+  /** Whether exported hooks are validating ones. Their types are gone when the program runs. */
+  readonly validating: boolean;
+}
+
+/** The `response` of an AdmissionReview, without its uid. */
+export interface WireResponse extends Omit<ReviewResponse, 'patch'> {
+  readonly patch?: string;
+  readonly patchType?: 'JSONPatch';
+}
+
+/** The hooks of the last cluster that has any, or else the exported ones. Throws a UserError if there are none. */
+export function hooksIn(program: ProgramRun, { file, validating }: HookOptions): FoundHook[] {
+  const among = (values: readonly unknown[] = [], mutates: boolean): FoundHook[] =>
+    [...new Set(values)].filter(isHook).map((hook) => ({ hook, settings: settingsOf(hook, mutates) }));
+  const found =
+    program.options
+      .map(({ admission }) => [...among(admission?.mutating, true), ...among(admission?.validating, false)])
+      .findLast((hooks) => hooks.length > 0) ?? among(Object.values(program.exports).flat(), !validating);
+  if (found.length === 0)
+    throw new UserError(
+      `${file} has no hook with a review function. Export one, or pass it to a cluster: new Cluster({ admission: { mutating: [MyHook] } }).`,
+    );
+  const paths = found.map(({ settings }) => settings.path);
+  const twice = found.find(({ settings }, index) => paths.indexOf(settings.path) < index);
+  if (twice)
+    throw new UserError(`There are two hooks called ${twice.hook.name}. Give each hook its own name.`);
+  return found;
+}
+
+const isHook = (value: unknown): value is Hook => isObject(value) && typeof value['review'] === 'function';
+
+function settingsOf(hook: Hook, mutates: boolean): HookSettings {
+  const { name, rules, failurePolicy = 'Fail', timeoutSeconds = 10, sideEffects = 'None' } = hook;
+  const need = (holds: boolean, what: string): void => {
+    if (!holds) throw new UserError(`The hook "${name}" needs ${what}.`);
+  };
+  need(
+    /^[a-z\d-]+(?:\.[a-z\d-]+){2,}$/.test(name),
+    'a lowercase name with three parts, such as add-team.example.com',
+  );
+  need(Array.isArray(rules), "rules, such as [{ operations: ['CREATE'], resources: ['pods'] }]");
+  need(['Fail', 'Ignore'].includes(failurePolicy), "a failurePolicy of 'Fail' or 'Ignore'");
+  need(
+    Number.isInteger(timeoutSeconds) && timeoutSeconds >= 1 && timeoutSeconds <= 30,
+    'timeoutSeconds from 1 to 30',
+  );
+  return {
+    name,
+    rules,
+    mutates,
+    path: `/${mutates ? 'mutate' : 'validate'}/${name}`,
+    failurePolicy,
+    timeoutSeconds,
+    // Kubernetes doesn't accept `Some` or `Unknown` in new configurations, so callHook rejects those dry runs itself.
+    sideEffects: sideEffects === 'None' ? 'None' : 'NoneOnDryRun',
+    namespaceSelector: hook.namespaceSelector,
+    objectSelector: hook.objectSelector,
+    reinvocationPolicy: mutates ? hook.reinvocationPolicy : undefined,
+  };
+}
+
+/** Rejects if the hook throws, or returns something that an API server couldn't read. */
+export async function callHook(
+  { hook, settings }: FoundHook,
+  sent: Partial<AdmissionRequest<KubeObject>>,
+): Promise<WireResponse> {
+  if (sent.dryRun && (hook.sideEffects === 'Some' || hook.sideEffects === 'Unknown'))
+    return { allowed: false, status: { code: 400, message: 'it does not support dry run' } };
+  // Go leaves out empty fields, but in the book a hook always gets them.
+  const userInfo = { username: '', groups: [], ...sent.userInfo };
+  const request = {
+    name: '',
+    namespace: '',
+    object: null,
+    oldObject: null,
+    dryRun: false,
+    ...sent,
+    userInfo,
+  };
+  const response: unknown = await hook.review(deepFreeze(request) as AdmissionRequest<KubeObject>);
+  if (!isResponse(response))
+    throw new UserError(
+      `review returned ${JSON.stringify(response)?.slice(0, 200)}. Return { allowed: true }, or { allowed: false, status: { message: '…' } }. A patch and warnings must be arrays.`,
+    );
+  const { allowed, patch, status, warnings, auditAnnotations } = response;
+  if (!allowed) return { allowed: false, status, warnings, auditAnnotations };
+  if (!settings.mutates || !patch?.length) return { allowed, warnings, auditAnnotations };
+  const encoded = Buffer.from(JSON.stringify(patch)).toString('base64');
+  return { allowed, patchType: 'JSONPatch', patch: encoded, warnings, auditAnnotations };
+}
+
+const isResponse = (value: unknown): value is ReviewResponse =>
+  isObject(value) &&
+  typeof (value['allowed'] ?? false) === 'boolean' &&
+  Array.isArray(value['patch'] ?? []) &&
+  isObject(value['status'] ?? {}) &&
+  isStringList(value['warnings'] ?? []);

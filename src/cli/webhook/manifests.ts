@@ -1,0 +1,157 @@
+/** The manifests that install a webhook. */
+import { type KeyPair, serverCertificate } from '../server/certificates.ts';
+import {
+  base64,
+  clusterWideName,
+  deployment,
+  type Installation,
+  labelsOf,
+  mountedProgram,
+  ownNamespace,
+  securityContext,
+  toYaml,
+} from '../service/manifests.ts';
+import type { HookSettings } from './hooks.ts';
+import type { HookProgram } from './thread.ts';
+
+export const PORT = 9443;
+
+/** For a server that runs outside the cluster. */
+export function manifestsForUrl(
+  hooks: readonly HookSettings[],
+  installation: Installation,
+  url: string,
+  ca: string,
+): string {
+  const exempt = ['kube-system'];
+  return toYaml(
+    [
+      'Install this with kubectl apply -f. Remove it with kubectl delete -f before you stop the server.',
+      exemptNote(exempt),
+    ],
+    configurations(hooks, installation, exempt, (path) => ({ url: url + path, caBundle: base64(ca) })),
+  );
+}
+
+/** For two replicas in the cluster. They run on different nodes if there's more than one. */
+export async function manifestsForImage(
+  { hooks, files }: HookProgram,
+  installation: Installation,
+  image: string,
+  authority: KeyPair,
+): Promise<string> {
+  const { name, namespace } = installation;
+  const metadata = installation;
+  const selector = { matchLabels: labelsOf(installation) };
+  const program = mountedProgram(installation, files);
+  const { cert, key } = await serverCertificate(authority, [`${name}.${namespace}.svc`]);
+  const probe = (path: string) => ({ httpGet: { scheme: 'HTTPS', port: 'https', path }, timeoutSeconds: 5 });
+  const container = {
+    name: 'webhook',
+    image,
+    args: [
+      'webhook',
+      program.entry,
+      '--host=$(POD_IP)',
+      '--tls-cert=/tls/tls.crt',
+      '--tls-key=/tls/tls.key',
+      '--quiet',
+      ...(hooks.some(({ mutates }) => mutates) ? [] : ['--validating']),
+    ],
+    env: [{ name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }],
+    ports: [{ name: 'https', containerPort: PORT }],
+    startupProbe: { ...probe('/readyz'), periodSeconds: 2, failureThreshold: 60 },
+    readinessProbe: probe('/readyz'),
+    livenessProbe: probe('/healthz'),
+    // The Service needs a moment to stop sending requests.
+    lifecycle: { preStop: { sleep: { seconds: 5 } } },
+    resources: { requests: { cpu: '50m', memory: '128Mi' }, limits: { memory: '512Mi' } },
+    securityContext,
+    volumeMounts: [program.mount, { name: 'tls', mountPath: '/tls', readOnly: true }],
+  };
+  const pod = {
+    automountServiceAccountToken: false,
+    topologySpreadConstraints: [
+      {
+        maxSkew: 1,
+        topologyKey: 'kubernetes.io/hostname',
+        whenUnsatisfiable: 'ScheduleAnyway',
+        labelSelector: selector,
+      },
+    ],
+    containers: [container],
+    volumes: [program.volume, { name: 'tls', secret: { secretName: name } }],
+  };
+  const exempt = [...new Set(['kube-system', namespace])];
+  const caBundle = base64(authority.cert);
+  return toYaml(
+    [
+      'Install this with kubectl apply -f. It contains a private key, so keep it out of Git.',
+      'The certificate expires in a year. To renew it, run the same command and apply the result.',
+      exemptNote(exempt),
+    ],
+    [
+      ...ownNamespace(installation),
+      program.configMap,
+      {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata,
+        type: 'kubernetes.io/tls',
+        data: { 'tls.crt': base64(cert), 'tls.key': base64(key) },
+      },
+      deployment(installation, { replicas: 2 }, pod, [program.configMap, caBundle]),
+      {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata,
+        spec: { selector: selector.matchLabels, ports: [{ port: 443, targetPort: 'https' }] },
+      },
+      {
+        apiVersion: 'policy/v1',
+        kind: 'PodDisruptionBudget',
+        metadata,
+        spec: { selector, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' },
+      },
+      ...configurations(hooks, installation, exempt, (path) => ({
+        service: { ...installation, path },
+        caBundle,
+      })),
+    ],
+  );
+}
+
+const exemptNote = (namespaces: readonly string[]): string =>
+  `The hooks skip ${namespaces.join(' and ')}, so Pods can still start there while the webhook is down.`;
+
+function configurations(
+  hooks: readonly HookSettings[],
+  installation: Installation,
+  exempt: readonly string[],
+  clientConfig: (path: string) => object,
+): object[] {
+  const notExempt = { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: exempt };
+  return [true, false]
+    .map((mutating) => ({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: mutating ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
+      metadata: { name: clusterWideName(installation) },
+      webhooks: hooks
+        .filter(({ mutates }) => mutates === mutating)
+        .map(({ mutates: _, path, rules, namespaceSelector, ...settings }) => ({
+          ...settings,
+          admissionReviewVersions: ['v1'],
+          rules: rules.map(({ apiGroups = ['*'], apiVersions = ['*'], ...rule }) => ({
+            apiGroups,
+            apiVersions,
+            ...rule,
+          })),
+          namespaceSelector: {
+            ...namespaceSelector,
+            matchExpressions: [...(namespaceSelector?.matchExpressions ?? []), notExempt],
+          },
+          clientConfig: clientConfig(path),
+        })),
+    }))
+    .filter(({ webhooks }) => webhooks.length > 0);
+}

@@ -1,0 +1,31 @@
+/** The thread that runs the hooks. */
+import { type ProgramFile, programFiles } from '../program.ts';
+import { answerCalls } from '../service/answer-calls.ts';
+import { UserError } from '../user-error.ts';
+import { callHook, type HookOptions, type HookSettings, hooksIn } from './hooks.ts';
+
+export interface HookProgram {
+  readonly hooks: readonly HookSettings[];
+  readonly files: readonly ProgramFile[];
+}
+
+export interface HookCall {
+  readonly path: string;
+  /** An AdmissionReview as JSON. */
+  readonly body: string;
+}
+
+await answerCalls<HookOptions, HookCall>(async (program, options) => {
+  const hooks = hooksIn(program, options);
+  return {
+    description: {
+      hooks: hooks.map(({ settings }) => settings),
+      files: programFiles(),
+    } satisfies HookProgram,
+    async answer({ path, body }) {
+      const found = hooks.find(({ settings }) => settings.path === path);
+      if (!found) throw new UserError(`${options.file} has changed, and no longer has this hook.`);
+      return callHook(found, JSON.parse(body).request);
+    },
+  };
+});
