@@ -11,6 +11,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { otherPortWarning } from '../src/workshop/greeting.ts';
 import { serve } from '../src/workshop/site-server.ts';
 import { UnfinishedBook } from '../src/workshop/unfinished-book.ts';
 import { buildBook } from './build-book.ts';
@@ -32,15 +33,17 @@ if (!book && !existsSync(join(values.folder, 'index.html'))) {
   console.error(`There’s no index.html in ${values.folder}. Run npm run build first.`);
   process.exit(1);
 }
-const { url } = await serve({
+const wanted = Number(values.port);
+const { url, port } = await serve({
   folder: values.folder,
-  port: Number(values.port),
+  port: wanted,
   host: values.host,
   base: values.base,
   isolation: values.isolation,
   strictPort: values['strict-port'],
   ...(book && { beside: book }),
 });
+if (wanted !== 0 && port !== wanted) console.log(`${otherPortWarning(wanted, port)}\n`);
 if (book) {
   console.log(`One Pod is being built. You can open ${url} now: each page shows as soon as it's ready.`);
   const status = await buildBook((message) => book.hear(message));

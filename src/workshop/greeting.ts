@@ -25,6 +25,12 @@ export function greeting(port: number, addresses: readonly string[]): string {
   ].join('\n');
 }
 
+export const otherPortWarning = (wanted: number, port: number): string =>
+  `Port ${wanted} is in use, so this server uses port ${port}.
+Browsers save work separately for each address, so work from port ${wanted} won’t show up here.
+To get it back, stop the program that uses that port, and start this server again.
+The page “Your work” can also move work from one address to another, as a file.`;
+
 /** Two rows of modules a line of text, black on white whatever the terminal's colors are. */
 const qrCode = (text: string): string =>
   renderUnicodeCompact(text, { border: 2 })

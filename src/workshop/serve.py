@@ -304,6 +304,13 @@ def greeting(port, addresses):
     return "\n".join(lines)
 
 
+OTHER_PORT_WARNING = """
+Port {wanted} is in use, so this server uses port {port}.
+Browsers save work separately for each address, so work from port {wanted} won’t show up here.
+To get it back, stop the program that uses that port, and start this server again.
+The page “Your work” can also move work from one address to another, as a file."""
+
+
 def main():
     parser = argparse.ArgumentParser(description="Serves the book to a room.")
     parser.add_argument("--port", type=int, default=4321)
@@ -316,7 +323,10 @@ def main():
     server = listen(options.port)
     if hasattr(sys.stdout, "reconfigure"):
         sys.stdout.reconfigure(encoding="utf-8", errors="replace")
-    print(greeting(server.server_address[1], lan_addresses()), flush=True)
+    port = server.server_address[1]
+    print(greeting(port, lan_addresses()), flush=True)
+    if options.port not in (0, port):
+        print(OTHER_PORT_WARNING.format(wanted=options.port, port=port), flush=True)
     try:
         server.serve_forever()
     except KeyboardInterrupt:

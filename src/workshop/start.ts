@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { greeting } from './greeting.ts';
+import { greeting, otherPortWarning } from './greeting.ts';
 import { lanAddresses } from './lan-addresses.ts';
 import { serve } from './site-server.ts';
 
@@ -14,7 +14,7 @@ const usage = `Serves the book to a room.
 
   node serve.mjs [--port 4321] [--class]
 
-  --port    where to listen; the next free one is taken if it is not free
+  --port    where to listen; if that port is in use, the server takes the next free one
   --class   participants may show you which exercises they have solved (Node 22.13 or later)`;
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -35,15 +35,22 @@ const { port } = await serve({
   ...(lesson && { beside: lesson.requests }),
 });
 console.log(greeting(port, lanAddresses()));
+if (options.port !== 0 && port !== options.port) console.log(`\n${otherPortWarning(options.port, port)}`);
 if (lesson) {
+  lesson.lock.announce(port);
+  // A signal that's handled can't interrupt a write.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.on(signal, () => {
+      lesson.close();
+      process.exit();
+    });
   console.log(`
-The class, for you alone (the address has your key):
+The class view is at this address. It contains your key, so don’t share it:
 
   http://localhost:${port}/class/#key=${lesson.key}
 
-Participants are asked whether they take part when they open the book. What they show you is in
-${lesson.file}
-and nowhere else; “Delete all” on that page empties it.`);
+When people open the book, it asks if they want to take part. Their results are saved in
+${lesson.file}`);
 }
 
 function read(): { port: number; class: boolean } {
@@ -77,6 +84,7 @@ async function openClass() {
   const { openClassOf } = await import('./class/open-class.ts');
   const opened = await openClassOf(here);
   if ('trouble' in opened) {
+    if (opened.hasServer) end(opened.trouble);
     console.log(`${opened.trouble} The book is served without it.\n`);
     return undefined;
   }

@@ -1,5 +1,5 @@
 /** The class view's server: what it is for, and what it does not answer. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -110,7 +110,8 @@ describe('a class', () => {
     expect(await seen()).toMatchObject([{ name: 'Grace' }]);
     expect(await call('DELETE', 'participants', undefined, KEY)).toMatchObject({ status: 204 });
     expect(await seen()).toEqual([]);
-    for (const part of [file, `${file}-wal`]) expect(readFileSync(part, 'latin1')).not.toMatch(/Ada|Grace/);
+    expect(readdirSync(folder).sort()).toEqual(['book', 'class.sqlite']);
+    expect(readFileSync(file, 'latin1')).not.toMatch(/Ada|Grace/);
     expect(await call('PUT', 'solved', { cells: [] }, ada.token)).toMatchObject({ status: 401 });
   });
 

@@ -2,9 +2,11 @@
  * `<one-pod-class>`: the instructor's view of who has solved what. It asks again every second, and draws only what is
  * another. The key comes in the address's hash, and leaves it at once, since this page may be on the wall.
  */
+import { download } from '../../playground/download.ts';
 import type { Participant } from './class-store.ts';
 
 const KEY = 'one-pod.class-key';
+const TROUBLE = 'one-pod-trouble';
 const ASKED_AGAIN_MS = 1_000;
 const api = new URL(import.meta.env.DEV ? '/class/api/' : '../class/api/', import.meta.url);
 
@@ -31,11 +33,10 @@ export class ClassElement extends HTMLElement {
     if (this.#disconnect.signal.aborted) return;
     if (!this.#key || response?.status === 401 || response?.status === 404)
       return this.#stop(response?.status);
-    if (response?.ok) {
-      const text = await response.text();
-      this.#draw(text);
-    } else {
-      this.#say('The server doesn’t answer. This page keeps trying, and shows the last results until then.');
+    const text = response?.ok && (await response.text().catch(() => undefined));
+    if (text) this.#draw(text);
+    if (!text || response?.headers.has(TROUBLE)) {
+      this.#say(`${troubleOf(response)} New results will appear when that’s fixed.`);
       this.#drawn = '';
     }
     this.#timer = setTimeout(() => void this.#follow(), ASKED_AGAIN_MS);
@@ -68,7 +69,8 @@ export class ClassElement extends HTMLElement {
       const row = document.createElement('tr');
       const head = document.createElement('th');
       head.scope = 'row';
-      head.textContent = name || `Participant ${number}`;
+      const isShared = participants.some((other) => other.name === name && other.number !== number);
+      head.textContent = !name ? `Participant ${number}` : isShared ? `${name} (${number})` : name;
       const sum = document.createElement('td');
       sum.textContent = String(cells.size);
       const marks = columns.map(({ dataset, title }) => {
@@ -96,23 +98,21 @@ export class ClassElement extends HTMLElement {
   async #press(target: Element): Promise<void> {
     const action = target.closest('button')?.dataset['action'];
     const confirm = this.#part('confirm');
-    if (action === 'export') await this.#export();
+    if (action === 'export') await this.#download('participants.csv', 'csv');
+    if (action === 'backup') await this.#download('backup', 'sqlite');
     if (action === 'delete') confirm.hidden = false;
     if (action === 'confirm' || action === 'cancel') confirm.hidden = true;
     if (action === 'confirm') {
       const response = await this.#ask('DELETE', 'participants');
       if (response?.ok) this.#draw('[]');
-      else this.#say('The server doesn’t answer, so nothing was deleted.');
+      else this.#say(`${troubleOf(response)} Nothing was deleted.`);
     }
   }
 
-  async #export(): Promise<void> {
-    const response = await this.#ask('GET', 'participants.csv');
-    if (!response?.ok) return this.#say('The server doesn’t answer, so nothing was exported.');
-    const url = URL.createObjectURL(await response.blob());
-    const day = new Date().toISOString().slice(0, 10);
-    Object.assign(document.createElement('a'), { href: url, download: `one-pod-class-${day}.csv` }).click();
-    setTimeout(() => URL.revokeObjectURL(url), 60_000);
+  async #download(path: string, extension: string): Promise<void> {
+    const response = await this.#ask('GET', path);
+    if (response?.ok) download(await response.blob(), 'one-pod-class', extension);
+    else this.#say(`${troubleOf(response)} Nothing was downloaded.`);
   }
 
   #say(words: string): void {
@@ -123,6 +123,9 @@ export class ClassElement extends HTMLElement {
     return this.querySelector(`[data-part="${name}"]`) as HTMLElement;
   }
 }
+
+const troubleOf = (response: Response | undefined): string =>
+  decodeURIComponent(response?.headers.get(TROUBLE) ?? 'The server doesn’t answer.');
 
 function keyOfAddress(): string {
   const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];

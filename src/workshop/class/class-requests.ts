@@ -7,6 +7,7 @@
  *     PUT    solved        { cells }   a participant
  *     DELETE me                        a participant   leaves, and takes what is known of them along
  *     GET    participants              the instructor  Participant[]; participants.csv is the same as a table
+ *     GET    backup                    the instructor  a copy of class.sqlite
  *     DELETE participants              the instructor
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
@@ -15,6 +16,7 @@ import type { Beside } from '../site-server.ts';
 import type { ClassStore } from './class-store.ts';
 import { csvOf } from './csv.ts';
 import { RequestLimit } from './request-limit.ts';
+import { troubleWithFile, whenUnlocked } from './store-errors.ts';
 
 const PATH = 'class/api/';
 const BODY_BYTES_MAX = 16_000;
@@ -22,6 +24,9 @@ const NAME_LETTERS_MAX = 40;
 /** A single address cannot take every place. */
 const PARTICIPANTS_MAX = 300;
 const PARTICIPANTS_OF_AN_ADDRESS_MAX = 100;
+
+/** Pages whose results weren't saved try again more often than this. */
+const TROUBLE_LASTS_MS = 60_000;
 
 export interface ClassOptions {
   readonly store: ClassStore;
@@ -31,6 +36,8 @@ export interface ClassOptions {
   readonly exercises: ReadonlySet<string>;
   /** Milliseconds since 1970. */
   readonly now?: () => number;
+  /** How long a request waits while another program has locked the file. */
+  readonly lockWaitMs?: number;
 }
 
 interface Answer {
@@ -50,6 +57,8 @@ export class ClassRequests implements Beside {
   readonly #options: ClassOptions;
   readonly #limit = new RequestLimit();
   readonly #joined = new Map<string, number>();
+  /** The last time that the file couldn't be used. */
+  #trouble: { readonly words: string; readonly at: number } | undefined;
 
   constructor(options: ClassOptions) {
     this.#options = options;
@@ -65,12 +74,20 @@ export class ClassRequests implements Beside {
     } = this.#limit.allows(address, performance.now())
       ? await this.#answerTo(request, path.slice(PATH.length), address)
       : refused(429, 'Too many requests. Try again in a few seconds.');
-    const text = typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body);
+    const trouble = this.#recentTrouble();
+    const text =
+      typeof body === 'string' || body instanceof Uint8Array
+        ? body
+        : body === undefined
+          ? ''
+          : JSON.stringify(body);
     response.writeHead(status, {
       'cache-control': 'no-store',
       'content-length': Buffer.byteLength(text),
       'content-type': type,
       'x-content-type-options': 'nosniff',
+      // With a full disk, the instructor's page can still read, and has to learn that results are missing.
+      ...(trouble && { 'one-pod-trouble': encodeURIComponent(trouble) }),
       ...(status === 429 && { 'retry-after': '2' }),
       // What was not read of the request is not mistaken for the next one.
       ...(!request.complete && { connection: 'close' }),
@@ -80,24 +97,43 @@ export class ClassRequests implements Beside {
   }
 
   async #answerTo(request: IncomingMessage, path: string, address: string): Promise<Answer> {
+    const body = /^(?:POST|PUT)$/.test(request.method ?? '') ? await jsonOf(request) : { value: {} };
+    try {
+      return await whenUnlocked(() => this.#route(request, path, address, body), this.#options.lockWaitMs);
+    } catch (error) {
+      const words = troubleWithFile(error);
+      if (words === undefined) throw error;
+      if (words !== this.#recentTrouble())
+        console.error(`${words} Results wait in the participants’ browsers until you fix that.`);
+      this.#trouble = { words, at: performance.now() };
+      return refused(503, words);
+    }
+  }
+
+  #recentTrouble(): string | undefined {
+    const trouble = this.#trouble;
+    return trouble && performance.now() - trouble.at < TROUBLE_LASTS_MS ? trouble.words : undefined;
+  }
+
+  /** Safe to call again after it has thrown. */
+  #route(request: IncomingMessage, path: string, address: string, body: Body): Answer {
     const { store, exercises, now = Date.now } = this.#options;
     const shown = /^Bearer ([\w-]{1,64})$/.exec(request.headers.authorization ?? '')?.[1] ?? '';
     switch (`${request.method} ${path}`) {
       case 'POST join': {
-        const body = await jsonOf(request);
         if ('status' in body) return body;
         const name = nameIn(body.value);
         if (name === undefined) return refused(400, `A name can have up to ${NAME_LETTERS_MAX} letters.`);
         const already = this.#joined.get(address) ?? 0;
         if (store.size >= PARTICIPANTS_MAX || already >= PARTICIPANTS_OF_AN_ADDRESS_MAX)
           return refused(503, 'The class is full.');
+        const joined = store.join(name, now());
         this.#joined.set(address, already + 1);
-        return { status: 201, body: { ...store.join(name, now()), name } };
+        return { status: 201, body: { ...joined, name } };
       }
       case 'PUT solved': {
         const number = store.numberOf(shown);
         if (number === undefined) return refused(401, 'The class doesn’t know you. Join it again.');
-        const body = await jsonOf(request);
         if ('status' in body) return body;
         const { cells } = body.value;
         if (!Array.isArray(cells))
@@ -117,6 +153,7 @@ export class ClassRequests implements Beside {
       }
       case 'GET participants':
       case 'GET participants.csv':
+      case 'GET backup':
       case 'DELETE participants': {
         if (!isSame(shown, this.#options.key))
           return refused(
@@ -128,6 +165,7 @@ export class ClassRequests implements Beside {
           this.#joined.clear();
           return { status: 204 };
         }
+        if (path === 'backup') return { status: 200, body: store.backup(), type: 'application/vnd.sqlite3' };
         if (path === 'participants') return { status: 200, body: store.participants() };
         return { status: 200, body: csvOf(store.participants()), type: 'text/csv; charset=utf-8' };
       }

@@ -3,6 +3,7 @@
  * nowhere else. A participant is known by a token, of which only the hash is kept.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 
 export interface Participant {
@@ -19,8 +20,10 @@ export class ClassStore {
 
   constructor(database: DatabaseSync) {
     this.#database = database;
+    // Without a write-ahead log, the one file is complete after each write. SQLite merges a log that it finds.
     database.exec(`
-      PRAGMA journal_mode = WAL;
+      PRAGMA journal_mode = DELETE;
+      PRAGMA secure_delete = ON;
       PRAGMA foreign_keys = ON;
       CREATE TABLE IF NOT EXISTS participants (
         number INTEGER PRIMARY KEY, token TEXT NOT NULL UNIQUE, name TEXT NOT NULL, joined INTEGER NOT NULL
@@ -54,9 +57,9 @@ export class ClassStore {
   /** What was known already keeps its time. */
   solve(number: number, cells: readonly string[], now: number): void {
     const insert = this.#database.prepare(
-      'INSERT OR IGNORE INTO solved (participant, cell, at) VALUES (?, ?, ?)',
+      'INSERT OR IGNORE INTO solved (participant, cell, at) SELECT ?, value, ? FROM json_each(?)',
     );
-    for (const cell of cells) insert.run(number, cell, now);
+    insert.run(number, now, JSON.stringify(cells));
   }
 
   leave(number: number): void {
@@ -80,7 +83,20 @@ export class ClassStore {
 
   /** Deletes everybody, and lets the file forget what it held. */
   deleteAll(): void {
-    this.#database.exec('DELETE FROM participants; VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+    this.#database.exec('DELETE FROM participants; VACUUM');
+  }
+
+  /** A copy of the file. It needs no room on the disk. */
+  backup(): Uint8Array {
+    const file = String(this.#database.prepare('PRAGMA database_list').get()?.['file']);
+    this.#database.exec('BEGIN');
+    try {
+      // Reading takes the lock that keeps other programs from writing.
+      this.#database.exec('SELECT count(*) FROM participants');
+      return readFileSync(file);
+    } finally {
+      this.#database.exec('ROLLBACK');
+    }
   }
 
   close(): void {

@@ -5,7 +5,7 @@ export function csvOf(participants: readonly Participant[]): string {
   const rows = participants.flatMap(({ number, name, joined, solved }) =>
     (solved.length > 0 ? solved : [undefined]).map((one) => [
       String(number),
-      name,
+      asText(name),
       timeOf(joined),
       one?.cell ?? '',
       one ? timeOf(one.at) : '',
@@ -18,8 +18,12 @@ export function csvOf(participants: readonly Participant[]): string {
 
 const timeOf = (at: number): string => new Date(at).toISOString();
 
-/** A spreadsheet would run a text that begins like a formula. */
-const quoted = (text: string): string => {
-  const harmless = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\r\n']/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
-};
+/**
+ * An apostrophe keeps a spreadsheet from reading a name as a formula, a number or a truth value. Quotes don't: with
+ * `;` or a space as the separator, a cell can start in the middle of a name, after anything but a letter or digit.
+ */
+const asText = (name: string): string =>
+  name.replace(/(?<![\p{L}\p{M}\p{N}])(?=[=+\-@＝＋－＠])|^(?=[.,($€]?\d|(?:true|false)$)/giu, "'");
+
+const quoted = (text: string): string =>
+  /[",;\t\r\n']/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

@@ -17,6 +17,8 @@ interface Membership {
 const MEMBERSHIP = 'one-pod.class';
 const DECLINED = 'one-pod.class-declined';
 const api = new URL(import.meta.env.DEV ? '/class/api/' : '../class/api/', import.meta.url);
+/** On a bad network, a request can hang forever, and the next one waits for it. */
+const REQUEST_MS_MAX = 20_000;
 const RETRIED_FIRST_MS = 1_000;
 const RETRIED_LAST_MS = 30_000;
 
@@ -47,9 +49,11 @@ function tell(): void {
     const response = await ask('PUT', 'solved', { cells }, membership);
     if (response?.ok) {
       retryMs = RETRIED_FIRST_MS;
+      say('');
     } else if (response?.status === 401) {
       forget(); // The instructor has deleted the class.
     } else if (response?.status !== 404) {
+      say(`${await reasonOf(response)} Your results are saved here, and will be sent later.`);
       clearTimeout(retry);
       retry = setTimeout(tell, retryMs);
       retryMs = Math.min(RETRIED_LAST_MS, retryMs * 2);
@@ -71,7 +75,18 @@ const ask = (
     },
     body: JSON.stringify(body),
     keepalive: true,
+    signal: AbortSignal.timeout(REQUEST_MS_MAX),
   }).catch(() => undefined);
+
+async function reasonOf(response: Response | undefined): Promise<string> {
+  const said = (await response?.json().catch(() => undefined)) as { error?: string } | undefined;
+  return said?.error ?? 'The instructor’s computer doesn’t answer.';
+}
+
+function say(words: string): void {
+  const status = document.querySelector('.class-membership [role="status"]');
+  if (status) status.textContent = words && ` ${words}`;
+}
 
 function draw(): void {
   document.querySelector('.class-invitation')?.remove();
@@ -113,8 +128,7 @@ function showInvitation(): void {
       tell();
       return;
     }
-    const said = (await response?.json().catch(() => undefined)) as { error?: string } | undefined;
-    status.textContent = said?.error ?? 'The instructor’s computer doesn’t answer. Try again.';
+    status.textContent = await reasonOf(response);
   });
   document.body.append(form);
 }
@@ -124,12 +138,16 @@ function showMembership(membership: Membership): void {
   line.className = 'class-membership';
   const name = membership.name || `participant ${membership.number}`;
   const leave = button('Leave', async () => {
-    await ask('DELETE', 'me', {}, membership);
+    const response = await ask('DELETE', 'me', {}, membership);
+    if (!response || response.status >= 429)
+      return say(`${await reasonOf(response)} You’re still in the class.`);
     remember(sessionStorageOrNone(), DECLINED, 'yes');
     forget();
   });
   leave.title = 'If you leave, the instructor’s computer deletes your name and results.';
-  line.append(`In the class as ${name} `, leave);
+  const status = document.createElement('span');
+  status.setAttribute('role', 'status');
+  line.append(`In the class as ${name} `, leave, status);
   document.querySelector('body > footer')?.prepend(line);
 }
 
