@@ -40,10 +40,16 @@ const TEXT_BYTES_MAX = 200_000;
 
 /** The hash, with its `#`: version, how it is packed (`d`: deflate, `p`: plain), and base64url. */
 export async function encodeLink(link: Link): Promise<string> {
-  const text = new TextEncoder().encode(JSON.stringify(link));
   const isPacked = typeof CompressionStream === 'function';
-  const bytes = isPacked ? await pack(text) : text;
-  const hash = `#v1.${isPacked ? 'd' : 'p'}.${toBase64Url(bytes)}`;
+  let json = JSON.stringify(link);
+  let text: Uint8Array<ArrayBuffer>;
+  let hash: string;
+  // Sites take a `_` or `-` at the end of a link for punctuation. A space after the JSON gives the link another end.
+  do {
+    text = new TextEncoder().encode(json);
+    hash = `#v1.${isPacked ? 'd' : 'p'}.${toBase64Url(isPacked ? await pack(text) : text)}`;
+    json += ' ';
+  } while (/[_-]$/.test(hash));
   if (hash.length > LINK_CHARS_MAX || text.length > TEXT_BYTES_MAX)
     throw new LinkError(
       'This program is too long for a link. Save it to a file on the page “Your work”, and send that.',
@@ -59,6 +65,20 @@ export async function decodeLink(hash: string): Promise<Link> {
       'A newer version of the book made this link. Reload the page, or open the link there.',
     );
   if (hash.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. One Pod didn’t make it.');
+  // Email programs wrap long lines, and some include the period or bracket after a link.
+  const [letters = ''] = /^[\w-]*/.exec(data.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
+  // Links of the first release can end in characters that GitHub and others cut off.
+  for (const lost of ['', '_', '-', '__', '-_', '_-', '--']) {
+    try {
+      return await decodeData(letters + lost, packing);
+    } catch (error) {
+      if ((error as Error).message !== broken) throw error;
+    }
+  }
+  throw new LinkError(broken);
+}
+
+async function decodeData(data: string, packing: string | undefined): Promise<Link> {
   const bytes = fromBase64Url(data);
   if (!bytes || (packing !== 'd' && packing !== 'p')) throw new LinkError(broken);
   const text = packing === 'd' ? await unpack(bytes) : bytes;
