@@ -4,6 +4,7 @@
  */
 import type { Editor } from '../editor/editor.ts';
 import { fetchAssets } from '../playground/assets.ts';
+import { askToKeep } from '../playground/kept/persistence.ts';
 import type { ContainerState } from '../playground/webcontainer/page-container.ts';
 import type { ControlPlane, Lab } from './container.ts';
 import { isolateByWorker, isolation, stopIsolating } from './isolation.ts';
@@ -162,6 +163,7 @@ export class LabElement extends HTMLElement {
     if (this.#texts[file] === value) return;
     this.#texts[file] = value;
     this.#showReset();
+    void askToKeep();
     if (!keepProgram(file, value === programs[file] ? undefined : value))
       this.#say('Your browser doesn’t let this page save anything. If you close it, your changes are lost.');
     this.#saved = this.#saved

@@ -24,3 +24,7 @@ addEventListener('storage', markSteps);
 // Only the server of a workshop with a class sets this (workshop/class/class-requests.ts).
 if (document.cookie.includes('one-pod-class='))
   void import('../workshop/class/participant.ts').then(({ takePart }) => takePart());
+
+const port = location.port && /one-pod-port=(\d+)/.exec(document.cookie)?.[1];
+if (port && port !== location.port)
+  void import('../playground/kept/other-port.ts').then(({ showWhereWorkIs }) => showWhereWorkIs(port));

@@ -5,7 +5,9 @@
 import type { CellElement, TextChange } from '../cell-element.ts';
 import { firstInteraction } from '../first-interaction.ts';
 import { showNotice } from '../notices.ts';
+import { readMarker } from './marker.ts';
 import { type PageWork, pageWork } from './page-work.ts';
+import { askToKeep } from './persistence.ts';
 import { compareRevisions, mergeHistories, type Reason, type Revision, revise } from './revision.ts';
 
 /** What puts a text in the place of another, and is taken back by one press. */
@@ -83,8 +85,23 @@ export class KeptCell {
   async solved(): Promise<void> {
     this.#cell.showSolved();
     const step = Number(this.#cell.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
+    const before = Object.keys(readMarker().solved);
     await this.#work.solve({ cell: this.#cell.key, at: Date.now(), step });
     this.#tellTrouble();
+    // After the third exercise, the thirteenth, and so on.
+    if (before.length % 10 === 2 && !before.includes(this.#cell.key)) void this.#suggestFile();
+  }
+
+  async #suggestFile(): Promise<void> {
+    if (await askToKeep()) return;
+    const save = async (): Promise<void> =>
+      (await import('./work-file.ts')).downloadWorkFile(await this.#work.contents());
+    showNotice(this.#cell, 'backup', {
+      tone: 'plain',
+      words:
+        'Your browser may delete your work if you’re away for a week, or if this is a private window. To be safe, save it as a file.',
+      actions: [{ label: 'Save as a file', press: () => void save() }],
+    });
   }
 
   #isReplaced(): boolean {

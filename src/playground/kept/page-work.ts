@@ -1,5 +1,8 @@
 /** The page's one door to the reader's work: the database, the other tabs, and the marker that pages open with. */
+import { addToLab, changesInLab, emptyLab } from './lab-revisions.ts';
 import { readMarker, writeMarker } from './marker.ts';
+import { rememberPort } from './other-port.ts';
+import { askToKeep } from './persistence.ts';
 import type { Revision } from './revision.ts';
 import type { KeptRun, Read, Solved } from './schema.ts';
 import { type Contents, Work } from './work.ts';
@@ -32,7 +35,9 @@ export class PageWork {
     return this.#work.history(cell);
   }
 
-  contents(): Promise<Contents> {
+  async contents(): Promise<Contents> {
+    const { revisions } = await this.#work.contents();
+    await Promise.all(changesInLab(revisions, tab).map((revision) => this.#work.keep(revision)));
     return this.#work.contents();
   }
 
@@ -41,6 +46,8 @@ export class PageWork {
     const marker = readMarker();
     if (!marker.texts.includes(revision.cell))
       writeMarker({ ...marker, texts: [...marker.texts, revision.cell] });
+    rememberPort();
+    void askToKeep();
     await this.#work.keep(revision);
   }
 
@@ -70,10 +77,13 @@ export class PageWork {
 
   async merge(more: Contents): Promise<void> {
     await this.#work.merge(more);
+    addToLab(more.revisions);
+    void askToKeep();
     await this.#replaced();
   }
 
   async deleteAll(): Promise<void> {
+    emptyLab();
     await this.#work.deleteAll();
     await this.#replaced();
   }

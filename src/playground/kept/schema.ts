@@ -38,6 +38,7 @@ export interface WorkSchema extends DBSchema {
   revisions: { key: [cell: string, began: number, tab: string]; value: Revision };
   solved: { key: string; value: Solved };
   read: { key: number; value: Read };
+  /** Only in databases of version 4. New results go to last-runs.ts. */
   runs: { key: string; value: KeptRun };
 }
 
@@ -48,11 +49,14 @@ type Migration = (
   transaction: IDBPTransaction<WorkSchema, StoreNames<WorkSchema>[], 'versionchange'>,
 ) => void;
 
+/**
+ * Versions of the book on one host share the database, so a migration may only add to it. The first release can't open
+ * any version above 3, and version 4 is taken. If you can, put new things into a database of their own.
+ */
 const migrations: readonly Migration[] = [
   (database) => database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] }),
   (database) => database.createObjectStore('solved', { keyPath: 'cell' }),
   (database) => database.createObjectStore('read', { keyPath: 'step' }),
-  (database) => database.createObjectStore('runs', { keyPath: 'cell' }),
 ];
 
 export const VERSION = migrations.length;

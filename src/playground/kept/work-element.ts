@@ -1,5 +1,9 @@
 /** `<one-pod-work>`: all that the reader has written, as a list, as a file, and gone. */
+import { keepProgram } from '../../lab/kept-programs.ts';
+import { button } from '../notices.ts';
+import { labFileOf } from './lab-revisions.ts';
 import type { PageWork } from './page-work.ts';
+import type { Revision } from './revision.ts';
 import type { Contents } from './work.ts';
 
 export class WorkElement extends HTMLElement {
@@ -41,12 +45,9 @@ export class WorkElement extends HTMLElement {
   }
 
   async #save(): Promise<void> {
-    const [work, { writeWorkFile }] = await Promise.all([this.#open(), import('./work-file.ts')]);
+    const [work, { downloadWorkFile }] = await Promise.all([this.#open(), import('./work-file.ts')]);
     const contents = await work.contents();
-    const url = URL.createObjectURL(new Blob([writeWorkFile(contents)], { type: 'application/json' }));
-    const day = new Date().toISOString().slice(0, 10);
-    Object.assign(document.createElement('a'), { href: url, download: `one-pod-work-${day}.json` }).click();
-    setTimeout(() => URL.revokeObjectURL(url), 60_000);
+    downloadWorkFile(contents);
     this.#say(`Saved: ${sizeOf(contents)}.`);
   }
 
@@ -88,11 +89,27 @@ export class WorkElement extends HTMLElement {
             : []),
           ...(solved.some((one) => one.cell === cell) ? ['solved'] : []),
         ].join('; ');
-        item.append(details);
+        item.append(details, ...this.#otherLabVersions(cell, texts));
         return item;
       }),
     );
     return work.trouble ?? (cells.length === 0 ? 'You haven’t changed any programs yet.' : '');
+  }
+
+  /** The Lab has no history, so this is where you get a version back, such as the one from a file. */
+  #otherLabVersions(cell: string, revisions: readonly Revision[]): HTMLButtonElement[] {
+    const file = labFileOf(cell);
+    if (file === undefined) return [];
+    const times = new Map(revisions.map(({ text, at }) => [text, new Date(at).toLocaleString()]));
+    return [...times]
+      .filter(([text]) => text !== '' && text !== revisions.at(-1)?.text)
+      .map(([text, time]) =>
+        button(`Restore the version from ${time}`, async () => {
+          const isKept = keepProgram(file, text);
+          await this.#draw();
+          this.#say(isKept ? `Restored ${file}. Open the Lab to see it.` : 'Your browser couldn’t save it.');
+        }),
+      );
   }
 
   #say(words: string): void {

@@ -1,4 +1,5 @@
 /** All of a reader's work as one file, so that it can be taken elsewhere: JSON with a version. */
+import { download } from '../download.ts';
 import type { Revision } from './revision.ts';
 import type { Read, Solved } from './schema.ts';
 import type { Contents } from './work.ts';
@@ -10,6 +11,9 @@ const VERSION = 2;
 export function writeWorkFile({ revisions, solved, read }: Contents): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }
+
+export const downloadWorkFile = (contents: Contents): void =>
+  download(new Blob([writeWorkFile(contents)], { type: 'application/json' }), 'one-pod-work', 'json');
 
 /** What the file holds. Throws an Error in words for the reader when it is no such file, or a damaged one. */
 export function readWorkFile(text: string): Contents {

@@ -3,6 +3,8 @@
  * browser refuses (a private window, a full disk) lives as long as the page, and `trouble` says so in words.
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
+import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
+import { deleteRuns, savedRun, saveRun } from './last-runs.ts';
 import { keyOf, mergeHistories, type Revision } from './revision.ts';
 import {
   DATABASE,
@@ -29,23 +31,35 @@ export class Work {
   readonly #unsaved = new Map<string, Revision>();
   readonly #unsavedSolved = new Map<string, Solved>();
   readonly #unsavedRead = new Map<number, Read>();
+  #reconnected: Promise<void> | undefined;
   #saving: Promise<void> | undefined;
   #writing: Promise<void> = Promise.resolve();
 
   static async open(): Promise<Work> {
     const work = new Work();
+    await work.#connect(VERSION);
+    const revisions = readJournal();
+    if (revisions.length > 0) await work.merge({ revisions, solved: [], read: [] });
+    return work;
+  }
+
+  /** Without a version, it opens the database as a newer book has left it. Migrations only add, so that works. */
+  async #connect(version?: number): Promise<void> {
     try {
-      if (!('indexedDB' in globalThis)) throw new Error('Your browser doesn’t support IndexedDB.');
-      work.#database = await openDB<WorkSchema>(DATABASE, VERSION, {
+      this.#database = await openDB<WorkSchema>(DATABASE, version, {
         upgrade: (database, from, _to, transaction) => migrate(database, from, transaction),
-        // A newer version of the site waits in another tab: let it.
-        blocking: () => work.#lose('A newer version of this book is open in another tab. Reload this page.'),
-        terminated: () => work.#lose('The browser closed its storage. Reload this page.'),
+        // Another tab wants to upgrade or delete the database, and waits until this one has closed it.
+        blocking: (_current, wanted) => {
+          this.close();
+          if (wanted === null) this.#lose();
+          else this.#reconnected = this.#connect();
+        },
+        terminated: () => this.#lose(),
       });
     } catch (error) {
-      work.trouble = refused(error);
+      if ((error as Error).name === 'VersionError') await this.#connect();
+      else this.trouble = refused(error);
     }
-    return work;
   }
 
   /** The texts of one cell, the oldest first. */
@@ -60,6 +74,7 @@ export class Work {
   /** Resolves when it is written. Never rejects: what the browser refuses is kept while the page lives. */
   keep(revision: Revision): Promise<void> {
     this.#unsaved.set(keyOf(revision), revision);
+    addToJournal(revision);
     return this.#save();
   }
 
@@ -75,11 +90,11 @@ export class Work {
 
   /** Keeps the last run of a program. Losing one is no trouble, so a browser that refuses it isn't mentioned. */
   async keepRun(run: KeptRun): Promise<void> {
-    await this.#database?.put('runs', run).catch(() => {});
+    await saveRun(run);
   }
 
   async lastRun(cell: string): Promise<KeptRun | undefined> {
-    return this.#database?.get('runs', cell).catch(() => undefined);
+    return (await savedRun(cell)) ?? this.#database?.get('runs', cell).catch(() => undefined);
   }
 
   async contents(): Promise<Contents> {
@@ -110,7 +125,8 @@ export class Work {
     this.#unsavedSolved.clear();
     this.#unsavedRead.clear();
     await this.#write((revisions, solved, read) => [revisions.clear(), solved.clear(), read.clear()]);
-    await this.#database?.clear('runs').catch(() => {});
+    removeFromJournal(readJournal());
+    await Promise.all([deleteRuns(), this.#database?.clear('runs').catch(() => {})]);
   }
 
   close(): void {
@@ -118,12 +134,13 @@ export class Work {
     this.#database = undefined;
   }
 
-  #lose(words: string): void {
+  #lose(): void {
     this.close();
-    this.trouble = `${words} Until then, your changes are lost when you close this page.`;
+    this.trouble = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.';
   }
 
   async #load<T>(nothing: T, read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T> {
+    await this.#reconnected;
     if (!this.#database) return nothing;
     try {
       return await read(this.#database);
@@ -153,6 +170,7 @@ export class Work {
       ...read.map(([, one]) => readStore.put(one)),
     ]);
     if (!isWritten) return;
+    removeFromJournal(revisions.map(([, revision]) => revision));
     for (const [key, revision] of revisions)
       if (this.#unsaved.get(key) === revision) this.#unsaved.delete(key);
     for (const [key, one] of solved)
@@ -168,6 +186,7 @@ export class Work {
       read: WritableStore<'read'>,
     ) => readonly Promise<unknown>[],
   ): Promise<boolean> {
+    await this.#reconnected;
     if (!this.#database) return false;
     try {
       const transaction = this.#database.transaction(['revisions', 'solved', 'read'], 'readwrite');
@@ -216,11 +235,9 @@ function refused(error: unknown): string {
   const [why, what] =
     name === 'QuotaExceededError'
       ? ['Your browser has no more room for this site', 'Save it as a file under Your work.']
-      : name === 'VersionError'
-        ? ['You’ve opened a newer version of the book in this browser', 'Reload this page.']
-        : [
-            'Your browser doesn’t let this page save anything. It may be a private window',
-            'Save it as a file under Your work.',
-          ];
+      : [
+          'Your browser doesn’t let this page save anything. It may be a private window',
+          'Save it as a file under Your work.',
+        ];
   return `${why}. Your changes are lost when you close this page. ${what}`;
 }

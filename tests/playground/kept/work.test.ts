@@ -155,18 +155,25 @@ describe('migrations', () => {
     expect([solved, read].map(({ length }) => length)).toEqual([1, 1]);
   });
 
-  test('a database of a version that this page does not know is left alone, and the reader is told', async () => {
-    (await openDB(DATABASE, VERSION + 1)).close();
+  test('the first release can still open the database', async () => {
     const work = await Work.open();
-    expect(work.trouble).toContain('a newer version of the book');
     await work.keep(revision('one', 10));
-    expect(await work.history('a.ts')).toHaveLength(1);
+    await work.keepRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
+    expect(await (await openDB(DATABASE, 3)).getAll('revisions')).toEqual([revision('one', 10)]);
   });
 
-  test('a page of an older version lets go of the database when a newer one wants it', async () => {
-    const work = await Work.open();
-    const newer = await openDB(DATABASE, VERSION + 1);
-    expect(work.trouble).toContain('Reload this page');
-    newer.close();
+  test('pages keep saving after a newer book has upgraded the database', async () => {
+    const before = await Work.open();
+    await before.keep(revision('one', 10));
+    const newer = await openDB(DATABASE, VERSION + 1, {
+      upgrade: (database) => void database.createObjectStore('runs', { keyPath: 'cell' }),
+    });
+    await newer.put('runs', { cell: 'a.ts', at: 15 });
+    await before.keep(revision('two', 20));
+    const after = await Work.open();
+    await after.keep(revision('three', 30));
+    expect([before.trouble, after.trouble]).toEqual([undefined, undefined]);
+    expect((await newer.getAll('revisions')).map(({ text }) => text)).toEqual(['one', 'two', 'three']);
+    expect((await after.lastRun('a.ts'))?.at).toBe(15);
   });
 });

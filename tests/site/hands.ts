@@ -1,0 +1,48 @@
+/** Two ways to press something on a page. */
+import type { Locator } from '@playwright/test';
+import { expect } from './fixtures.ts';
+
+export type Press = (target: Locator) => Promise<void>;
+
+const TABS_MAX = 300;
+
+export const byMouse: Press = (target) => target.click();
+
+/** Tabs to the target and presses Enter. Fails if the keyboard can't reach it. */
+export const byKeyboard: Press = async (target) => {
+  const { keyboard } = target.page();
+  await expect(target).toBeEnabled();
+  const element = await target.elementHandle();
+  for (let tabs = 0; tabs < TABS_MAX; tabs++) {
+    const key = await element?.evaluate((wanted) => {
+      const focused = document.activeElement ?? document.body;
+      if (focused === wanted) return undefined;
+      const isAhead = focused.compareDocumentPosition(wanted) & Node.DOCUMENT_POSITION_FOLLOWING;
+      // In Monaco, Tab indents, and Escape leaves the editor.
+      return focused.closest('.monaco-editor') ? 'Escape' : isAhead ? 'Tab' : 'Shift+Tab';
+    });
+    if (!key) break;
+    await keyboard.press(key);
+  }
+  await expect(target).toBeFocused();
+  await expect(target).toBeInViewport();
+  await keyboard.press('Enter');
+};
+
+/** Opens an exercise, takes its solution and runs it. */
+export async function doExercise(card: Locator, press: Press): Promise<void> {
+  const section = card.locator('xpath=ancestor::details[not(@open)]/summary');
+  if (await section.count()) await press(section);
+  await press(card.locator('.solution > summary'));
+  await press(card.getByRole('button', { name: 'Use this solution' }));
+  await expect(card.locator('[data-action="reset"]')).toBeVisible({ timeout: 30_000 });
+  await press(card.getByRole('button', { name: 'Run', exact: true }));
+  await expect(card.getByText('✓ solved')).toBeVisible({ timeout: 30_000 });
+}
+
+/** Saves the reader's work with the button in `part`, and returns the path of the file. */
+export async function savedFile(part: Locator): Promise<string> {
+  const download = part.page().waitForEvent('download');
+  await part.getByRole('button', { name: 'Save as a file' }).click();
+  return (await download).path();
+}
