@@ -8,8 +8,26 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { bundledModules } from '../../scripts/build-engine.ts';
 
-/** Not bundled but copied, or written by the package's own program. */
-const alwaysIn = ['node_modules/pagefind/'];
+/** The bundlers don't see these: Pagefind writes its own files, and Monaco contains copies of the others. */
+const alwaysIn = ['pagefind', 'dompurify', 'marked'].map((name) => `node_modules/${name}/`);
+
+/** Works that aren't packages of ours. The project's LICENSE has the text of the Apache License. */
+const otherWorks = (): string[] => [
+  `Kubernetes (Apache-2.0)
+
+Copyright The Kubernetes Authors. The book contains kubectl's help texts, the descriptions and
+schemas of the API, the built-in roles, and error messages.
+
+${readFileSync('LICENSE', 'utf8').trim()}`,
+  `TypeScript (Apache-2.0)
+
+Copyright Microsoft Corporation. The Monaco editor contains the compiler and its library files.
+The text of the license is above.`,
+  `Codicons, the icon font of the Monaco editor (CC-BY-4.0)
+
+Copyright Microsoft Corporation, https://github.com/microsoft/vscode-codicons
+Used without changes under https://creativecommons.org/licenses/by/4.0/`,
+];
 const faces = 'src/styles/fonts';
 
 export function thirdPartyNotices(): AstroIntegration {
@@ -34,7 +52,7 @@ export function thirdPartyNotices(): AstroIntegration {
       },
       'astro:build:done': ({ dir, logger }) => {
         const folders = packagesOf([...modules, ...bundledModules, ...alwaysIn]);
-        const notices = folders.map((folder) => noticeOf(folder));
+        const notices = [...folders.map((folder) => noticeOf(folder)), ...otherWorks()];
         const fonts = readdirSync(faces).filter((name) => name.startsWith('OFL-'));
         const texts = [...notices, ...fonts.map((name) => readFileSync(join(faces, name), 'utf8').trim())];
         writeFileSync(
@@ -64,7 +82,7 @@ const nameOf = (folder: string): string => folder.slice(folder.lastIndexOf('node
 export function noticeOf(folder: string): string {
   const about = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>;
   const texts = readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => entry.isFile() && /^(?:licen[cs]e|notice|copying)/i.test(entry.name))
+    .filter((entry) => entry.isFile() && /^(?:licen[cs]e|(?:thirdparty)?notice|copying)/i.test(entry.name))
     .map(({ name }) => readFileSync(join(folder, name), 'utf8').trim());
   const license = about['license'];
   if (texts.length === 0 && typeof license !== 'string')

@@ -152,6 +152,7 @@ test('what public hosts read gives the same headers', () => {
     const text = readFileSync(resolve(import.meta.dirname, '../..', file), 'utf8').replaceAll('"', '');
     for (const [name, value] of Object.entries(isolationHeaders))
       expect(text, file).toMatch(new RegExp(`${name}:? ${value}`));
+    expect(text, 'other sites can show the preview pictures').not.toMatch(/Resource-Policy:? same/);
   }
 });
 
