@@ -19,7 +19,7 @@ const surroundings: readonly Group[] = [
     code: /^src\/(?:playground\/.*(?:node|runtime|install|unedited)|programs\/.*(?:node|ports))/,
   },
   {
-    specs: ['workshop', 'instructor', 'page-container', 'other-browsers', 'policy'],
+    specs: ['workshop', 'instructor', 'journey-instructor', 'page-container', 'other-browsers', 'policy'],
     code: /^src\/(?:workshop|projector|playground\/(?:webcontainer|sandbox))/,
   },
 ];
@@ -27,7 +27,7 @@ const surroundings: readonly Group[] = [
 /** What a reader doesn't need for a run and its result. */
 const features: readonly Group[] = [
   {
-    specs: ['kept', 'permalink', 'old-links'],
+    specs: ['kept', 'keeping', 'permalink', 'journey-engineer', 'old-links'],
     code: /^src\/(?:playground\/(?:kept|permalink)|layouts\/(?:old-address|progress|read-steps))/,
   },
   { specs: ['map', 'details', 'many-nodes', 'sheets'], code: /^src\/(?:player|run-panel\/sheets)/ },

@@ -3,24 +3,21 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
-import { builtPack, type Packed } from '../../scripts/pack.ts';
+import { builtPack } from '../../scripts/pack.ts';
 
 export interface UnpackedWorkshop {
-  readonly packed: Packed;
   /** Where the servers and the folder `book` are. */
   readonly folder: string;
   remove(): void;
 }
 
-export function unpackWorkshop(): UnpackedWorkshop {
+export function unpackWorkshop(zip = builtPack().file): UnpackedWorkshop {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-workshop-'));
-  const packed = builtPack();
-  for (const [name, content] of Object.entries(unzipSync(readFileSync(packed.file)))) {
+  for (const [name, content] of Object.entries(unzipSync(readFileSync(zip)))) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);
   }
   return {
-    packed,
     folder: join(folder, 'one-pod'),
     remove: () => rmSync(folder, { recursive: true, force: true }),
   };

@@ -1,0 +1,59 @@
+/** An engineer tries a scheduling idea on their own nodes, and a colleague opens the link a year later. */
+import { oneOfTheDay } from '../share-of-the-day.ts';
+import { cell, codeOf, run, use, write } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { desktop, expect, phone, test } from './fixtures.ts';
+import { resultOf } from './run-column.ts';
+
+const file = 'playground/own.ts';
+const YEAR_MS = 365 * 24 * 3_600_000;
+
+const idea = `import { Cluster, type ScorePlugin } from '#engine';
+
+const nodes = [
+  { name: 'spot-a', cpu: '8' },
+  { name: 'reserved-a', cpu: '8' },
+  { name: 'reserved-b', cpu: '8' },
+];
+const PreferSpot: ScorePlugin = {
+  name: 'PreferSpot',
+  score: (_pod, node) => (node.name.startsWith('spot') ? 100 : 0),
+};
+for (const score of [[], [{ plugin: PreferSpot, weight: 2 }]]) {
+  let onSpot = 0;
+  for (let seed = 1; seed <= 10; seed++) {
+    const cluster = new Cluster({ seed, nodes, scheduler: { score } });
+    for (const name of ['a', 'b', 'c']) await cluster.kubectl('run ' + name + ' --image nginx');
+    await cluster.until({ pod: 'c', phase: 'Running' });
+    const { stdout } = await cluster.kubectl('get pods -o wide');
+    onSpot += stdout.split('spot-a').length - 1;
+  }
+  console.log(score.length + ' plugins: ' + onSpot + ' of 30 Pods on spot');
+}
+`;
+const comparison = /0 plugins: 10 of 30 Pods on spot.*1 plugins: 30 of 30 Pods on spot/s;
+
+for (const [name, viewport] of oneOfTheDay(Object.entries({ desktop, phone })))
+  test(`${name}: ten runs with and without a plugin, and the same result from a link`, async ({
+    page,
+    browser,
+  }) => {
+    await chooseEditor(page, 'codemirror');
+    await page.setViewportSize(viewport);
+    await page.goto('playground/');
+    const card = cell(page, file);
+    await write(card, idea);
+    await run(card);
+    await expect(resultOf(page)).toContainText(comparison);
+    await use(card, 'Copy link');
+    const link = await card.getByLabel('Link to this program as it is now').inputValue();
+
+    const colleague = await browser.newPage({ viewport, timezoneId: 'Asia/Tokyo' });
+    await colleague.clock.setSystemTime(Date.now() + YEAR_MS);
+    await colleague.goto(link);
+    await expect.poll(() => codeOf(cell(colleague, file))).toBe(idea);
+    await expect(resultOf(colleague)).not.toContainText(comparison);
+    await run(cell(colleague, file));
+    await expect(resultOf(colleague)).toContainText(comparison);
+    await colleague.close();
+  });

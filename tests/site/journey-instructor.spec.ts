@@ -1,0 +1,96 @@
+/** An instructor downloads the pack and teaches thirty people in a room without internet. `npm test` has five of them. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { oneOfTheDay } from '../share-of-the-day.ts';
+import { cell, pageOf, run } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
+import { byMouse, doExercise, savedFile } from './hands.ts';
+import { ROOM_HOST, Room } from './room.ts';
+import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+
+const PEOPLE = process.env['TEST_DAY'] ? 5 : 30;
+const exercise = 'handoff/gather.ts';
+const names = ['Sam', 'Sam', ...Array.from({ length: PEOPLE - 3 }, (_, at) => `Reader ${at + 1}`)];
+
+let room: Room;
+let workshop: UnpackedWorkshop | undefined;
+test.beforeEach(async () => {
+  room = await Room.open();
+});
+test.afterEach(async () => {
+  await room.close();
+  workshop?.remove();
+});
+
+for (const [width, viewport] of oneOfTheDay(Object.entries({ desktop, phone })))
+  test(`${width}: from the download to the work that everyone takes home`, async ({ page }) => {
+    test.setTimeout(900_000);
+    await page.setViewportSize(viewport);
+    await page.goto('workshop/');
+    const download = page.waitForEvent('download');
+    await page.getByRole('link', { name: 'Download the workshop pack' }).click();
+    workshop = unpackWorkshop(await (await download).path());
+    const command = [process.execPath, 'serve.mjs', '--port', '0', '--class'];
+    const said = await room.start(command, /#key=[\w-]+\n/, { cwd: workshop.folder });
+    const classView = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+    await expect(room.start(command, /#key=/, { cwd: workshop.folder })).rejects.toThrow(
+      `already running at ${classView.origin}`,
+    );
+
+    const browser = await room.browser();
+    const projector = await browser.newPage({ viewport });
+    await projector.goto(classView.href);
+    const status = projector.locator('one-pod-class [data-part="status"]');
+    const join = async (name: string): Promise<Page> => {
+      const person = await browser.newPage({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });
+      await chooseEditor(person, 'codemirror');
+      await person.goto(pageOf(exercise));
+      const invitation = person.getByRole('form', { name: 'Take part in the class' });
+      await invitation.getByLabel('Name').fill(name);
+      await invitation.getByRole('button', { name: 'Take part' }).click();
+      await expect(invitation).toBeHidden();
+      return person;
+    };
+
+    // Kim loses the network, solves the exercise anyway, and closes the laptop.
+    const kim = await join('Kim');
+    await cell(kim, exercise).getByRole('button', { name: 'Edit', exact: true }).click();
+    await expect(kim.locator('.cm-editor')).toBeVisible();
+    await run(cell(kim, exercise));
+    await everythingFetched(kim);
+    await kim.context().setOffline(true);
+    await doExercise(cell(kim, exercise), byMouse);
+    await expect(kim.getByText('Your results are saved here')).toBeAttached();
+    await kim.clock.install();
+
+    // Each of the others joins when those before them are already done.
+    const people = [kim];
+    for (const name of names) {
+      const person = await join(name);
+      await doExercise(cell(person, exercise), byMouse);
+      people.push(person);
+    }
+    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE - 1} solved`);
+    await expect(projector.getByRole('rowheader', { name: 'Sam' })).toHaveText(['Sam (2)', 'Sam (3)']);
+
+    await kim.clock.fastForward('10:00');
+    await kim.context().setOffline(false);
+    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE} solved`);
+    const backup = projector.waitForEvent('download');
+    await projector.getByRole('button', { name: 'Download a backup' }).click();
+    expect(readFileSync(await (await backup).path(), 'latin1')).toMatch(/^SQLite format 3.*Kim/s);
+
+    let file = '';
+    for (const person of people) {
+      await person.goto('your-work/');
+      file = await savedFile(person.locator('main'));
+      expect(JSON.parse(readFileSync(file, 'utf8')).solved).toMatchObject([{ cell: exercise }]);
+    }
+    // At home, in the published book.
+    await page.goto('your-work/');
+    await page.getByLabel('Open a file').setInputFiles(file);
+    await expect(page.getByText(/^Added .* 1 solved exercise/)).toBeVisible();
+    await page.goto(pageOf(exercise));
+    await expect(cell(page, exercise).getByText('✓ solved')).toBeVisible();
+  });

@@ -1,0 +1,39 @@
+/** A reader goes from the title page to the epilogue, and does the exercises on the way. */
+import { exercisesOf } from '../../src/book/exercises.ts';
+import { bookSteps } from '../../src/book/steps.ts';
+import { oneOfTheDay, shareOfTheDay } from '../share-of-the-day.ts';
+import { cell } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { desktop, expect, overflow, phone, test } from './fixtures.ts';
+import { byKeyboard, byMouse, doExercise } from './hands.ts';
+
+const steps = bookSteps();
+const exercises = shareOfTheDay(exercisesOf({ steps }), { parts: 7 });
+
+for (const [name, viewport, press] of oneOfTheDay([
+  ['desktop, mouse', desktop, byMouse],
+  ['phone, mouse', phone, byMouse],
+  ['desktop, keyboard', desktop, byKeyboard],
+  ['phone, keyboard', phone, byKeyboard],
+] as const))
+  test(`${name}: from the title page to the epilogue`, async ({ page }) => {
+    test.setTimeout(900_000);
+    await chooseEditor(page, 'codemirror');
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('');
+    await press(page.locator('main a[href*="0-prologue"]').first());
+    await page.waitForURL('0-prologue/');
+    const next = page.locator('main a[rel="next"]').last();
+    for (const { number, path } of steps) {
+      await press(next);
+      await page.waitForURL(path);
+      for (const exercise of exercises.filter(({ step }) => step === number))
+        await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));
+      expect(await overflow(page), path).toBe(0);
+    }
+    await press(next);
+    await page.waitForURL('6-epilogue/');
+    await page.goto('your-work/');
+    await expect(page.locator('one-pod-work li', { hasText: '; solved' })).toHaveCount(exercises.length);
+  });
