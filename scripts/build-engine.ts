@@ -83,7 +83,7 @@ export async function buildRuntimeAssets(
   );
   const atFirst = [...staticallyImported(chunks, entry?.fileName ?? '')];
   const later = engineFiles.filter((name) => !atFirst.includes(name));
-  await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)]);
+  await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)], 'onePodParts=');
   // In this order they compress best.
   const first = ['frame.js', ...atFirst.toReversed()];
   await pack(outdir, FIRST_RUN, first);
@@ -91,11 +91,11 @@ export async function buildRuntimeAssets(
 }
 
 /** Puts files into one: one request instead of a chain of them, and it compresses better. */
-async function pack(outdir: string, file: string, names: readonly string[]): Promise<void> {
+async function pack(outdir: string, file: string, names: readonly string[], prefix = ''): Promise<void> {
   const texts = await Promise.all(
     names.map(async (name) => [name, await readFile(join(outdir, name), 'utf8')] as const),
   );
-  await writeFile(join(outdir, file), JSON.stringify(Object.fromEntries(texts)));
+  await writeFile(join(outdir, file), prefix + JSON.stringify(Object.fromEntries(texts)));
 }
 
 /**

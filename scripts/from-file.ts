@@ -1,5 +1,5 @@
 /**
- * Makes the built book open from a file, by double-click, as on a USB stick: `node scripts/from-file.ts [dist]` adds the
+ * Makes the built book open from a file, by double-click, as on a USB stick: the build adds the
  * folder `from-file` to it. The pages stay as they are: each asks for that folder when its own address is a file's.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -13,13 +13,13 @@ const source = join(root, 'src/from-file');
 const notBundled =
   /^(?:monaco|editor\.|editorWebWorker|ts\.worker|tsMode|typescript\.|terminal|webcontainer|container-runtime|search-dialog|Lab\.astro)/;
 const isLeftOut = (path: string): boolean => notBundled.test(path.slice(path.lastIndexOf('/') + 1));
-/** What the book's scripts fetch. Of `runtime`, that leaves out what only WebContainers run, and what's for a bad network. */
+/** What the book's scripts fetch. Of `runtime`, on-demand.js has the rest, and it's a script already. */
 const fetched =
-  /^(?:runtime\/(?!(?:runner|thread|one-pod|kubectl)\.js|on-demand\.json)|traces\/|built-ins\/[^/]+\.json$|glossary\.json$|pagefind\/(?!.*\.js$))/;
+  /^(?:runtime\/.*\.json$|traces\/|built-ins\/[^/]+\.json$|glossary\.json$|pagefind\/(?!.*\.js$))/;
 const isText = /\.(?:js|json)$/;
 
 /** The files of the folder `from-file`, by their paths from the root of the book that is built in `folder`. */
-export async function filesToOpenFromFile(folder: string): Promise<Record<string, string>> {
+async function filesToOpenFromFile(folder: string): Promise<Record<string, string>> {
   const dist = resolve(folder);
   const names = readdirSync(dist, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -103,12 +103,11 @@ function bookScripts(dist: string, names: readonly string[]): Plugin {
   };
 }
 
-if (import.meta.main) {
-  const dist = resolve(process.argv[2] ?? 'dist');
-  const files = await filesToOpenFromFile(dist);
-  for (const [name, content] of Object.entries(files)) {
+export async function addFromFile(dist: string): Promise<void> {
+  for (const [name, content] of Object.entries(await filesToOpenFromFile(dist))) {
     mkdirSync(dirname(join(dist, name)), { recursive: true });
     writeFileSync(join(dist, name), content);
   }
-  console.log(`${dist} opens by double-click: ${Object.keys(files).length} files in from-file`);
 }
+
+if (import.meta.main) await addFromFile(resolve(process.argv[2] ?? 'dist'));

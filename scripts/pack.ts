@@ -10,7 +10,8 @@ import { join, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { rolldown } from 'rolldown';
-import { filesToOpenFromFile } from './from-file.ts';
+import { ON_DEMAND, partsIn } from '../src/playground/assets.ts';
+import { withPlainSource } from './plain-source.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const workshop = join(root, 'src/workshop');
@@ -35,7 +36,6 @@ export async function pack(dist: string): Promise<number> {
     'serve.mjs': Buffer.from(await nodeServer()),
     'serve.py': readFileSync(join(workshop, 'serve.py')),
     ...filesOf(dist),
-    ...(await filesForDoubleClick(dist)),
   };
   const zip = zipOf(contents);
   writeFileSync(join(dist, PACK_FILE), zip);
@@ -74,20 +74,17 @@ export function builtPack(dist = join(root, 'dist')): Packed {
   return { file, bytes: zip.length, parts: partsOf(zip) };
 }
 
-/** Without the pictures that other sites show when they link to the book. */
+/** Without the pictures that other sites show, and without the engine's parts, which the servers unpack. */
 function filesOf(dist: string): Record<string, Uint8Array> {
-  const names = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(
-    (name) => !/^cards[\\/]/.test(name) && name !== PACK_FILE && statSync(join(dist, name)).isFile(),
-  );
-  return Object.fromEntries(
-    names.sort().map((name) => [`book/${name.replaceAll('\\', '/')}`, readFileSync(join(dist, name))]),
-  );
-}
-
-/** With them the book opens from a stick, too. */
-async function filesForDoubleClick(dist: string): Promise<Record<string, Uint8Array>> {
-  const files = Object.entries(await filesToOpenFromFile(dist));
-  return Object.fromEntries(files.map(([name, content]) => [`book/${name}`, Buffer.from(content)]));
+  const parts = Object.keys(partsIn(readFileSync(join(dist, 'runtime', ON_DEMAND), 'utf8')));
+  const leftOut = new Set([PACK_FILE, ...parts.map((name) => `runtime/${name}`)]);
+  const names = readdirSync(dist, { recursive: true, encoding: 'utf8' })
+    .map((name) => name.replaceAll('\\', '/'))
+    .filter(
+      (name) => !name.startsWith('cards/') && !leftOut.has(name) && statSync(join(dist, name)).isFile(),
+    );
+  const files = withPlainSource(new Map(names.sort().map((name) => [name, readFileSync(join(dist, name))])));
+  return Object.fromEntries([...files].map(([name, content]) => [`book/${name}`, content]));
 }
 
 /** The server as one file, for whichever Node is there. */

@@ -3,9 +3,13 @@
  * runs ordinary scripts from anywhere: so each file that pages ask for lies in one, below `from-file/files`.
  */
 import { scripts } from 'virtual:book-scripts';
+import { ON_DEMAND } from '../playground/assets.ts';
 
 /** Put in front of the bundle: the address of the book's folder. */
 declare const BOOK: string;
+/** What on-demand.js defines. */
+declare const onePodParts: Readonly<Record<string, string>>;
+let partsLoaded: Promise<void> | undefined;
 
 /** What a file's script calls with its content; `isBinary` says that it is base64. */
 type Deliver = (path: string, content: string, isBinary: boolean) => void;
@@ -42,16 +46,22 @@ const pathOf = (address: URL | string): string =>
   decodeURI(new URL(address, document.baseURI).href.slice(BOOK.length).replace(/[?#].*/, ''));
 
 async function load(path: string): Promise<Uint8Array<ArrayBuffer> | string> {
+  const part = /^runtime\/(.*\.js)$/.exec(path)?.[1];
+  if (!part) await run(`from-file/files/${path}.js`);
+  else await (partsLoaded ??= run(`runtime/${ON_DEMAND}`));
+  const content = part ? onePodParts[part] : arrived.get(path);
+  arrived.delete(path);
+  if (content === undefined) throw new Error(`The book has no ${path}.`);
+  return content;
+}
+
+async function run(path: string): Promise<void> {
   const script = document.createElement('script');
-  script.src = `${BOOK}from-file/files/${path}.js`;
+  script.src = BOOK + path;
   await new Promise((resolve, reject) => {
     script.onload = resolve;
     script.onerror = reject;
     document.head.append(script);
   });
   script.remove();
-  const content = arrived.get(path);
-  arrived.delete(path);
-  if (content === undefined) throw new Error(`${script.src} does not hold ${path}.`);
-  return content;
 }

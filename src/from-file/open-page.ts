@@ -17,7 +17,7 @@ function tellWhatIsMissing(): void {
   words.append(
     'You opened the book from a file. Reading, search and programs work. For the Lab, the class view and links that work for others, run ',
     command,
-    ' in the folder above the book.',
+    ' in the workshop pack.',
   );
   document.querySelector(document.querySelector('one-pod-lab') ? 'main h1' : 'body > footer p')?.after(words);
 }

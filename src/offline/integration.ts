@@ -16,7 +16,7 @@ const worker = join(import.meta.dirname, 'worker.js');
  */
 const leftOut = [
   /^runtime\/(?:runner|thread|one-pod|kubectl)\.js$/,
-  // on-demand.json has them, too (src/playground/assets.ts).
+  // on-demand.js has them, too (src/playground/assets.ts).
   /^runtime\/(?:engine-.*|parser|past)\.js$/,
   /^source\/|^one-pod\.zip$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^\./,

@@ -9,8 +9,13 @@ export type LoadAsset = (name: string) => Promise<string>;
 /** The file that holds what every first run needs, text by name. */
 export const FIRST_RUN = 'first-run.json';
 
-/** The file that holds everything a sandbox may load later, text by name. Each of them is a file of its own, too. */
-export const ON_DEMAND = 'on-demand.json';
+/**
+ * The file that holds everything a sandbox may load later, text by name. Each of them is a file of its own, too. It's JSON
+ * after `onePodParts=`, so that a page that was opened from a file can load it as a script.
+ */
+export const ON_DEMAND = 'on-demand.js';
+
+export const partsIn = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
 
 /**
  * Reads the files from a folder of the site, e.g. `fetchAssets(new URL('../runtime/', import.meta.url))`. A file that
@@ -37,7 +42,7 @@ export function fetchAssets(folder: URL): LoadAsset {
     once(name, async () => {
       if (name !== ON_DEMAND) return (await firstRun())[name] ?? onDemand[name] ?? fetchPart(name);
       const text = await fetchText(name);
-      onDemand = JSON.parse(text);
+      onDemand = partsIn(text);
       return text;
     });
   /** A book that was saved for reading offline has the parts only in the file with all of them. */

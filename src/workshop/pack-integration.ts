@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
+import { addFromFile } from '../../scripts/from-file.ts';
 import { PACK_FILE, pack } from '../../scripts/pack.ts';
 
 /** The pack holds the whole book, its service worker too, so this stands behind everything else. */
@@ -12,6 +13,7 @@ export function workshopPack(): AstroIntegration {
     hooks: {
       'astro:build:done': async ({ dir, logger }) => {
         const folder = fileURLToPath(dir);
+        await addFromFile(folder);
         const size = `${((await pack(folder)) / 1_000_000).toFixed(1)} MB`;
         offer(join(folder, 'workshop/index.html'), size);
         logger.info(`${PACK_FILE} has ${size}`);

@@ -6,6 +6,7 @@ Python 3.7 or later, nothing to install. Answers as serve.mjs does, but has no c
 import argparse
 import gzip
 import http.server
+import json
 import os
 import re
 import socket
@@ -108,7 +109,6 @@ class Book(http.server.BaseHTTPRequestHandler):
         if self.headers.get("X-Forwarded-Proto") == "https" or ISOLATED.match(self.headers.get("Host", "")):
             headers["Cross-Origin-Opener-Policy"] = "same-origin"
             headers["Cross-Origin-Embedder-Policy"] = "require-corp"
-            headers["Cross-Origin-Resource-Policy"] = "same-origin"
         if status == 200:
             headers["ETag"] = '"%s"' % version
             if self.headers.get("If-None-Match") == headers["ETag"]:
@@ -311,6 +311,20 @@ To get it back, stop the program that uses that port, and start this server agai
 The page “Your work” can also move work from one address to another, as a file."""
 
 
+def unpack_parts(folder):
+    """Gives each part of the engine a file of its own, as unpack-parts.ts does."""
+    try:
+        with open(os.path.join(folder, "on-demand.js"), encoding="utf-8") as packed:
+            parts = json.loads(packed.read().partition("=")[2])
+        for name, text in parts.items():
+            file = os.path.join(folder, name)
+            with open(file + ".part", "wb") as part:
+                part.write(text.encode())
+            os.replace(file + ".part", file)
+    except OSError:
+        pass  # Pages then load all parts at once.
+
+
 def main():
     parser = argparse.ArgumentParser(description="Serves the book to a room.")
     parser.add_argument("--port", type=int, default=4321)
@@ -320,6 +334,7 @@ def main():
         sys.exit("The book isn’t in this folder. Unpack the whole zip file, and start the server there.")
     if options.offers_class:
         print("The class view needs Node 22.13 or later: node serve.mjs --class. The book is served without it.\n")
+    unpack_parts(os.path.join(ROOT, "runtime"))
     server = listen(options.port)
     if hasattr(sys.stdout, "reconfigure"):
         sys.stdout.reconfigure(encoding="utf-8", errors="replace")

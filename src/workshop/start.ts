@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import { greeting, otherPortWarning } from './greeting.ts';
 import { lanAddresses } from './lan-addresses.ts';
 import { serve } from './site-server.ts';
+import { unpackParts } from './unpack-parts.ts';
 
 const usage = `Serves the book to a room.
 
@@ -24,6 +25,7 @@ const options = read();
 if (!existsSync(join(folder, 'index.html'))) {
   end('The book isn’t in this folder. Unpack the whole zip file, and start the server there.');
 }
+unpackParts(join(folder, 'runtime'));
 const lesson = options.class ? await openClass() : undefined;
 const { port } = await serve({
   folder,

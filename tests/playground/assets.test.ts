@@ -15,7 +15,7 @@ function loadFrom(files: Readonly<Record<string, string>>) {
 }
 
 test('a part that was only saved with all the others is found there', async () => {
-  const load = loadFrom({ 'first-run.json': '{}', 'on-demand.json': '{"parser.js":"parse()"}' });
+  const load = loadFrom({ 'first-run.json': '{}', 'on-demand.js': 'onePodParts={"parser.js":"parse()"}' });
   expect(await load('parser.js')).toBe('parse()');
 });
 

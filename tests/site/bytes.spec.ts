@@ -1,5 +1,6 @@
 /** What a reader downloads, compressed: before anything is touched, and until a cell has run for the first time. */
 
+import { builtPack, PACK_BYTES_MAX } from '../../scripts/pack.ts';
 import { shareOfTheDay } from '../share-of-the-day.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
 import { expect, pages, stepPages, test } from './fixtures.ts';
@@ -34,6 +35,11 @@ for (const [path, file, kilobytes] of [
     expect(sum(bytes), listed(bytes)).toBeLessThanOrEqual(kilobytes * 1_000);
   });
 }
+
+test('the workshop pack is at most 12 MB', () => {
+  const { bytes, parts } = builtPack();
+  expect(bytes, listed(parts)).toBeLessThanOrEqual(PACK_BYTES_MAX);
+});
 
 const listed = (bytes: ReadonlyMap<string, number>) =>
   [...bytes].map(([name, size]) => `${name} ${size}`).join('\n');

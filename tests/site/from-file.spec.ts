@@ -1,23 +1,18 @@
 /** The book opened by double-click, as from a USB stick: one page after the other, as a reader goes through it. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { filesToOpenFromFile } from '../../scripts/from-file.ts';
 import { cell, codeOf, run, statusOf, write } from './cell-card.ts';
 import { resultOf } from './run-column.ts';
 
 const dist = resolve('dist');
 let stick: string;
 
-test.beforeAll(async () => {
+test.beforeAll(() => {
   stick = mkdtempSync(join(tmpdir(), 'one pod '));
   cpSync(dist, stick, { recursive: true, filter: (file) => file !== join(dist, 'source') });
-  for (const [name, content] of Object.entries(await filesToOpenFromFile(dist))) {
-    mkdirSync(dirname(join(stick, name)), { recursive: true });
-    writeFileSync(join(stick, name), content);
-  }
 });
 test.afterAll(() => rmSync(stick, { recursive: true, force: true }));
 

@@ -5,7 +5,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
-import { PACK_BYTES_MAX } from '../../scripts/pack.ts';
 import type { CellElement } from '../../src/playground/cell-element.ts';
 import { oneOfTheDay } from '../share-of-the-day.ts';
 import { cell, codeOf, pageOf, run, solve, use, write } from './cell-card.ts';
@@ -36,13 +35,6 @@ test.beforeAll(async () => {
 test.afterAll(async () => {
   await room?.close();
   workshop?.remove();
-});
-
-test('the zip is at most 12 MB', () => {
-  const { bytes, parts } = workshop.packed;
-  expect(bytes, [...parts].map(([name, size]) => `${name} ${size}`).join('\n')).toBeLessThanOrEqual(
-    PACK_BYTES_MAX,
-  );
 });
 
 /** A reader's page at an address of the room, which must not complain. */
@@ -148,4 +140,14 @@ test('a class: who takes part shows what they solve, who does not is left alone'
 
   await solve(cell(reader, 'handoff/gather.ts'));
   await expect(table.getByTitle(/^<img src=x onerror=alert\(1\)>: Keep them together/)).toHaveText('✓');
+});
+
+test('a link to a line of the engine’s source leads to that line', async () => {
+  const page = await open((await start([process.execPath, 'serve.mjs', '--port', '0'])).port);
+  await page.goto('source/trace/steps.ts/#L1');
+  await expect(page.locator('mark')).toHaveText(
+    readFileSync('src/engine/trace/steps.ts', 'utf8').split('\n')[0] ?? '',
+  );
+  await expect(page.locator('mark')).toBeInViewport();
+  expect(errors).toEqual([]);
 });
