@@ -3,8 +3,10 @@
  * exercises. Measured on one machine, which also runs all thirty browsers: how long a solved exercise takes until the
  * instructor's page shows it, and whether any is lost.
  */
+
 import { spawn } from 'node:child_process';
 import type { Page } from '@playwright/test';
+import { builtPack } from '../../scripts/pack.ts';
 import { cell, solve } from '../site/cell-card.ts';
 import { phone } from '../site/fixtures.ts';
 import { unpackWorkshop } from '../site/unpacked-workshop.ts';
@@ -79,7 +81,7 @@ export const bench: Bench = {
         lost: told.length - delays.length,
         solvedToSeenMs: median(delays),
         solvedToSeenMsMax: Math.max(...delays),
-        zipBytes: workshop.packed.bytes,
+        zipBytes: builtPack().bytes,
       };
     } finally {
       server.kill();
