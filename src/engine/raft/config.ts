@@ -1,0 +1,19 @@
+/** The settings of one Raft member. Time is counted in ticks, and a leader sends a heartbeat with each tick. */
+export interface RaftConfig<State> {
+  readonly id: string;
+  /** Without a leader, a member starts an election after this many ticks, or up to twice as many. At least 3. */
+  readonly electionTick: number;
+  /** How many entries fit into one MsgApp. */
+  readonly maxEntriesPerMsg: number;
+  /** How many MsgApp a follower may leave unanswered before the leader waits. */
+  readonly maxInflightMsgs: number;
+  /**
+   * How a leader makes sure that it's still the leader before a read. `ReadOnlySafe` asks a majority each time.
+   * `ReadOnlyLeaseBased` relies on their last answers, which is only safe if all members tick at the same speed.
+   */
+  readonly readOnlyOption: 'ReadOnlySafe' | 'ReadOnlyLeaseBased';
+  /** A random integer from 0 to `bound - 1`. */
+  random(bound: number): number;
+  /** The result of all applied entries, for a follower that needs entries which the log no longer has. */
+  appliedState(): State;
+}
