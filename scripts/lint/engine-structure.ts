@@ -20,7 +20,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   cel: ['sim', 'api'],
   'plugin-api': ground,
   'plugin-surface.ts': ['api', 'plugin-api'],
-  etcd: ground,
+  // A pure state machine.
+  raft: [],
+  etcd: [...ground, 'raft'],
   // The one component that talks to etcd.
   apiserver: [...ground, 'cel', 'plugin-api', 'plugin-surface.ts', 'etcd'],
   // A connection ends at the API server. Every client of the API server is given one and doesn't know where it leads.
@@ -67,7 +69,17 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   'index.ts': [
     ...ground,
-    ...['plugin-surface.ts', 'apiserver', 'wire', 'scheduler', 'kubectl', 'containerd', 'runc', 'cluster'],
+    ...[
+      'plugin-surface.ts',
+      'etcd',
+      'apiserver',
+      'wire',
+      'scheduler',
+      'kubectl',
+      'containerd',
+      'runc',
+      'cluster',
+    ],
   ],
 };
 

@@ -28,6 +28,7 @@ const groups: readonly Group[] = [
       'cluster/node-options.ts',
       'cluster/prompt.ts',
       'display/',
+      'etcd/',
       'kubectl/',
     ],
     first: ['Cluster', 'ClusterOptions', 'NodeOptions', 'Fault', 'display'],
@@ -143,7 +144,6 @@ const groups: readonly Group[] = [
       'api/pod-references.ts',
       'api/default-class.ts',
       'apiserver/',
-      'etcd/',
     ],
     first: [
       'KubeObject',

@@ -44,6 +44,8 @@ export type {
   View,
 } from './display/display.ts';
 export { diffLines, display, printView } from './display/display.ts';
+export type { EtcdControls, EtcdFaults, MemberStatus, NetworkFaults } from './etcd/members/controls.ts';
+export type { EtcdOptions } from './etcd/members/settings.ts';
 export type { Completion, Completions } from './kubectl/completion.ts';
 export type { CommandOptions, CommandProgress, Terminal } from './kubectl/terminal.ts';
 export * from './plugin-surface.ts';

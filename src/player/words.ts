@@ -1,5 +1,6 @@
 /** Every trace event as one sentence: for the details, and for people who listen to the map. */
 import type { Fault, TraceEvent } from '#engine';
+import { raftEventWords } from './raft-words.ts';
 import { objectIn } from './story/kind-words.ts';
 
 /** When an event happened, and in which step. */
@@ -103,6 +104,13 @@ export function describe(event: TraceEvent): string {
       return `etcd grants a lease for ${data.ttlSeconds} s`;
     case 'lease.expired':
       return `A lease expires, and etcd deletes its ${data.keys.length} keys`;
+    case 'etcd.requested':
+    case 'etcd.routed':
+    case 'etcd.answered':
+    case 'etcd.fault':
+    case 'raft.state':
+    case 'raft.sent':
+      return raftEventWords(event);
     case 'queue.moved':
       return `${nameOf(data.pod)} enters the scheduler's ${data.queue.toLowerCase()} queue (${data.event})`;
     case 'queue.left':

@@ -39,7 +39,7 @@ export interface RunFacts {
 }
 
 /** Written by components all the time, and about something else. */
-const bookkeeping = /^\/registry\/(events|leases|minions|masterleases|csinodes|ranges)\//;
+const bookkeeping = /^(?!\/registry\/)|^\/registry\/(events|leases|minions|masterleases|csinodes|ranges)\//;
 
 interface Asked {
   readonly actor: string;

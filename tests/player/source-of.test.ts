@@ -14,6 +14,7 @@ import {
   type ValidatingHook,
 } from '#engine';
 import { emitCalls } from '../../scripts/emit-calls.ts';
+import { controlEtcd } from '../../src/engine/cluster/etcd-members.ts';
 import { Etcd } from '../../src/engine/etcd/etcd.ts';
 import { Simulation } from '../../src/engine/sim/simulation.ts';
 import { Trace } from '../../src/engine/trace/trace.ts';
@@ -235,8 +236,21 @@ async function etcdAlone(): Promise<void> {
   });
 }
 
+async function etcdMembers(): Promise<void> {
+  const sim = new Simulation();
+  const trace = new Trace(sim);
+  const etcd = new Etcd(sim, trace);
+  await sim.call('write', async () => {
+    await controlEtcd({ sim, trace, etcd }, 'addMember', ['etcd-2']);
+    await controlEtcd({ sim, trace, etcd }, 'crash', ['etcd-2']);
+    await etcd.put('/a', 1, await etcd.grantLease(1));
+    await etcd.compact(2);
+    await sim.sleep('2s');
+  });
+}
+
 test('every call that emits an event is found by the events that it emits', async () => {
-  for (const scenario of [admission, scheduling, servers, running, etcdAlone]) await scenario();
+  for (const scenario of [admission, scheduling, servers, running, etcdAlone, etcdMembers]) await scenario();
   const wrong: string[] = [];
   for (const [place, event] of emitted) {
     const found = await sourceOf(event);

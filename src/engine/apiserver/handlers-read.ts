@@ -23,7 +23,12 @@ export async function get(
   const { server, info, request } = context;
   const present = await presenter(context, resource);
   if (request.query?.resourceVersion) await revisionFrom(server, request.query.resourceVersion, '');
-  const object = await server.storage.get(resource, info.namespace, info.name);
+  const object = await server.storage.get(
+    resource,
+    info.namespace,
+    info.name,
+    request.query?.resourceVersion === '0',
+  );
   return { status: 200, body: present(object) };
 }
 
@@ -51,6 +56,7 @@ export async function list(
   const page = await server.storage.list(resource, info.namespace, {
     ...(from !== undefined && { from }),
     ...(!selects && { limit }),
+    cached: query.resourceVersion === '0',
     ...(at !== undefined && { revision: at }),
   });
   const found = page.objects.filter(matches);

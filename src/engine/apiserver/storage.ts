@@ -99,9 +99,14 @@ export class Storage {
     cache.load(key, this.#decode(kv), kv.modRevision);
   }
 
-  /** Reads the newest state from etcd. */
-  async get(resource: StoredResource, namespace: string, name: string): Promise<KubeObject> {
-    const { kvs } = await this.#etcd.range({ key: storageKey(resource, namespace, name) });
+  /** Reads the newest state from etcd. With `cached`, an older one will do. */
+  async get(
+    resource: StoredResource,
+    namespace: string,
+    name: string,
+    cached?: boolean,
+  ): Promise<KubeObject> {
+    const { kvs } = await this.#etcd.range({ key: storageKey(resource, namespace, name), cached });
     if (!kvs[0]) throw notFound(resource, name);
     return this.#decode(kvs[0]);
   }
@@ -110,14 +115,13 @@ export class Storage {
   async list(
     resource: StoredResource,
     namespace: string,
-    page: { from?: string; limit?: number; revision?: number } = {},
+    page: { from?: string; limit?: number; revision?: number; cached?: boolean } = {},
   ): Promise<RangeResponse & { objects: readonly KubeObject[] }> {
     const prefix = storageKey(resource, namespace, '');
     const response = await this.#etcd.range({
       key: page.from === undefined ? prefix : prefix + page.from,
       rangeEnd: prefixEnd(prefix),
-      ...(page.limit && { limit: page.limit }),
-      ...(page.revision && { revision: page.revision }),
+      ...page,
     });
     return { ...response, objects: response.kvs.map((kv) => this.#decode(kv)) };
   }

@@ -28,6 +28,7 @@ import type { Pulls } from '../containerd/pulls.ts';
 import { Registry } from '../containerd/registry.ts';
 import type { Displayable, View } from '../display/display.ts';
 import { Etcd } from '../etcd/etcd.ts';
+import { type EtcdControls, etcdControls } from '../etcd/members/controls.ts';
 import type { Completions } from '../kubectl/completion.ts';
 import { kubeconfig } from '../kubectl/kubeconfig.ts';
 import { type CommandResult, kubectl } from '../kubectl/kubectl.ts';
@@ -53,6 +54,7 @@ import { initialObjects, nodeOptions, podCidrOf } from './initial-objects.ts';
 import type { NodeOptions } from './node-options.ts';
 import type { ClusterOptions } from './options.ts';
 import type { PromptAnswer, PromptRequest } from './prompt.ts';
+import type { ClusterParts } from './switches.ts';
 import { isPodState, isReached, type PodState } from './until.ts';
 import type { DeadlineError } from './until-errors.ts';
 import type { WatchLog } from './watch-log.ts';
@@ -71,6 +73,8 @@ export interface OutstandingCall {
 export class Cluster implements Displayable {
   /** Everything that has happened in the cluster, in order. `String(cluster.trace)` has one line for each event. */
   readonly trace: Trace;
+  /** Breaks and repairs etcd, and shows its members: `await cluster.etcd.crash('etcd-2')`. */
+  readonly etcd: EtcdControls;
   readonly #sim: Simulation;
   readonly #etcd: Etcd;
   readonly #network: Network;
@@ -97,6 +101,9 @@ export class Cluster implements Displayable {
     this.#sim = sim;
     this.trace = new Trace(sim);
     this.#etcd = new Etcd(sim, this.trace);
+    this.etcd = etcdControls((method, args) =>
+      this.#ask(`etcd.${method}(…)`, ({ controlEtcd }) => controlEtcd(this.#parts, method, args)),
+    );
     const server = (this.#server = new ApiServer({
       sim,
       trace: this.trace,
@@ -347,7 +354,7 @@ export class Cluster implements Displayable {
   }
 
   /**
-   * Stops a program or a machine: `kube-scheduler`, `kube-apiserver`, `kubelet/node-1`, `containerd/node-1`, or the
+   * Stops a program or a machine: `kube-scheduler`, `kube-apiserver`, `etcd-1`, `kubelet/node-1`, `containerd/node-1`, or the
    * whole `node-1`. It adds the fault `{ component }`. Rejects with an Error if the cluster doesn't have such a part.
    */
   stop(component: string): Promise<void> {
@@ -427,11 +434,13 @@ export class Cluster implements Displayable {
     this.#sim.begin();
     this.trace.paused = false;
     this.#startControllers();
-    const { faults } = this.#options;
-    if (faults)
-      await this.#changeFaults(faults).catch((error: unknown) => {
-        this.#refused = error;
-      });
+    const { faults, etcd } = this.#options;
+    try {
+      if (etcd) await (await this.#sim.load(() => import('./on-demand.ts'))).etcdOperator(this.#parts, etcd);
+      if (faults) await this.#changeFaults(faults);
+    } catch (error) {
+      this.#refused = error;
+    }
   }
 
   /** The controllers load with the first write that one of them may act on, or when something breaks. */
@@ -458,7 +467,11 @@ export class Cluster implements Displayable {
 
   async #changeFaults(change: FaultChange): Promise<void> {
     const { changeFaults } = await this.#sim.load(() => import('./faults.ts'));
-    await changeFaults(change, { sim: this.#sim, trace: this.trace, kubelets: this.#kubelets });
+    await changeFaults(change, this.#parts);
+  }
+
+  get #parts(): ClusterParts {
+    return { sim: this.#sim, trace: this.trace, etcd: this.#etcd, kubelets: this.#kubelets };
   }
 
   #dial({ certificate }: { readonly certificate?: ClientCertificate } = kubeconfig): Promise<Transport> {

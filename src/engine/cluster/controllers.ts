@@ -12,6 +12,7 @@ export function runControllers(trace: Trace, first: TraceEvent, options: Control
     // Nobody writes that a node has gone silent.
     if (kind === 'fault.began' && 'node' in data) manager.written('minions', undefined);
     if (kind !== 'etcd.put' && kind !== 'etcd.deleted') return;
+    if (!data.key.startsWith('/registry/')) return;
     const [, , folder = ''] = data.key.split('/');
     manager.written(folder, 'value' in data ? (data.value as KubeObject) : undefined);
   };

@@ -49,7 +49,7 @@ export function newIdleKinds({ events }: Pick<Trace, 'events'>, since: number): 
   const known = new Set<string>();
   const parameters = new Set<string>();
   for (const { id, kind, data } of events) {
-    if (kind !== 'etcd.put') continue;
+    if (kind !== 'etcd.put' || !data.key.startsWith('/registry/')) continue;
     const object = data.value as Stored & PossiblePolicy;
     const { paramKind } = object.spec ?? {};
     if (paramKind) parameters.add(nameOf(paramKind));

@@ -17,6 +17,7 @@ import type { ClusterOptions } from './options.ts';
 export { podVersions } from '../apiserver/pod-versions.ts';
 export { specOfContainer } from '../containerd/made-containers.ts';
 export { pullsOf } from '../containerd/pulls.ts';
+export { controlEtcd, etcdOperator } from './etcd-members.ts';
 export { answerPrompt } from './prompt.ts';
 export { openWatchLog } from './watch-log.ts';
 

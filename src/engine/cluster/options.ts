@@ -1,5 +1,6 @@
 import type { AuditPolicy } from '../api/audit-v1.ts';
 import type { AdmissionOptions } from '../apiserver/admission/chain.ts';
+import type { EtcdOptions } from '../etcd/members/settings.ts';
 import type { Authorizer } from '../plugin-api/authorization/authorizer.ts';
 import type { SchedulerConfiguration } from '../scheduler/configuration/scheduler-configuration.ts';
 import type { ReaderPlugins } from '../scheduler/profile.ts';
@@ -29,6 +30,8 @@ export interface ClusterOptions extends SimulationOptions {
   readonly audit?: AuditPolicy;
   /** Your own authorizers. One called `Node` or `RBAC` replaces the built-in one. Others are asked before RBAC. */
   readonly authorizers?: readonly Authorizer[];
+  /** How etcd runs. By default, it has one member. With `{ members: 3 }`, three members agree through Raft. */
+  readonly etcd?: EtcdOptions;
   /** What's broken from the start. You can change it later with `setFaults`. */
   readonly faults?: readonly Fault[];
   /** How long `until` waits, on the cluster's clock. The default is `2m`. */

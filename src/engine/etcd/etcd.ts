@@ -1,6 +1,6 @@
 /**
- * One etcd member: the store, and around it what takes time and leaves a trace. Every write goes through `propose`,
- * the one place where a member would ask the others first.
+ * etcd, as the API server sees it. In a plain run, this class is also the only member: a store, and a delay for the
+ * disk. Once a program asks for more members or breaks one, it passes all requests on to members/members.ts.
  * Source: etcd server/etcdserver/v3_server.go, server/lease/lessor.go.
  */
 
@@ -8,7 +8,7 @@ import type { KeyValue } from '../api/key-value.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Cancel, Simulation } from '../sim/simulation.ts';
 import type { Step } from '../sim/step.ts';
-import { micros, millis, seconds } from '../sim/time.ts';
+import { type Micros, micros, millis, seconds } from '../sim/time.ts';
 import type { EventData } from '../trace/events.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import {
@@ -24,6 +24,7 @@ import {
   type Transaction,
   type TransactionResponse,
 } from './key-value-store.ts';
+import type { Request, ResponseTo } from './requests.ts';
 
 /** A write is on disk: of the 4.8 ms of a POST in golden/story/timings.json, what remains beside admission. */
 const COMMIT_MICROS = millis(3);
@@ -45,32 +46,33 @@ export interface EtcdWatch {
   cancel(): void;
 }
 
-/** What members would agree on, as data. */
-export type Entry =
-  | { readonly transaction: Transaction }
-  | { readonly compact: number }
-  | { readonly grantLease: number; readonly ttlSeconds: number }
-  | { readonly revokeLease: number };
+/** Members that agree through Raft. They keep `Etcd.store` up to date, and call `Etcd.notify`. */
+export interface Replicas {
+  send<R extends Request>(request: R): Promise<ResponseTo<R>>;
+  preload(key: string, value: unknown): void;
+}
 
 interface Watcher {
   readonly range: KeyRange;
+  /** It already has the changes up to this revision. */
+  readonly after: number;
   readonly responses: Channel<WatchResponse>;
 }
 
 interface Lease {
-  readonly id: number;
   readonly ttlSeconds: number;
-  readonly keys: Set<string>;
   expiry: Cancel;
 }
 
 export class Etcd {
+  /** Everything that's committed. */
+  readonly store: KeyValueStore = new KeyValueStore();
+  readonly leases: Map<number, Lease> = new Map();
+  replicas: Replicas | undefined;
   readonly #sim: Simulation;
   readonly #trace: Trace;
   readonly #emit: Emit;
-  readonly #store = new KeyValueStore();
   readonly #watchers = new Set<Watcher>();
-  readonly #leases = new Map<number, Lease>();
   #lastLease = 0;
 
   constructor(sim: Simulation, trace: Trace, name = 'etcd-1') {
@@ -80,59 +82,55 @@ export class Etcd {
   }
 
   get revision(): number {
-    return this.#store.revision;
+    return this.store.revision;
   }
 
   get compactedRevision(): number {
-    return this.#store.compactedRevision;
+    return this.store.compactedRevision;
   }
 
   /** A key as it is now, without asking the member: for prints and checks. */
   peek(key: string): KeyValue | undefined {
-    return this.#store.get(key);
+    return this.store.get(key);
   }
 
   /** A range as it is or was, without asking the member. Throws an EtcdError if the revision is compacted or to come. */
   peekRange(request: RangeRequest): readonly KeyValue[] {
-    return this.#store.range(request).kvs;
+    return this.store.range(request).kvs;
   }
 
   /** Puts what was there before time began: without latency and without a trace. */
   load(key: string, value: unknown, revision: number = this.revision + 1): KeyValue {
-    this.#store.revision = revision - 1;
-    const { events } = this.#store.apply({ success: [{ type: 'put', key, value }] });
+    this.store.revision = revision - 1;
+    const { events } = this.store.apply({ success: [{ type: 'put', key, value }] });
     const { kv } = events[0] as StoreEvent;
     this.#trace.untraced.push({ after: this.#trace.length, kv });
+    this.replicas?.preload(key, value);
     return kv;
   }
 
-  async range(request: RangeRequest): Promise<RangeResponse> {
-    await this.#sim.sleep(READ_MICROS);
-    return this.#store.range(request);
+  range(range: RangeRequest): Promise<RangeResponse> {
+    return this.#send({ type: 'range', range }, () => this.store.range(range), READ_MICROS);
   }
 
   async put(key: string, value: unknown, lease?: number): Promise<TransactionResponse> {
     return this.txn({ success: [{ type: 'put', key, value, ...(lease && { lease }) }] });
   }
 
-  async delete(range: KeyRange): Promise<TransactionResponse> {
-    return this.txn({ success: [{ type: 'delete', ...range }] });
-  }
-
   // region: txn
   /** Does everything in `success` if all comparisons hold, and otherwise everything in `failure`. Everything that it writes gets the same revision. */
-  async txn(transaction: Transaction): Promise<TransactionResponse> {
-    const { success, compare = [], failure = [] } = transaction;
-    const readOnly =
-      success.every(({ type }) => type === 'range') && failure.every(({ type }) => type === 'range');
-    if (readOnly && compare.length === 0) await this.#sim.sleep(READ_MICROS);
-    else await this.propose({ transaction });
-    return this.#apply(transaction);
+  txn(transaction: Transaction): Promise<TransactionResponse> {
+    return this.#send({ type: 'txn', transaction }, () => this.#apply(transaction));
   }
 
-  /** Resolves when this member may apply the entry. With one member, that's as soon as the entry is on its disk. */
-  async propose(_entry: Entry): Promise<void> {
-    await this.#sim.sleep(COMMIT_MICROS);
+  /** A single member only has to wait for its own disk. Several members have to agree first. */
+  async #send<R extends Request>(
+    request: R,
+    alone: () => ResponseTo<R>,
+    takes: Micros = COMMIT_MICROS,
+  ): Promise<ResponseTo<R>> {
+    if (!this.replicas) await this.#sim.sleep(takes);
+    return this.replicas ? this.replicas.send(request) : alone();
   }
   // endregion
 
@@ -142,13 +140,13 @@ export class Etcd {
    */
   watch(range: KeyRange, startRevision: number = this.revision + 1): EtcdWatch {
     const responses = new Channel<WatchResponse>(this.#sim, `watch of ${range.key}`);
-    const watcher: Watcher = { range, responses };
+    const watcher: Watcher = { range, responses, after: this.revision };
     if (startRevision <= this.compactedRevision) {
       responses.send({ revision: this.revision, events: [], compactRevision: this.compactedRevision });
       responses.close();
       return { responses, cancel: () => {} };
     }
-    for (const [revision, events] of byRevision(this.#store.eventsSince(range, startRevision))) {
+    for (const [revision, events] of byRevision(this.store.eventsSince(range, startRevision))) {
       responses.send({ revision, events });
     }
     this.#watchers.add(watcher);
@@ -163,37 +161,42 @@ export class Etcd {
 
   /** Forgets history before a revision. Throws an EtcdError if it is compacted already, or in the future. */
   async compact(revision: number): Promise<void> {
-    await this.propose({ compact: revision });
-    this.#store.compact(revision);
-    this.#emit('etcd.compacted', { revision });
+    const { compactStore } = await this.#sim.load(() => import('./store-history.ts'));
+    await this.#send({ type: 'compact', revision }, () => {
+      compactStore(this.store, revision);
+      this.#emit('etcd.compacted', { revision });
+    });
   }
 
   async grantLease(ttlSeconds: number): Promise<number> {
-    const id = ++this.#lastLease;
-    await this.propose({ grantLease: id, ttlSeconds });
-    this.#leases.set(id, { id, ttlSeconds, keys: new Set(), expiry: this.#expireAfter(id, ttlSeconds) });
-    this.#emit('lease.granted', { lease: id, ttlSeconds });
-    return id;
+    const lease = ++this.#lastLease;
+    await this.#send({ type: 'leaseGrant', lease, ttlSeconds }, () => {
+      this.leases.set(lease, { ttlSeconds, expiry: this.#expireAfter(lease, ttlSeconds) });
+      this.#emit('lease.granted', { lease, ttlSeconds });
+    });
+    return lease;
   }
 
   /** The lease lives for another whole time to live. */
-  async keepAlive(id: number): Promise<number> {
-    await this.#sim.sleep(READ_MICROS);
-    const lease = this.#lease(id);
-    lease.expiry();
-    lease.expiry = this.#expireAfter(id, lease.ttlSeconds);
-    return lease.ttlSeconds;
+  keepAlive(id: number): Promise<number> {
+    const renew = (): number => {
+      const lease = this.#lease(id);
+      lease.expiry();
+      lease.expiry = this.#expireAfter(id, lease.ttlSeconds);
+      return lease.ttlSeconds;
+    };
+    return this.#send({ type: 'leaseKeepAlive', lease: id }, renew, READ_MICROS);
   }
 
   /** Ends a lease and deletes its keys, all at one revision. */
-  async revokeLease(id: number): Promise<void> {
-    await this.propose({ revokeLease: id });
-    const lease = this.#lease(id);
-    lease.expiry();
-    this.#leases.delete(id);
-    const keys = [...lease.keys].sort();
-    this.#emit('lease.expired', { lease: id, keys });
-    if (keys.length > 0) this.#apply({ success: keys.map((key): Operation => ({ type: 'delete', key })) });
+  async revokeLease(lease: number): Promise<void> {
+    await this.#send({ type: 'leaseRevoke', lease }, () => {
+      this.#lease(lease).expiry();
+      this.leases.delete(lease);
+      const keys = this.store.keysOf(lease);
+      this.#emit('lease.expired', { lease, keys });
+      this.#apply({ success: keys.map((key): Operation => ({ type: 'delete', key })) });
+    });
   }
 
   #expireAfter(id: number, ttlSeconds: number): Cancel {
@@ -203,7 +206,7 @@ export class Etcd {
   }
 
   #lease(id: number): Lease {
-    const lease = this.#leases.get(id);
+    const lease = this.leases.get(id);
     if (!lease) throw new EtcdError('etcdserver: requested lease not found');
     return lease;
   }
@@ -212,28 +215,27 @@ export class Etcd {
     for (const operation of [...transaction.success, ...(transaction.failure ?? [])]) {
       if (operation.type === 'put' && operation.lease) this.#lease(operation.lease);
     }
-    const { response, events } = this.#store.apply(transaction);
-    for (const { type, kv, prevKv } of events) {
-      if (prevKv?.lease) this.#leases.get(prevKv.lease)?.keys.delete(prevKv.key);
-      if (kv.lease) this.#leases.get(kv.lease)?.keys.add(kv.key);
+    const { response, events } = this.store.apply(transaction);
+    for (const { type, kv } of events) {
       if (type === 'DELETE') this.#emit('etcd.deleted', { key: kv.key, revision: kv.modRevision });
       else this.#emit('etcd.put', storedAs(kv));
     }
-    if (events.length > 0) this.#notify(events, response.revision);
+    if (events.length > 0) this.notify(events, response.revision);
     return response;
   }
 
-  #notify(events: readonly StoreEvent[], revision: number): void {
+  /** Sends the changes of one revision to the watches. */
+  notify(events: readonly StoreEvent[], revision: number): void {
     const { step } = this.#sim;
-    for (const { range, responses } of this.#watchers) {
+    for (const { range, responses, after } of this.#watchers) {
       const seen = events.filter((event) => inRange(event.kv.key, range));
-      if (seen.length > 0) responses.send({ revision, events: seen, step });
+      if (seen.length > 0 && revision > after) responses.send({ revision, events: seen, step });
     }
   }
 }
 
 /** A version of a key, as the trace has it. */
-const storedAs = ({
+export const storedAs = ({
   key,
   value,
   createRevision,
@@ -249,7 +251,7 @@ const storedAs = ({
   ...(lease && { lease }),
 });
 
-function byRevision(events: readonly StoreEvent[]): Map<number, StoreEvent[]> {
+export function byRevision(events: readonly StoreEvent[]): Map<number, StoreEvent[]> {
   const groups = new Map<number, StoreEvent[]>();
   for (const event of events) {
     const group = groups.get(event.kv.modRevision);

@@ -23,6 +23,8 @@ export interface RangeRequest extends KeyRange {
   /** The store as it was then. */
   readonly revision?: number;
   readonly countOnly?: boolean;
+  /** What the API server's watch has seen so far is recent enough, so no member has to be asked. */
+  readonly cached?: boolean | undefined;
 }
 
 export interface RangeResponse {
@@ -68,7 +70,7 @@ export class EtcdError extends Error {
 
 export const compacted = (): EtcdError =>
   new EtcdError('etcdserver: mvcc: required revision has been compacted');
-const futureRevision = (): EtcdError =>
+export const futureRevision = (): EtcdError =>
   new EtcdError('etcdserver: mvcc: required revision is a future revision');
 
 /** The end of the range of all keys that begin with the prefix. */
@@ -83,15 +85,19 @@ export class KeyValueStore {
   revision = 1;
   compactedRevision = 0;
   /** Versions of each key, oldest first; a deletion is a version 0. */
-  readonly #versions = new Map<string, KeyValue[]>();
-  /** The keys of `#versions`, sorted by code unit. */
-  readonly #keys: string[] = [];
+  readonly versions: Map<string, KeyValue[]> = new Map();
+  /** The keys of `versions`, sorted by code unit. */
+  keys: string[] = [];
   /** All writes after the compacted revision, oldest first. */
-  #history: StoreEvent[] = [];
+  history: StoreEvent[] = [];
 
   get(key: string): KeyValue | undefined {
-    const kv = this.#versions.get(key)?.at(-1);
+    const kv = this.versions.get(key)?.at(-1);
     return kv?.version ? kv : undefined;
+  }
+
+  keysOf(lease: number): string[] {
+    return this.keys.filter((key) => this.get(key)?.lease === lease);
   }
 
   range(request: RangeRequest): RangeResponse {
@@ -131,30 +137,14 @@ export class KeyValueStore {
       }
     }
     if (events.length > 0) this.revision = revision;
-    this.#history.push(...events);
+    this.history.push(...events);
     return { response: { succeeded, revision: this.revision, responses }, events };
   }
 
   /** The writes to a range from a revision on. Throws if some of them are compacted. */
   eventsSince(range: KeyRange, revision: number): StoreEvent[] {
     if (revision <= this.compactedRevision) throw compacted();
-    return this.#history.slice(this.#historyIndex(revision)).filter((event) => inRange(event.kv.key, range));
-  }
-
-  /** Forgets every version that is not visible at this revision or later. */
-  compact(revision: number): void {
-    if (revision <= this.compactedRevision) throw compacted();
-    if (revision > this.revision) throw futureRevision();
-    this.compactedRevision = revision;
-    this.#history = this.#history.slice(this.#historyIndex(revision + 1));
-    for (const [key, versions] of this.#versions) {
-      const visible = versions.findLastIndex((kv) => kv.modRevision <= revision);
-      if (visible < 0) continue;
-      versions.splice(0, versions[visible]?.version ? visible : visible + 1);
-      if (versions.length > 0) continue;
-      this.#versions.delete(key);
-      this.#keys.splice(this.#keyIndex(key), 1);
-    }
+    return this.history.slice(this.#historyIndex(revision)).filter((event) => inRange(event.kv.key, range));
   }
 
   #put(key: string, value: unknown, lease: number | undefined, modRevision: number): StoreEvent {
@@ -178,17 +168,17 @@ export class KeyValueStore {
   }
 
   #append(kv: KeyValue): void {
-    const versions = this.#versions.get(kv.key);
+    const versions = this.versions.get(kv.key);
     if (versions) {
       versions.push(kv);
     } else {
-      this.#versions.set(kv.key, [kv]);
-      this.#keys.splice(this.#keyIndex(kv.key), 0, kv.key);
+      this.versions.set(kv.key, [kv]);
+      this.keys.splice(this.#keyIndex(kv.key), 0, kv.key);
     }
   }
 
   #versionAt(key: string, revision: number): KeyValue | undefined {
-    const kv = this.#versions.get(key)?.findLast((version) => version.modRevision <= revision);
+    const kv = this.versions.get(key)?.findLast((version) => version.modRevision <= revision);
     return kv?.version ? kv : undefined;
   }
 
@@ -207,18 +197,18 @@ export class KeyValueStore {
   }
 
   #keysIn({ key, rangeEnd }: KeyRange): readonly string[] {
-    if (rangeEnd === undefined) return this.#versions.has(key) ? [key] : [];
-    return this.#keys.slice(this.#keyIndex(key), this.#keyIndex(rangeEnd));
+    if (rangeEnd === undefined) return this.versions.has(key) ? [key] : [];
+    return this.keys.slice(this.#keyIndex(key), this.#keyIndex(rangeEnd));
   }
 
   #keyIndex(key: string): number {
-    return lowerBound(this.#keys.length, (index) => (this.#keys[index] as string) < key);
+    return lowerBound(this.keys.length, (index) => (this.keys[index] as string) < key);
   }
 
   #historyIndex(revision: number): number {
     return lowerBound(
-      this.#history.length,
-      (index) => (this.#history[index] as StoreEvent).kv.modRevision < revision,
+      this.history.length,
+      (index) => (this.history[index] as StoreEvent).kv.modRevision < revision,
     );
   }
 }

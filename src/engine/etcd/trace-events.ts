@@ -1,3 +1,14 @@
+import type { ConfState, EntryId, MessageType } from '../raft/messages.ts';
+import type { EtcdFaults, MemberStatus } from './members/controls.ts';
+import type { Request } from './requests.ts';
+
+/** An entry in a member's log. `call` is the request that it came from, and `path` is the first key that it writes. */
+export interface TracedEntry extends EntryId {
+  readonly type: Request['type'] | 'empty';
+  readonly call?: number;
+  readonly path?: string;
+}
+
 /** The trace events of etcd. */
 export interface EtcdEvents {
   'etcd.put': {
@@ -12,4 +23,28 @@ export interface EtcdEvents {
   'etcd.compacted': { readonly revision: number };
   'lease.granted': { readonly lease: number; readonly ttlSeconds: number };
   'lease.expired': { readonly lease: number; readonly keys: readonly string[] };
+  // The rest only happen when Raft runs.
+  'etcd.requested': { readonly call: number; readonly type: Request['type']; readonly path?: string };
+  /** Without `member`, the request waits for a member that has a leader. */
+  'etcd.routed': { readonly call: number; readonly member?: string };
+  'etcd.answered': { readonly call: number; readonly error?: string };
+  /** With everything that's wrong from now on: the cut links as `etcd-1>etcd-2`, and the slow disks' microseconds. */
+  'etcd.fault': {
+    readonly fault: keyof EtcdFaults;
+    readonly members: readonly string[];
+    readonly cuts: readonly string[];
+    readonly slowDisks: Readonly<Record<string, number>>;
+    readonly flaky: boolean;
+  };
+  /** A member's status has changed. `tail` is the end of its log. */
+  'raft.state': MemberStatus & { readonly conf: ConfState; readonly tail: readonly TracedEntry[] };
+  /** Any message but a heartbeat or the answer to one. Without `arrivesAt`, it's lost. */
+  'raft.sent': {
+    readonly to: string;
+    readonly type: MessageType;
+    readonly term: number;
+    readonly entries?: number;
+    readonly reject?: boolean;
+    readonly arrivesAt?: number;
+  };
 }

@@ -58,5 +58,5 @@ export class History {
 /** The objects in etcd after so many events, with their resourceVersions, by key. */
 export function objectsAt(record: TraceRecord, position: number): ReadonlyMap<string, KubeObject> {
   const { etcd } = new History(record).at(position);
-  return new Map(liveKeys(etcd).map((version) => [version.key, objectOf(version)]));
+  return new Map(liveKeys(etcd, '/registry/').map((version) => [version.key, objectOf(version)]));
 }

@@ -88,6 +88,7 @@ export class Leadership<Data, State> {
     this.#maybeCommit();
     if (from === this.#config.id) return;
     this.#sendMissing(from, progress);
+    if (!progress.isPaused && progress.sentCommit < this.#log.committed) this.#sendAppend(from, progress);
     this.#maybeHandOver(from);
   }
 
@@ -177,6 +178,7 @@ export class Leadership<Data, State> {
     }
     const entries = progress.isPaused ? [] : log.slice(index + 1, index + this.#config.maxEntriesPerMsg);
     progress.sentEntries(entries.length);
+    progress.sentCommit = log.committed;
     this.#send(to, { type: 'MsgApp', prev: { index, term }, entries, commit: log.committed });
   }
 

@@ -51,7 +51,9 @@ export class RaftLog<Data> {
 
   /** Undefined if the entry has been dropped, or isn't there yet. */
   term(index: number): number | undefined {
-    return index === this.#compacted.index ? this.#compacted.term : this.#entries[index - this.firstIndex]?.term;
+    return index === this.#compacted.index
+      ? this.#compacted.term
+      : this.#entries[index - this.firstIndex]?.term;
   }
 
   has({ index, term }: EntryId): boolean {

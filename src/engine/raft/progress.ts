@@ -14,6 +14,8 @@ export class Progress {
   match = 0;
   /** The next entry to send. */
   next: number;
+  /** The commit index in the last MsgApp. */
+  sentCommit = 0;
   flow: Flow = { state: 'StateProbe', sent: false };
   /** Whether the member has answered since the leader last checked its quorum. */
   recentActive = false;

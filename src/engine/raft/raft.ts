@@ -10,7 +10,16 @@
 import type { RaftConfig } from './config.ts';
 import { Leadership } from './leadership.ts';
 import { RaftLog } from './log.ts';
-import type { HardState, Message, MessageBody, MessageType, Persisted, ReadState, Ready, Snapshot } from './messages.ts';
+import type {
+  HardState,
+  Message,
+  MessageBody,
+  MessageType,
+  Persisted,
+  ReadState,
+  Ready,
+  Snapshot,
+} from './messages.ts';
 import { hasQuorum, isVoter, membersOf } from './quorum.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -129,7 +138,10 @@ export class Raft<Data, State> {
     const mustSync = !!snapshot || log.stable < log.lastIndex || term !== this.#term || vote !== this.#vote;
     const applicable = Math.min(log.committed, log.stable);
     const queued =
-      this.#messages.length + this.#messagesAfterSync.length + this.#ownMessages.length + this.#readStates.length;
+      this.#messages.length +
+      this.#messagesAfterSync.length +
+      this.#ownMessages.length +
+      this.#readStates.length;
     if (!mustSync && queued === 0 && commit === log.committed && applicable === log.applied) return undefined;
     const committedEntries = log.slice(log.applied + 1, applicable);
     log.applied = applicable;
@@ -296,7 +308,8 @@ export class Raft<Data, State> {
 
   #send(to: string, body: MessageBody<Data, State>, term = this.#term): void {
     const message = { from: this.id, to, term, ...body };
-    if (sentAfterSync.has(body.type)) (to === this.id ? this.#ownMessages : this.#messagesAfterSync).push(message);
+    if (sentAfterSync.has(body.type))
+      (to === this.id ? this.#ownMessages : this.#messagesAfterSync).push(message);
     else if (to === this.id) this.#handle(message);
     else this.#messages.push(message);
   }

@@ -51,6 +51,7 @@ export function kindsOf(resource: string): string {
 
 /** An object in etcd, such as `/registry/pods/default/nginx`, is "Pod nginx". */
 export function objectIn(key: string): string {
+  if (!key.includes('/')) return `the key ${key}`;
   const parts = key.replace(/^\/registry\//, '').split('/');
   const resource = parts.find((part) => part in kinds) ?? '';
   return `${kindOf(resource)} ${parts.at(-1)}`;

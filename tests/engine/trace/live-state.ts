@@ -51,8 +51,8 @@ export function tap(cluster: Cluster): Tapped {
   const scheduler = privateField<object>(cluster, '#scheduler');
   const queue = privateField<SchedulingQueue>(scheduler, '#queue');
   return {
-    store: privateField(etcd, '#store'),
-    leases: privateField(etcd, '#leases'),
+    store: etcd.store,
+    leases: etcd.leases,
     queue: {
       queue,
       heaps: (['#active', '#backoff', '#errorBackoff'] as const).map((heap) => privateField(queue, heap)),

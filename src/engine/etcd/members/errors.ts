@@ -1,0 +1,28 @@
+/** etcd's errors. Source: etcd api/v3rpc/rpctypes/error.go. */
+import { EtcdError } from '../key-value-store.ts';
+
+/** The member hasn't acted on the request, so it's safe to ask another one. */
+export class NotAccepted extends EtcdError {}
+
+/** There's no answer. A write may have been stored anyway, or may still be stored later. */
+export class Unavailable extends EtcdError {}
+
+/** The client's own time is up. */
+export class DeadlineExceeded extends EtcdError {}
+
+export const NO_LEADER = 'etcdserver: no leader';
+export const NOT_LEADER = 'etcdserver: not leader';
+export const TIMED_OUT = 'etcdserver: request timed out';
+export const LEASE_NOT_FOUND = 'etcdserver: requested lease not found';
+export const CONNECTION_CLOSED = 'rpc error: code = Unavailable desc = error reading from server: EOF';
+
+export type Outcome = { readonly response: unknown } | { readonly error: EtcdError };
+
+export function outcomeOf(work: () => unknown): Outcome {
+  try {
+    return { response: work() };
+  } catch (error) {
+    if (error instanceof EtcdError) return { error };
+    throw error;
+  }
+}

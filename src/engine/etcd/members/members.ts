@@ -1,0 +1,174 @@
+/** Puts members that run Raft behind a cluster's `Etcd`, in place of its single member. */
+import { StatusError } from '../../api/status.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import type { Step } from '../../sim/step.ts';
+import { seconds } from '../../sim/time.ts';
+import { type Trace, UNTRACED } from '../../trace/trace.ts';
+import { byRevision, type Etcd, type Replicas, storedAs } from '../etcd.ts';
+import type { RangeRequest, RangeResponse, StoreEvent } from '../key-value-store.ts';
+import type { Request, ResponseTo } from '../requests.ts';
+import { type CallOptions, EtcdClient, type Watcher } from './client.ts';
+import { DeadlineExceeded, type Outcome } from './errors.ts';
+import { EtcdCluster } from './etcd-cluster.ts';
+import type { Settings } from './settings.ts';
+import { type Command, StateMachine } from './state-machine.ts';
+import { pathOf, Tracer } from './tracer.ts';
+
+/** When the API server gives up. Source: k8s.io/apiserver, server/filters/timeout.go and endpoints/handlers/rest.go. */
+const deadlines = {
+  read: { timeout: seconds(60), words: 'the allotted timeout' },
+  write: { timeout: seconds(34), words: 'requested timeout - context deadline exceeded' },
+};
+
+/** Where something belongs in the trace. */
+interface Origin {
+  cause: number | undefined;
+  readonly step: Step | undefined;
+}
+
+export class Members implements Replicas {
+  readonly cluster: EtcdCluster;
+  readonly tracer: Tracer;
+  readonly #sim: Simulation;
+  readonly #trace: Trace;
+  readonly #etcd: Etcd;
+  readonly #client: EtcdClient;
+  /** Follows whichever member is furthest ahead. It's for the trace and for `Etcd.peek`. */
+  readonly #committed: StateMachine;
+  readonly #watcher: Watcher;
+  readonly #writes = new Map<number, Origin & { readonly request: Request }>();
+  /** The revisions that are committed, but haven't reached the API server's watch yet. Oldest first. */
+  readonly #unwatched = new Map<number, Origin>();
+
+  constructor(sim: Simulation, trace: Trace, etcd: Etcd, settings: Settings) {
+    this.#sim = sim;
+    this.#trace = trace;
+    this.#etcd = etcd;
+    this.#committed = new StateMachine(etcd.store);
+    for (const [lease, { ttlSeconds, expiry: cancelExpiry }] of etcd.leases) {
+      cancelExpiry();
+      this.#committed.leases.set(lease, ttlSeconds);
+    }
+    const tracer = (this.tracer = new Tracer(sim, trace));
+    this.cluster = new EtcdCluster({
+      clock: tracer,
+      ticker: sim,
+      random: sim.random('etcd'),
+      settings,
+      state: this.#committed.copy(),
+      // The API server attaches managedFields to the very object that it stored, so an equal copy wouldn't do.
+      revive: ({ id, write }) => ({
+        id,
+        write: (this.#writes.get(id)?.request as typeof write | undefined) ?? write,
+      }),
+    });
+    this.cluster.observer = {
+      changed: (member) => tracer.changed(member),
+      sent: (message, span) => tracer.sent(message, span),
+      applied: (member, { data }, isFirst) => {
+        if (!isFirst || !data) return;
+        tracer.changed(member);
+        this.#commit(member.name, data);
+      },
+    };
+    for (const member of this.cluster.members.values()) tracer.changed(member);
+    this.#watcher = {
+      revision: etcd.revision,
+      receive: (events) => this.#notify(events),
+      compacted(revision) {
+        throw new Error(`etcd has compacted revision ${revision} before the API server's watch got there.`);
+      },
+    };
+    this.#client = new EtcdClient(this.cluster);
+    this.#client.watch(this.#watcher);
+  }
+
+  /** The last revision that the API server's watch has received. It's safe to compact up to here. */
+  get watchedRevision(): number {
+    return this.#watcher.revision;
+  }
+
+  preload(key: string, value: unknown): void {
+    this.cluster.preload(key, value);
+  }
+
+  /** A request of the API server. */
+  async send<R extends Request>(request: R): Promise<ResponseTo<R>> {
+    // An untraced read fills the cache of a component that loads late. On a real cluster, it happened long ago.
+    if (request.type === 'range' && (request.range.cached || this.#sim.cause === UNTRACED))
+      return this.#cached(request.range) as ResponseTo<R>;
+    const { timeout, words } = deadlines[request.type === 'range' ? 'read' : 'write'];
+    try {
+      return await this.call('kube-apiserver', request, { timeout });
+    } catch (error) {
+      if (!(error instanceof DeadlineExceeded)) throw error;
+      throw new StatusError(504, 'Timeout', `Timeout: request did not complete within ${words}`, {});
+    }
+  }
+
+  /** Sends a request, and blocks the running process until it's answered. Rejects with an EtcdError. */
+  async call<R extends Request>(actor: string, request: R, options: CallOptions): Promise<ResponseTo<R>> {
+    const sim = this.#sim;
+    const emit = this.#trace.emitter(actor);
+    const call = this.#client.nextId;
+    emit('etcd.requested', 10, { call, type: request.type, ...pathOf(request) });
+    const origin = { cause: this.tracer.aside.cause, step: sim.step, request };
+    if (request.type !== 'range') this.#writes.set(call, origin);
+    let route: string | undefined = '';
+    const routed = (member: string | undefined): void => {
+      if (member !== route)
+        emit('etcd.routed', 10, { call, ...(member && { member }) }, { cause: origin.cause });
+      route = member;
+    };
+    const outcome = await sim.block<Outcome>('etcd', (wake) =>
+      this.#client.call(request, { ...options, routed }, wake),
+    );
+    const error = 'error' in outcome && { error: outcome.error.message };
+    emit('etcd.answered', 10, { call, ...error }, { cause: origin.cause });
+    if ('error' in outcome) throw outcome.error;
+    return outcome.response as ResponseTo<R>;
+  }
+
+  #cached(range: RangeRequest): RangeResponse {
+    const { store } = this.#committed;
+    const [firstUnwatched = store.revision + 1] = this.#unwatched.keys();
+    const revision = firstUnwatched - 1;
+    return { ...store.range({ revision, ...range }), revision };
+  }
+
+  /** The first member has applied a command. The events are the same as with a single member. */
+  #commit(member: string, { id, write }: Command): void {
+    const { revision } = this.#committed.store;
+    if ('error' in this.#committed.apply(write)) return;
+    const changes = this.#committed.eventsAfter(revision);
+    const origin: Origin = this.#writes.get(id) ?? { cause: undefined, step: undefined };
+    const emit = this.#trace.emitter(member);
+    const step = origin.step ?? 10;
+    const options = { cause: origin.cause, aside: true };
+    if (write.type === 'compact') emit('etcd.compacted', step, { revision: write.revision }, options);
+    if (write.type === 'leaseGrant')
+      emit('lease.granted', step, { lease: write.lease, ttlSeconds: write.ttlSeconds }, options);
+    if (write.type === 'leaseRevoke')
+      emit('lease.expired', step, { lease: write.lease, keys: changes.map(({ kv }) => kv.key) }, options);
+    for (const { type, kv } of changes) {
+      origin.cause =
+        type === 'PUT'
+          ? emit('etcd.put', step, storedAs(kv), options)
+          : emit('etcd.deleted', step, { key: kv.key, revision: kv.modRevision }, options);
+      this.#unwatched.set(kv.modRevision, origin);
+    }
+  }
+
+  #notify(events: readonly StoreEvent[]): void {
+    const sim = this.#sim;
+    sim.spawn('etcd watch', async () => {
+      for (const [revision, changes] of byRevision(events)) {
+        const origin = this.#unwatched.get(revision);
+        this.#unwatched.delete(revision);
+        sim.cause = origin?.cause;
+        sim.step = origin?.step;
+        this.#etcd.notify(changes, revision);
+      }
+    });
+  }
+}

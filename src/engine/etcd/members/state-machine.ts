@@ -1,0 +1,79 @@
+/** What the entries in the log do to a member's keys and leases. Source: etcd server/etcdserver/apply. */
+import { EtcdError, KeyValueStore, type StoreEvent, type Transaction } from '../key-value-store.ts';
+import type { Write } from '../requests.ts';
+import { compactStore, copyStore } from '../store-history.ts';
+import { LEASE_NOT_FOUND, type Outcome, outcomeOf } from './errors.ts';
+
+/** The data of an entry. The member that got the request recognizes it by its id, which is 0 for etcd's own. */
+export interface Command {
+  readonly id: number;
+  readonly write: Write;
+}
+
+/**
+ * A key that a real cluster has from the start, but that the engine only creates when it's needed. Every member adds it
+ * right after the entry at `index`, so all give it the same revision.
+ */
+export interface Preload {
+  readonly index: number;
+  readonly key: string;
+  readonly value: unknown;
+}
+
+export class StateMachine {
+  readonly store: KeyValueStore;
+  /** Each lease's time to live, in seconds. */
+  readonly leases: Map<number, number>;
+  #preloaded = 0;
+
+  constructor(store: KeyValueStore = new KeyValueStore(), leases: Iterable<[number, number]> = []) {
+    this.store = store;
+    this.leases = new Map(leases);
+  }
+
+  copy(): StateMachine {
+    const copy = new StateMachine(copyStore(this.store), this.leases);
+    copy.#preloaded = this.#preloaded;
+    return copy;
+  }
+
+  apply(write: Write): Outcome {
+    return outcomeOf(() => {
+      if (write.type === 'txn') return this.#txn(write.transaction);
+      if (write.type === 'compact') compactStore(this.store, write.revision);
+      if (write.type === 'leaseGrant') this.leases.set(write.lease, write.ttlSeconds);
+      if (write.type === 'leaseRevoke') this.#revoke(write.lease);
+      return undefined;
+    });
+  }
+
+  /** Adds the keys that are due after the entry at `index`. Watches don't see them. */
+  preload(preloads: readonly Preload[], index: number): void {
+    for (
+      let next = preloads[this.#preloaded];
+      next && next.index <= index;
+      next = preloads[++this.#preloaded]
+    ) {
+      this.store.apply({ success: [{ type: 'put', key: next.key, value: next.value }] });
+      this.store.history.pop();
+    }
+  }
+
+  /** The changes to all keys. Throws an EtcdError if some have been compacted. */
+  eventsAfter(revision: number): StoreEvent[] {
+    return this.store.eventsSince({ key: '', rangeEnd: '\uffff' }, revision + 1);
+  }
+
+  #txn(transaction: Transaction): unknown {
+    for (const operation of [...transaction.success, ...(transaction.failure ?? [])])
+      if (operation.type === 'put' && operation.lease && !this.leases.has(operation.lease))
+        throw new EtcdError(LEASE_NOT_FOUND);
+    return this.store.apply(transaction).response;
+  }
+
+  #revoke(lease: number): void {
+    if (!this.leases.delete(lease)) throw new EtcdError(LEASE_NOT_FOUND);
+    const keys = this.store.keysOf(lease);
+    this.store.apply({ success: keys.map((key) => ({ type: 'delete', key })) });
+  }
+}

@@ -1,0 +1,41 @@
+/** Runs random schedules, and turns the first that fails into a short program. docs/etcd.md explains how to use it. */
+import { encodeLink } from '../../../../src/playground/permalink/link.ts';
+import type { Violation } from './invariants.ts';
+import { Nemesis } from './nemesis.ts';
+import { programOf, type Schedule, shrink } from './schedule.ts';
+import { type Implementation, replay, violationIn } from './trial.ts';
+
+export interface Failure {
+  readonly violation: Violation;
+  readonly schedule: Schedule;
+}
+
+export const seeds = (first: number, count: number): number[] => Array.from({ length: count }, (_, index) => first + index);
+
+export function* failures(implementation: Implementation, seeds: readonly number[]): Generator<Failure, undefined> {
+  for (const seed of seeds) {
+    const nemesis = new Nemesis(implementation, seed);
+    const violation = violationIn(() => nemesis.run());
+    if (violation) yield { violation, schedule: nemesis.schedule };
+  }
+}
+
+/** A failure of the same property, with no step that could be left out. */
+export async function shrunk(implementation: Implementation, failure: Failure): Promise<Failure> {
+  const { property } = failure.violation;
+  const violationOf = (schedule: Schedule): Violation | undefined =>
+    violationIn(() => {
+      const trial = replay(implementation, schedule);
+      if (property !== 'recovery') return;
+      for (const call of trial.repairs()) trial.make(call);
+      trial.awaitRecovery();
+    });
+  const schedule = await shrink(failure.schedule, (fewer) => violationOf(fewer)?.property === property);
+  return { schedule, violation: violationOf(schedule) ?? failure.violation };
+}
+
+export async function report({ violation, schedule }: Failure): Promise<string> {
+  const code = programOf(schedule);
+  const link = `2-gate/etcd-and-raft/${await encodeLink({ cell: 'gate/three-members.ts', code })}`;
+  return `Seed ${schedule.seed} violates ${violation.message}\n\n${code}\nTo open it, add this to the book's address:\n${link}`;
+}

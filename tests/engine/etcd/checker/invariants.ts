@@ -1,0 +1,77 @@
+/** The guarantees in figure 3 of the Raft paper. They're checked after every change of every member. */
+import type { Member, Observer } from '../../../../src/engine/etcd/members/etcd-cluster.ts';
+import type { Command } from '../../../../src/engine/etcd/members/state-machine.ts';
+import type { Entry } from '../../../../src/engine/raft/messages.ts';
+
+export type Property =
+  | 'election safety'
+  | 'log matching'
+  | 'leader completeness'
+  | 'state machine safety'
+  | 'linearizability'
+  | 'watch without gaps'
+  | 'recovery'
+  /** One of the implementation's own assertions has failed. */
+  | 'no panic';
+
+export class Violation extends Error {
+  readonly property: Property;
+
+  constructor(property: Property, detail: string) {
+    super(`${property}: ${detail}`);
+    this.property = property;
+  }
+}
+
+/** Whoever reports a value first is right, and all others have to agree. */
+class Agreement<Key> extends Map<Key, string> {
+  expect(key: Key, value: string, property: Property, subject: string): void {
+    const known = this.get(key) ?? value;
+    if (known !== value) throw new Violation(property, `${subject} ${key} is both ${known} and ${value}`);
+    this.set(key, value);
+  }
+}
+
+export class Invariants implements Observer {
+  readonly #leaders = new Agreement<number>();
+  readonly #entries = new Agreement<string>();
+  readonly #applied = new Agreement<number>();
+  readonly #stores = new Agreement<number>();
+  /** By index: the entry's term, and the term in which it was committed. */
+  readonly #committed = new Map<number, { readonly term: number; readonly inTerm: number }>();
+  readonly #checked = new Map<string, string>();
+
+  get elections(): number {
+    return this.#leaders.size;
+  }
+
+  changed({ name, server }: Member): void {
+    if (!server) return void this.#checked.delete(name);
+    const { raft, applied, state } = server.node;
+    const { log, role, term } = raft;
+    const summary = `${role} ${term} ${log.lastIndex} ${log.last.term} ${log.committed} ${applied}`;
+    if (this.#checked.get(name) === summary) return;
+    this.#checked.set(name, summary);
+
+    if (role === 'leader') this.#leaders.expect(term, name, 'election safety', 'the leader of term');
+    for (const entry of log.slice(applied)) {
+      // If equal entries always have equal predecessors, the logs are equal all the way back.
+      const content = `${contentOf(entry)} after term ${log.term(entry.index - 1)}`;
+      this.#entries.expect(`${entry.term}/${entry.index}`, content, 'log matching', 'entry');
+    }
+    for (let index = log.committed; index >= log.firstIndex && !this.#committed.has(index); index--)
+      this.#committed.set(index, { term: log.term(index) as number, inTerm: term });
+    for (const [index, committed] of role === 'leader' ? this.#committed : [])
+      if (committed.inTerm < term && index >= log.firstIndex && log.term(index) !== committed.term)
+        throw new Violation('leader completeness', `${name} leads term ${term} without the committed entry ${index}`);
+    const { store } = state;
+    const keys = `revision ${store.revision} with ${store.keys.map((key) => store.get(key)?.value)}`;
+    this.#stores.expect(applied, keys, 'state machine safety', 'the store after entry');
+  }
+
+  applied(_: Member, entry: Entry<Command>): void {
+    this.#applied.expect(entry.index, `${contentOf(entry)} of term ${entry.term}`, 'state machine safety', 'applied entry');
+  }
+}
+
+const contentOf = ({ data, conf }: Entry<Command>): string => (data ? `request ${data.id}` : conf ? `voters ${conf.voters}` : 'empty');

@@ -1,0 +1,132 @@
+/** Runs a schedule against etcd's members and their client, and checks everything that they promise. */
+import type { Outcome } from '../../../../src/engine/etcd/members/errors.ts';
+import { COMMAND_TIMEOUT } from '../../../../src/engine/etcd/members/operator.ts';
+import { settingsOf } from '../../../../src/engine/etcd/members/settings.ts';
+import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
+import type { Request } from '../../../../src/engine/etcd/requests.ts';
+import { RandomStream } from '../../../../src/engine/sim/random.ts';
+import { ManualClock } from '../manual-clock.ts';
+import type * as implementation from './implementation.ts';
+import { Invariants, Violation } from './invariants.ts';
+import { nonLinearizableKey, type Operation } from './linearizability.ts';
+import { AFTERMATH, type Call, type Schedule } from './schedule.ts';
+
+export type Implementation = typeof implementation;
+
+export const KEYS = ['x', 'y'] as const;
+const RECOVERY_MAX = 60_000_000;
+const memberRequests = { moveLeader: 'moveLeader', addMember: 'memberAdd', promoteMember: 'memberPromote', removeMember: 'memberRemove' } as const;
+
+export class Trial {
+  readonly clock = new ManualClock();
+  readonly invariants = new Invariants();
+  readonly history: Operation[] = [];
+  readonly cluster: implementation.EtcdCluster;
+  readonly #client: implementation.EtcdClient;
+  readonly #faults: ReturnType<Implementation['faultsOf']>;
+  #watched = 1;
+
+  constructor({ EtcdCluster, EtcdClient, faultsOf }: Implementation, { seed, etcd }: Omit<Schedule, 'steps'>) {
+    this.cluster = new EtcdCluster({ clock: this.clock, random: new RandomStream(seed, 'etcd'), settings: settingsOf(etcd) });
+    this.cluster.observer = this.invariants;
+    for (const member of this.cluster.members.values()) this.invariants.changed(member);
+    this.#faults = faultsOf(this.cluster);
+    this.#client = new EtcdClient(this.cluster);
+    const expectNext = (revision: number): void => {
+      if (revision !== ++this.#watched) throw new Violation('watch without gaps', `revision ${this.#watched} is missing`);
+    };
+    this.#client.watch({
+      revision: this.#watched,
+      receive(events) {
+        for (const { kv } of events) expectNext(kv.modRevision);
+      },
+      compacted: (revision) => expectNext(revision + 1),
+    });
+  }
+
+  make(call: Call): void {
+    // In a shrunk schedule, a member may never have been added.
+    const names = JSON.stringify(call).match(/etcd-\d+/g) ?? [];
+    if (call[0] !== 'addMember' && names.some((name) => this.cluster.members.get(name)?.removed !== false)) return;
+    switch (call[0]) {
+      case 'get':
+        return this.#access('get', call[1], undefined, call[2]?.member);
+      case 'put':
+        return this.#access('put', call[1], call[2], call[3]?.member);
+      case 'compact':
+        return this.#send({ type: 'compact', revision: this.#watched });
+      case 'moveLeader':
+      case 'addMember':
+      case 'promoteMember':
+      case 'removeMember':
+        return this.#send({ type: memberRequests[call[0]], member: call[1] });
+      default:
+        Reflect.apply(this.#faults[call[0]], undefined, call.slice(1));
+    }
+  }
+
+  /** The calls that repair everything. */
+  repairs(): Call[] {
+    const members = [...this.cluster.members.values()].filter(({ removed }) => !removed);
+    return [
+      ['heal'],
+      ...members.map(({ name }): Call => ['slowDisk', name, '2ms']),
+      ...members.filter(({ server }) => !server).map(({ name }): Call => ['restart', name]),
+    ];
+  }
+
+  /** Waits for the last answers, and checks the history. */
+  finish(): void {
+    this.clock.runUntil(this.clock.now + AFTERMATH);
+    const key = nonLinearizableKey(this.history);
+    if (key) throw new Violation('linearizability', `no order explains the reads and writes of ${key}`);
+  }
+
+  /** Once everything is repaired, there must be a leader, and every member and the watch must catch up with it. */
+  awaitRecovery(): void {
+    const { clock, cluster } = this;
+    const hasRecovered = (): boolean => {
+      const leader = cluster.leader?.server?.node;
+      if (leader?.state.store.revision !== this.#watched) return false;
+      return [...cluster.members.values()].every(
+        ({ server, removed }) => removed || (server?.node.applied === leader.raft.log.lastIndex && server.node.raft.lead === leader.raft.id),
+      );
+    };
+    clock.runUntil(clock.now + RECOVERY_MAX, hasRecovered);
+    if (!hasRecovered()) throw new Violation('recovery', 'the members still differ a minute after all repairs');
+  }
+
+  #access(type: Operation['type'], key: string, value: unknown, member: string | undefined): void {
+    const operation: Operation = { type, key, value, start: this.clock.now, end: Infinity };
+    this.history.push(operation);
+    const request: Request = type === 'get' ? { type: 'range', range: { key } } : { type: 'txn', transaction: { success: [{ type, key, value }] } };
+    this.#send(request, member, (outcome) => {
+      if ('error' in outcome) return;
+      operation.end = this.clock.now;
+      if (type === 'get') operation.value = (outcome.response as RangeResponse).kvs[0]?.value;
+    });
+  }
+
+  #send(request: Request, member?: string, done: (outcome: Outcome) => void = () => {}): void {
+    this.#client.call(request, { timeout: COMMAND_TIMEOUT, member }, done);
+  }
+}
+
+export function violationIn(work: () => void): Violation | undefined {
+  try {
+    work();
+    return undefined;
+  } catch (error) {
+    return error instanceof Violation ? error : new Violation('no panic', (error as Error).message);
+  }
+}
+
+export function replay(implementation: Implementation, schedule: Schedule): Trial {
+  const trial = new Trial(implementation, schedule);
+  for (const { at, call } of schedule.steps) {
+    trial.clock.runUntil(at);
+    trial.make(call);
+  }
+  trial.finish();
+  return trial;
+}

@@ -1,0 +1,160 @@
+/** Runs the commands of the files in interactions/, and prints what the members do. */
+import type { RangeResponse, TransactionResponse } from '../../../src/engine/etcd/key-value-store.ts';
+import { EtcdClient } from '../../../src/engine/etcd/members/client.ts';
+import type { EtcdFaults } from '../../../src/engine/etcd/members/controls.ts';
+import { EtcdCluster, type Member } from '../../../src/engine/etcd/members/etcd-cluster.ts';
+import { faultsOf } from '../../../src/engine/etcd/members/faults.ts';
+import type { PeerMessage } from '../../../src/engine/etcd/members/raft-node.ts';
+import { settingsOf } from '../../../src/engine/etcd/members/settings.ts';
+import type { Command } from '../../../src/engine/etcd/members/state-machine.ts';
+import { statusOf } from '../../../src/engine/etcd/members/status.ts';
+import type { Request } from '../../../src/engine/etcd/requests.ts';
+import type { Entry, EntryId } from '../../../src/engine/raft/messages.ts';
+import { RandomStream } from '../../../src/engine/sim/random.ts';
+import { parseDuration, seconds } from '../../../src/engine/sim/time.ts';
+import { ManualClock } from './manual-clock.ts';
+
+/** The words of a command that have the form `name=value`. */
+type Options = { member?: string; lease?: number; revision?: number; serializable?: boolean; seed?: number };
+
+export class Interaction {
+  readonly #clock = new ManualClock();
+  readonly #lines: string[] = [];
+  /** The last line about each member and topic. */
+  readonly #last = new Map<string, string>();
+  #shown: readonly string[] = [];
+  #cluster!: EtcdCluster;
+  #client!: EtcdClient;
+
+  /** Returns the lines that the command prints. */
+  run(line: string): string[] {
+    const [command = '', ...words] = line.split(' ');
+    const args = words.filter((word) => !word.includes('='));
+    const pairs = words.filter((word) => word.includes('=')).map((word) => word.split('='));
+    const options: Options = Object.fromEntries(
+      pairs.map(([name, value = '']) => [name, /^([\d.]+|true)$/.test(value) ? JSON.parse(value) : value]),
+    );
+    const request = requestOf(command, args, options);
+    if (request) this.#call(line, request, options.member);
+    else this.#do(command, args, options);
+    return this.#lines.splice(0);
+  }
+
+  #do(command: string, args: string[], options: Options): void {
+    const [first = ''] = args;
+    switch (command) {
+      case 'start':
+        return this.#start(options);
+      case 'show':
+        this.#shown = args;
+        return;
+      case 'run':
+        return this.#clock.runUntil(this.#clock.now + parseDuration(first));
+      case 'status':
+        return void this.#lines.push(...[...this.#cluster.members.values()].map(statusLine));
+      case 'wal':
+        return void this.#lines.push(this.#cluster.member(first).disk.read().log.replaceAll('\0', '·').trim());
+      case 'watch':
+        return this.#client.watch({
+          revision: Number(first) - 1,
+          receive: (events) => this.#print(`watch: ${events.map(({ type, kv }) => `${type} ${kv.key} at revision ${kv.modRevision}`).join(', ')}`),
+          compacted: (revision) => this.#print(`watch: canceled, compacted up to revision ${revision}`),
+        });
+      case 'partition':
+        return faultsOf(this.#cluster).partition(args);
+      default:
+        Reflect.apply(faultsOf(this.#cluster)[command as keyof EtcdFaults], undefined, Object.keys(options).length > 0 ? [...args, options] : args);
+    }
+  }
+
+  #start({ seed = 1, ...options }: Options): void {
+    const settings = settingsOf({ members: 3, ...options });
+    this.#cluster = new EtcdCluster({ clock: this.#clock, random: new RandomStream(seed, 'etcd'), settings });
+    this.#client = new EtcdClient(this.#cluster);
+    for (const member of this.#cluster.members.values()) this.#changed(member);
+    this.#cluster.observer = {
+      changed: (member) => this.#changed(member),
+      sent: (message, span) => {
+        const { from, to, type, term } = message;
+        if (this.#shown.includes(type.replace(/Resp$/, '')))
+          this.#print(`${from} -> ${to} ${type} term=${term}${details(message)}${span ? '' : ' (lost)'}`);
+      },
+    };
+  }
+
+  #call(line: string, request: Request, member: string | undefined): void {
+    this.#client.call(request, { timeout: seconds(10), member }, (outcome) => {
+      if ('error' in outcome) return this.#print(`${line}: ${outcome.error.message}`);
+      const { kvs, revision } = (outcome.response ?? {}) as Partial<RangeResponse & TransactionResponse>;
+      this.#print(`${line}: ${kvs ? (kvs[0]?.value ?? 'not found') : revision ? `revision ${revision}` : 'ok'}`);
+    });
+  }
+
+  #changed({ name, server }: Member): void {
+    const note = (topic: string, text: string, about = ''): void => {
+      const key = `${name} ${topic} ${about}`;
+      if (this.#last.get(key) !== text && this.#shown.includes(topic)) this.#print(`${name} ${text}`);
+      this.#last.set(key, text);
+    };
+    if (!server) return note('roles', 'stopped');
+    const { role, term, synced, committed } = statusOf(server.node);
+    const { log, leadership } = server.node.raft;
+    if (server.node.repaired) note('disk', 'cut off a torn tail', 'repair');
+    note('roles', `became ${role} at term ${term}`);
+    note('disk', `has entries up to ${synced} on disk`);
+    if (!leadership) return;
+    note('commits', `committed ${committed}`);
+    const groups = Object.entries(log.conf).filter(([, members]) => members.length > 0);
+    note('members', `switched to ${groups.map(([group, members]) => `${group}=${members}`).join(' ')}`);
+    for (const [id, { flow, match, isPaused }] of leadership.progress)
+      if (id !== name) note('progress', `tracks ${id}: ${flow.state} match=${match}${isPaused ? ' paused' : ''}`, id);
+  }
+
+  #print(text: string): void {
+    this.#lines.push(`${(this.#clock.now / 1_000).toFixed(1).padStart(7)}ms ${text}`);
+  }
+}
+
+function requestOf(type: string, [key = '', value]: string[], { lease = 0, revision = 0, serializable }: Options): Request | undefined {
+  switch (type) {
+    case 'put':
+      return { type: 'txn', transaction: { success: [{ type, key, value, ...(lease && { lease }) }] } };
+    case 'get':
+      return { type: 'range', range: { key, revision }, serializable };
+    case 'compact':
+      return { type, revision };
+    case 'leaseGrant':
+      return { type, lease, ttlSeconds: parseDuration(key) / 1e6 };
+    case 'leaseKeepAlive':
+      return { type, lease };
+    case 'moveLeader':
+    case 'memberAdd':
+    case 'memberPromote':
+    case 'memberRemove':
+      return { type, member: key };
+    default:
+      return undefined;
+  }
+}
+
+const idOf = ({ term, index }: EntryId): string => `${term}/${index}`;
+
+function entryText(entry: Entry<Command>): string {
+  const write = entry.data?.write;
+  return idOf(entry) + (write?.type === 'txn' ? `:${write.transaction.success[0]?.key}` : '');
+}
+
+function details(message: PeerMessage): string {
+  if ('prev' in message) return ` prev=${idOf(message.prev)} commit=${message.commit} [${message.entries.map(entryText).join(' ')}]`;
+  if ('index' in message) return ` index=${message.index}${message.rejectHint ? ` rejected, hint=${idOf(message.rejectHint)}` : ''}`;
+  if ('last' in message) return ` last=${idOf(message.last)}`;
+  if ('reject' in message) return message.reject ? ' rejected' : ' granted';
+  if ('snapshot' in message) return ` last=${idOf(message.snapshot)}`;
+  return 'read' in message ? ` index=${message.read.index}` : '';
+}
+
+function statusLine({ name, server, removed }: Member): string {
+  if (!server) return `${name} ${removed ? 'removed' : 'stopped'}`;
+  const { role, term, committed } = statusOf(server.node);
+  return `${name} ${role} term=${term} commit=${committed} [${server.node.raft.log.slice(0).map(entryText).join(' ')}]`;
+}
