@@ -40,7 +40,8 @@ export class Raft<Data, State> {
   #term: number;
   #vote: string | undefined;
   #state: RoleState<Data, State> = { role: 'follower', lead: undefined };
-  #ticksUntilElection = 0;
+  #electionTimeout = 0;
+  #electionElapsed = 0;
   /** A member that has just heard from a leader doesn't help to replace it. */
   #ticksUntilVoting: number;
   /** The HardState of the last Ready. */
@@ -94,7 +95,7 @@ export class Raft<Data, State> {
     const { leadership } = this;
     leadership?.tick();
     if (leadership?.mustStepDown) this.#becomeFollower(this.#term);
-    if (!leadership && --this.#ticksUntilElection <= 0) this.campaign();
+    if (!leadership && ++this.#electionElapsed >= this.#electionTimeout) this.campaign();
   }
 
   /**
@@ -284,7 +285,8 @@ export class Raft<Data, State> {
   }
 
   #follow(lead: string): void {
-    this.#becomeFollower(this.#term, lead);
+    if (lead !== this.lead) this.#becomeFollower(this.#term, lead);
+    this.#electionElapsed = 0;
     this.#ticksUntilVoting = this.#config.electionTick;
   }
 
@@ -303,7 +305,8 @@ export class Raft<Data, State> {
   /** The timeout is random, so that members rarely start an election at the same time. */
   #resetElectionTimer(): void {
     const { electionTick } = this.#config;
-    this.#ticksUntilElection = electionTick + this.#config.random(electionTick);
+    this.#electionElapsed = 0;
+    this.#electionTimeout = electionTick + this.#config.random(electionTick);
   }
 
   #send(to: string, body: MessageBody<Data, State>, term = this.#term): void {

@@ -10,7 +10,6 @@ import type { Command } from '../../../src/engine/etcd/members/state-machine.ts'
 import { statusOf } from '../../../src/engine/etcd/members/status.ts';
 import type { Request } from '../../../src/engine/etcd/requests.ts';
 import type { Entry, EntryId } from '../../../src/engine/raft/messages.ts';
-import { RandomStream } from '../../../src/engine/sim/random.ts';
 import { parseDuration, seconds } from '../../../src/engine/sim/time.ts';
 import { ManualClock } from './manual-clock.ts';
 
@@ -53,23 +52,32 @@ export class Interaction {
       case 'status':
         return void this.#lines.push(...[...this.#cluster.members.values()].map(statusLine));
       case 'wal':
-        return void this.#lines.push(this.#cluster.member(first).disk.read().log.replaceAll('\0', '·').trim());
+        return void this.#lines.push(
+          this.#cluster.member(first).disk.read().log.replaceAll('\0', '·').trim(),
+        );
       case 'watch':
         return this.#client.watch({
           revision: Number(first) - 1,
-          receive: (events) => this.#print(`watch: ${events.map(({ type, kv }) => `${type} ${kv.key} at revision ${kv.modRevision}`).join(', ')}`),
+          receive: (events) =>
+            this.#print(
+              `watch: ${events.map(({ type, kv }) => `${type} ${kv.key} at revision ${kv.modRevision}`).join(', ')}`,
+            ),
           compacted: (revision) => this.#print(`watch: canceled, compacted up to revision ${revision}`),
         });
       case 'partition':
         return faultsOf(this.#cluster).partition(args);
       default:
-        Reflect.apply(faultsOf(this.#cluster)[command as keyof EtcdFaults], undefined, Object.keys(options).length > 0 ? [...args, options] : args);
+        Reflect.apply(
+          faultsOf(this.#cluster)[command as keyof EtcdFaults],
+          undefined,
+          Object.keys(options).length > 0 ? [...args, options] : args,
+        );
     }
   }
 
   #start({ seed = 1, ...options }: Options): void {
     const settings = settingsOf({ members: 3, ...options });
-    this.#cluster = new EtcdCluster({ clock: this.#clock, random: new RandomStream(seed, 'etcd'), settings });
+    this.#cluster = new EtcdCluster({ clock: this.#clock, seed, settings });
     this.#client = new EtcdClient(this.#cluster);
     for (const member of this.#cluster.members.values()) this.#changed(member);
     this.#cluster.observer = {
@@ -86,7 +94,9 @@ export class Interaction {
     this.#client.call(request, { timeout: seconds(10), member }, (outcome) => {
       if ('error' in outcome) return this.#print(`${line}: ${outcome.error.message}`);
       const { kvs, revision } = (outcome.response ?? {}) as Partial<RangeResponse & TransactionResponse>;
-      this.#print(`${line}: ${kvs ? (kvs[0]?.value ?? 'not found') : revision ? `revision ${revision}` : 'ok'}`);
+      this.#print(
+        `${line}: ${kvs ? (kvs[0]?.value ?? 'not found') : revision ? `revision ${revision}` : 'ok'}`,
+      );
     });
   }
 
@@ -107,7 +117,8 @@ export class Interaction {
     const groups = Object.entries(log.conf).filter(([, members]) => members.length > 0);
     note('members', `switched to ${groups.map(([group, members]) => `${group}=${members}`).join(' ')}`);
     for (const [id, { flow, match, isPaused }] of leadership.progress)
-      if (id !== name) note('progress', `tracks ${id}: ${flow.state} match=${match}${isPaused ? ' paused' : ''}`, id);
+      if (id !== name)
+        note('progress', `tracks ${id}: ${flow.state} match=${match}${isPaused ? ' paused' : ''}`, id);
   }
 
   #print(text: string): void {
@@ -115,7 +126,11 @@ export class Interaction {
   }
 }
 
-function requestOf(type: string, [key = '', value]: string[], { lease = 0, revision = 0, serializable }: Options): Request | undefined {
+function requestOf(
+  type: string,
+  [key = '', value]: string[],
+  { lease = 0, revision = 0, serializable }: Options,
+): Request | undefined {
   switch (type) {
     case 'put':
       return { type: 'txn', transaction: { success: [{ type, key, value, ...(lease && { lease }) }] } };
@@ -145,8 +160,10 @@ function entryText(entry: Entry<Command>): string {
 }
 
 function details(message: PeerMessage): string {
-  if ('prev' in message) return ` prev=${idOf(message.prev)} commit=${message.commit} [${message.entries.map(entryText).join(' ')}]`;
-  if ('index' in message) return ` index=${message.index}${message.rejectHint ? ` rejected, hint=${idOf(message.rejectHint)}` : ''}`;
+  if ('prev' in message)
+    return ` prev=${idOf(message.prev)} commit=${message.commit} [${message.entries.map(entryText).join(' ')}]`;
+  if ('index' in message)
+    return ` index=${message.index}${message.rejectHint ? ` rejected, hint=${idOf(message.rejectHint)}` : ''}`;
   if ('last' in message) return ` last=${idOf(message.last)}`;
   if ('reject' in message) return message.reject ? ' rejected' : ' granted';
   if ('snapshot' in message) return ` last=${idOf(message.snapshot)}`;

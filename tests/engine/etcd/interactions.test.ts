@@ -9,7 +9,9 @@ const folder = join(import.meta.dirname, 'interactions');
 test.each(readdirSync(folder).filter((name) => name.endsWith('.txt')))('%s', async (name) => {
   const file = join(folder, name);
   const interaction = new Interaction();
-  const blocks = readFileSync(file, 'utf8').trim().split(/\r?\n\r?\n/);
+  const blocks = readFileSync(file, 'utf8')
+    .trim()
+    .split(/\r?\n\r?\n/);
   const played = blocks.map((block) => {
     const input = (block.split('----')[0] ?? '').trim().split(/\r?\n/);
     const commands = input.filter((line) => !line.startsWith('#'));

@@ -5,10 +5,10 @@
 import { type Micros, micros, millis } from '../../sim/time.ts';
 import type { StoreEvent } from '../key-value-store.ts';
 import type { Request } from '../requests.ts';
-import { DeadlineExceeded, NotAccepted, type Outcome, TIMED_OUT, Unavailable } from './errors.ts';
+import { DeadlineExceeded, NotAccepted, type Outcome, Unavailable } from './errors.ts';
 import type { EtcdCluster } from './etcd-cluster.ts';
 import type { EtcdServer, WatchStream } from './server.ts';
-import { REQUEST_TIMEOUT, TICK } from './settings.ts';
+import { TICK } from './settings.ts';
 
 /** One way between the client and a member. */
 const LATENCY = micros(200);
@@ -26,8 +26,6 @@ export interface CallOptions {
 interface Call extends CallOptions {
   readonly id: number;
   readonly request: Request;
-  /** When etcd gives up on the request. It's set when the request first reaches a member. */
-  givesUpAt?: number;
   isOver: boolean;
   finish(outcome: Outcome): void;
 }
@@ -77,18 +75,13 @@ export class EtcdClient {
   }
 
   #attempt(call: Call): void {
-    const { clock } = this.#cluster;
     const { id, request } = call;
     const name = call.member ?? this.#connect();
     const server = this.#cluster.serverOf(name);
     const accepts = server && (server.hasLeader || (request.type === 'range' && request.serializable));
     call.routed?.(accepts ? name : undefined);
-    if (!server) return this.#after(BACKOFF, call, () => this.#attempt(call));
-    call.givesUpAt ??= clock.now + REQUEST_TIMEOUT;
-    const left = micros(call.givesUpAt - clock.now);
-    if (left <= 0) return this.#settle(call, name, { error: new Unavailable(TIMED_OUT) });
-    if (!accepts) return this.#after(micros(Math.min(BACKOFF, left)), call, () => this.#attempt(call));
-    server.serve(id, request, left, (outcome) =>
+    if (!accepts) return this.#after(BACKOFF, call, () => this.#attempt(call));
+    server.serve(id, request, (outcome) =>
       this.#after(LATENCY, call, () => this.#settle(call, name, outcome)),
     );
   }
@@ -97,11 +90,9 @@ export class EtcdClient {
     const error = 'error' in outcome ? outcome.error : undefined;
     if (!(error instanceof NotAccepted || error instanceof Unavailable)) return call.finish(outcome);
     if (member === this.#endpoint && !call.member) this.#endpoint = this.#endpoints()[1] ?? member;
-    if (error instanceof Unavailable) {
-      const { type } = call.request;
-      if (type !== 'range' && type !== 'leaseKeepAlive') return call.finish(outcome);
-      delete call.givesUpAt;
-    }
+    const { type } = call.request;
+    if (error instanceof Unavailable && type !== 'range' && type !== 'leaseKeepAlive')
+      return call.finish(outcome);
     this.#after(BACKOFF, call, () => this.#attempt(call));
   }
 

@@ -7,7 +7,7 @@
  */
 import type { ConfState, Entry, Snapshot } from '../../raft/messages.ts';
 import { membersOf } from '../../raft/quorum.ts';
-import type { RandomStream } from '../../sim/random.ts';
+import { RandomStream } from '../../sim/random.ts';
 import { type Micros, micros } from '../../sim/time.ts';
 import type { Clock } from './clock.ts';
 import { Disk } from './disk.ts';
@@ -20,6 +20,7 @@ import { type Command, type Preload, StateMachine } from './state-machine.ts';
 export interface Member {
   readonly name: string;
   readonly disk: MemberDisk;
+  readonly random: RandomStream;
   /** Undefined while the member is stopped. */
   server: EtcdServer | undefined;
   removed: boolean;
@@ -35,7 +36,7 @@ export interface Observer {
 
 export interface EtcdClusterOptions {
   readonly clock: Clock;
-  readonly random: RandomStream;
+  readonly seed: number;
   readonly settings: Settings;
   /** What every member has at the start. */
   readonly state?: StateMachine;
@@ -57,7 +58,7 @@ export class EtcdCluster {
 
   /** The cluster is ready right away, with etcd-1 as the leader: its first election takes no time. */
   constructor(options: EtcdClusterOptions) {
-    const { clock, random, settings, state = new StateMachine() } = options;
+    const { clock, seed, settings, state = new StateMachine() } = options;
     this.#options = options;
     let due: (() => void)[] | undefined = [];
     this.clock = {
@@ -70,7 +71,7 @@ export class EtcdCluster {
         return () => {};
       },
     };
-    this.network = new PeerNetwork(this.clock, random, (message) =>
+    this.network = new PeerNetwork(this.clock, new RandomStream(seed, 'etcd network'), (message) =>
       this.serverOf(message.to)?.receive(message),
     );
     const voters = Array.from({ length: settings.members }, (_, index) => `etcd-${index + 1}`);
@@ -121,8 +122,8 @@ export class EtcdCluster {
   /** Starts a stopped member from what's on its disk. */
   start(member: Member): void {
     if (member.server || member.removed) return;
-    const { name, disk } = member;
-    const { random, settings, clock, ticker = clock, revive = (command) => command } = this.#options;
+    const { name, disk, random } = member;
+    const { settings, clock, ticker = clock, revive = (command) => command } = this.#options;
     const server = new EtcdServer({
       name,
       disk,
@@ -151,7 +152,7 @@ export class EtcdCluster {
   }
 
   crash(member: Member, tornWrite = false): void {
-    member.disk.crash(tornWrite ? this.#options.random : undefined);
+    member.disk.crash(tornWrite ? member.random : undefined);
     member.server?.close();
     member.server = undefined;
     this.observer.changed?.(member);
@@ -164,7 +165,8 @@ export class EtcdCluster {
   }
 
   #install(name: string, snapshot: Snapshot<StateMachine>): void {
-    const member = { name, disk: new Disk(this.clock, snapshot), server: undefined, removed: false };
+    const random = new RandomStream(this.#options.seed, name);
+    const member = { name, random, disk: new Disk(this.clock, snapshot), server: undefined, removed: false };
     this.members.set(name, member);
     this.start(member);
   }

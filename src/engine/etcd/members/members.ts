@@ -53,7 +53,7 @@ export class Members implements Replicas {
     this.cluster = new EtcdCluster({
       clock: tracer,
       ticker: sim,
-      random: sim.random('etcd'),
+      seed: sim.seed,
       settings,
       state: this.#committed.copy(),
       // The API server attaches managedFields to the very object that it stored, so an equal copy wouldn't do.

@@ -89,7 +89,9 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
   ): Promise<number> {
     checkKey(key);
     if (key.startsWith('/registry/'))
-      throw new Error('The keys under /registry/ belong to the API server. Use kubectl, or pick another key.');
+      throw new Error(
+        'The keys under /registry/ belong to the API server. Use kubectl, or pick another key.',
+      );
     if (typeof value !== 'string') throw new Error(`The value must be a string: put('${key}', 'blue').`);
     const success = [{ type: 'put', key, value }] as const;
     return (await this.#ask({ type: 'txn', transaction: { success } }, member)).revision;

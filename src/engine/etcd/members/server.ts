@@ -22,7 +22,7 @@ import {
 import { Lessor } from './lessor.ts';
 import { changedMembers } from './membership.ts';
 import { type NodeOptions, type PeerMessage, RaftNode } from './raft-node.ts';
-import { ELECTION_TICKS, TICK } from './settings.ts';
+import { ELECTION_TICKS, REQUEST_TIMEOUT, TICK } from './settings.ts';
 import type { Command } from './state-machine.ts';
 
 const READ_RETRY_TICKS = 5;
@@ -102,13 +102,13 @@ export class EtcdServer {
     this.node.run();
   }
 
-  /** Calls `answer` exactly once, at the latest after `timeout`. */
-  serve(id: number, request: Request, timeout: Micros, answer: (outcome: Outcome) => void): void {
+  /** Calls `answer` exactly once, at the latest after 7 seconds. */
+  serve(id: number, request: Request, answer: (outcome: Outcome) => void): void {
     if (request.type === 'range' && request.serializable)
       return answer(outcomeOf(() => this.node.state.store.range(request.range)));
     const { clock } = this.#options;
     const startedAt = clock.now;
-    const cancel = clock.after(timeout, () =>
+    const cancel = clock.after(REQUEST_TIMEOUT, () =>
       this.#answer(id, { error: new Unavailable(TIMED_OUT + this.#timeoutReason(request, startedAt)) }),
     );
     this.#waiting.set(id, (outcome) => {

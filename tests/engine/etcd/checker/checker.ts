@@ -10,9 +10,13 @@ export interface Failure {
   readonly schedule: Schedule;
 }
 
-export const seeds = (first: number, count: number): number[] => Array.from({ length: count }, (_, index) => first + index);
+export const seeds = (first: number, count: number): number[] =>
+  Array.from({ length: count }, (_, index) => first + index);
 
-export function* failures(implementation: Implementation, seeds: readonly number[]): Generator<Failure, undefined> {
+export function* failures(
+  implementation: Implementation,
+  seeds: readonly number[],
+): Generator<Failure, undefined> {
   for (const seed of seeds) {
     const nemesis = new Nemesis(implementation, seed);
     const violation = violationIn(() => nemesis.run());

@@ -63,15 +63,24 @@ export class Invariants implements Observer {
       this.#committed.set(index, { term: log.term(index) as number, inTerm: term });
     for (const [index, committed] of role === 'leader' ? this.#committed : [])
       if (committed.inTerm < term && index >= log.firstIndex && log.term(index) !== committed.term)
-        throw new Violation('leader completeness', `${name} leads term ${term} without the committed entry ${index}`);
+        throw new Violation(
+          'leader completeness',
+          `${name} leads term ${term} without the committed entry ${index}`,
+        );
     const { store } = state;
     const keys = `revision ${store.revision} with ${store.keys.map((key) => store.get(key)?.value)}`;
     this.#stores.expect(applied, keys, 'state machine safety', 'the store after entry');
   }
 
   applied(_: Member, entry: Entry<Command>): void {
-    this.#applied.expect(entry.index, `${contentOf(entry)} of term ${entry.term}`, 'state machine safety', 'applied entry');
+    this.#applied.expect(
+      entry.index,
+      `${contentOf(entry)} of term ${entry.term}`,
+      'state machine safety',
+      'applied entry',
+    );
   }
 }
 
-const contentOf = ({ data, conf }: Entry<Command>): string => (data ? `request ${data.id}` : conf ? `voters ${conf.voters}` : 'empty');
+const contentOf = ({ data, conf }: Entry<Command>): string =>
+  data ? `request ${data.id}` : conf ? `voters ${conf.voters}` : 'empty';

@@ -14,7 +14,9 @@ export interface Operation {
  */
 export function nonLinearizableKey(history: readonly Operation[]): string | undefined {
   const answered = ({ end }: Operation): boolean => end < Infinity;
-  const read = new Set(history.filter((each) => each.type === 'get' && answered(each)).map(({ value }) => value));
+  const read = new Set(
+    history.filter((each) => each.type === 'get' && answered(each)).map(({ value }) => value),
+  );
   const relevant = history.filter((each) => answered(each) || (each.type === 'put' && read.has(each.value)));
   const keys = [...new Set(relevant.map(({ key }) => key))];
   return keys.find((key) => !isLinearizable(relevant.filter((each) => each.key === key)));
@@ -31,8 +33,16 @@ function isLinearizable(operations: readonly Operation[]): boolean {
     const begun = left.filter(({ start }) => start <= firstEnd);
     // A value never comes back, so all its reads have to come before the next write.
     const reads = left.filter((each) => each.type === 'get' && each.value === value);
-    const options = reads.length > 0 ? begun.filter((each) => reads.includes(each)).slice(0, 1) : begun.filter(({ type }) => type === 'put');
-    return options.some((next) => search(left.filter((each) => each !== next), next.value));
+    const options =
+      reads.length > 0
+        ? begun.filter((each) => reads.includes(each)).slice(0, 1)
+        : begun.filter(({ type }) => type === 'put');
+    return options.some((next) =>
+      search(
+        left.filter((each) => each !== next),
+        next.value,
+      ),
+    );
   };
   return search(operations, undefined);
 }

@@ -72,7 +72,15 @@ export class Nemesis {
       () => this.#make(['slowDisk', this.#member(), this.#pick(['2ms', '2ms', '40ms', '300ms', '1500ms'])]),
       () => {
         const [drop, duplicate] = [this.#pick([0, 0.1, 0.3]), this.#pick([0, 0.3])];
-        this.#make(['flakyNetwork', { drop, duplicate, delay: this.#pick(['0s', '20ms']), jitter: this.#pick(['5ms', '200ms', '900ms']) }]);
+        this.#make([
+          'flakyNetwork',
+          {
+            drop,
+            duplicate,
+            delay: this.#pick(['0s', '20ms']),
+            jitter: this.#pick(['5ms', '200ms', '900ms']),
+          },
+        ]);
       },
       () => this.#make(['moveLeader', this.#member()]),
       () => this.#changeMembers(),
@@ -91,7 +99,12 @@ export class Nemesis {
     const key = this.#pick(KEYS);
     const options = this.#pick([{}, { member: this.#leader() }, { member: this.#member() }]);
     const value = `v${this.#steps.length}`;
-    this.#make(this.#pick<Call>([['get', key, options], ['put', key, value, options]]));
+    this.#make(
+      this.#pick<Call>([
+        ['get', key, options],
+        ['put', key, value, options],
+      ]),
+    );
     this.#sleep(this.#pick([100, 10_000]));
   }
 
@@ -107,7 +120,10 @@ export class Nemesis {
     ]);
     if (!counter) return this.#sleep(this.#pick([3_000, 3_000, 100_000, 1_500_000]));
     const before = counter();
-    clock.runUntil(clock.now + (cluster.leader && cluster.network.cuts.size === 0 ? 300_000 : 2_500_000), () => counter() > before);
+    clock.runUntil(
+      clock.now + (cluster.leader && cluster.network.cuts.size === 0 ? 300_000 : 2_500_000),
+      () => counter() > before,
+    );
   }
 
   #sleep(atMost: number): void {

@@ -25,7 +25,10 @@ const code = (value: unknown): string => inspect(value, { breakLength: Infinity 
 
 /** The schedule as a program for the book. Its cluster has no nodes, so etcd gets no other requests, and does the same. */
 export function programOf({ seed, etcd, steps }: Schedule): string {
-  const lines = steps.map(({ at, call: [method, ...args] }) => `await at('${at / 1_000}ms', '${method}', () => etcd.${method}(${args.map(code).join(', ')}));`);
+  const lines = steps.map(
+    ({ at, call: [method, ...args] }) =>
+      `await at('${at / 1_000}ms', '${method}', () => etcd.${method}(${args.map(code).join(', ')}));`,
+  );
   return `import { Cluster, display } from '#engine';
 
 const cluster = new Cluster(${inspect({ seed, nodes: [], etcd })});
@@ -45,7 +48,10 @@ display(await etcd.status());
 }
 
 /** Leaves out steps for as long as the schedule still fails: big chunks first, and single steps in the end. */
-export async function shrink(schedule: Schedule, fails: (schedule: Schedule) => boolean | Promise<boolean>): Promise<Schedule> {
+export async function shrink(
+  schedule: Schedule,
+  fails: (schedule: Schedule) => boolean | Promise<boolean>,
+): Promise<Schedule> {
   let { steps } = schedule;
   for (let size = Math.ceil(steps.length / 2); size > 0; ) {
     const { length } = steps;

@@ -1,10 +1,10 @@
 /** Runs a schedule against etcd's members and their client, and checks everything that they promise. */
+
+import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
 import type { Outcome } from '../../../../src/engine/etcd/members/errors.ts';
 import { COMMAND_TIMEOUT } from '../../../../src/engine/etcd/members/operator.ts';
 import { settingsOf } from '../../../../src/engine/etcd/members/settings.ts';
-import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
 import type { Request } from '../../../../src/engine/etcd/requests.ts';
-import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import { ManualClock } from '../manual-clock.ts';
 import type * as implementation from './implementation.ts';
 import { Invariants, Violation } from './invariants.ts';
@@ -15,7 +15,12 @@ export type Implementation = typeof implementation;
 
 export const KEYS = ['x', 'y'] as const;
 const RECOVERY_MAX = 60_000_000;
-const memberRequests = { moveLeader: 'moveLeader', addMember: 'memberAdd', promoteMember: 'memberPromote', removeMember: 'memberRemove' } as const;
+const memberRequests = {
+  moveLeader: 'moveLeader',
+  addMember: 'memberAdd',
+  promoteMember: 'memberPromote',
+  removeMember: 'memberRemove',
+} as const;
 
 export class Trial {
   readonly clock = new ManualClock();
@@ -26,14 +31,22 @@ export class Trial {
   readonly #faults: ReturnType<Implementation['faultsOf']>;
   #watched = 1;
 
-  constructor({ EtcdCluster, EtcdClient, faultsOf }: Implementation, { seed, etcd }: Omit<Schedule, 'steps'>) {
-    this.cluster = new EtcdCluster({ clock: this.clock, random: new RandomStream(seed, 'etcd'), settings: settingsOf(etcd) });
+  constructor(
+    { EtcdCluster, EtcdClient, faultsOf }: Implementation,
+    { seed, etcd }: Omit<Schedule, 'steps'>,
+  ) {
+    this.cluster = new EtcdCluster({
+      clock: this.clock,
+      seed,
+      settings: settingsOf(etcd),
+    });
     this.cluster.observer = this.invariants;
     for (const member of this.cluster.members.values()) this.invariants.changed(member);
     this.#faults = faultsOf(this.cluster);
     this.#client = new EtcdClient(this.cluster);
     const expectNext = (revision: number): void => {
-      if (revision !== ++this.#watched) throw new Violation('watch without gaps', `revision ${this.#watched} is missing`);
+      if (revision !== ++this.#watched)
+        throw new Violation('watch without gaps', `revision ${this.#watched} is missing`);
     };
     this.#client.watch({
       revision: this.#watched,
@@ -47,7 +60,8 @@ export class Trial {
   make(call: Call): void {
     // In a shrunk schedule, a member may never have been added.
     const names = JSON.stringify(call).match(/etcd-\d+/g) ?? [];
-    if (call[0] !== 'addMember' && names.some((name) => this.cluster.members.get(name)?.removed !== false)) return;
+    if (call[0] !== 'addMember' && names.some((name) => this.cluster.members.get(name)?.removed !== false))
+      return;
     switch (call[0]) {
       case 'get':
         return this.#access('get', call[1], undefined, call[2]?.member);
@@ -89,17 +103,23 @@ export class Trial {
       const leader = cluster.leader?.server?.node;
       if (leader?.state.store.revision !== this.#watched) return false;
       return [...cluster.members.values()].every(
-        ({ server, removed }) => removed || (server?.node.applied === leader.raft.log.lastIndex && server.node.raft.lead === leader.raft.id),
+        ({ server, removed }) =>
+          removed ||
+          (server?.node.applied === leader.raft.log.lastIndex && server.node.raft.lead === leader.raft.id),
       );
     };
     clock.runUntil(clock.now + RECOVERY_MAX, hasRecovered);
-    if (!hasRecovered()) throw new Violation('recovery', 'the members still differ a minute after all repairs');
+    if (!hasRecovered())
+      throw new Violation('recovery', 'the members still differ a minute after all repairs');
   }
 
   #access(type: Operation['type'], key: string, value: unknown, member: string | undefined): void {
     const operation: Operation = { type, key, value, start: this.clock.now, end: Infinity };
     this.history.push(operation);
-    const request: Request = type === 'get' ? { type: 'range', range: { key } } : { type: 'txn', transaction: { success: [{ type, key, value }] } };
+    const request: Request =
+      type === 'get'
+        ? { type: 'range', range: { key } }
+        : { type: 'txn', transaction: { success: [{ type, key, value }] } };
     this.#send(request, member, (outcome) => {
       if ('error' in outcome) return;
       operation.end = this.clock.now;

@@ -1,0 +1,68 @@
+/** How fast three etcd members commit, how their time and memory grow with the log, and how fast the checker is. */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { settingsOf } from '../../src/engine/etcd/members/settings.ts';
+import { seconds } from '../../src/engine/sim/time.ts';
+import { failures, seeds } from '../engine/etcd/checker/checker.ts';
+import * as implementation from '../engine/etcd/checker/implementation.ts';
+import { ManualClock } from '../engine/etcd/manual-clock.ts';
+import type { Bench, Measures } from './bench.ts';
+
+const WRITERS = 16;
+const KEYS = 1_000;
+const SCHEDULES = 200;
+
+export const bench: Bench = {
+  name: 'raft',
+  async run() {
+    const measures: Measures = {};
+    commit(10_000); // Warms up the JIT.
+    for (const entries of [10_000, 30_000, 100_000]) {
+      const { ms, bytes } = commit(entries);
+      measures[`${entries} entries: ms`] = Math.round(ms);
+      measures[`${entries} entries: heap MB`] = Math.round(bytes / 1e5) / 10;
+      measures[`${entries} entries: committed per second`] = Math.round((entries * 1_000) / ms);
+    }
+    const start = performance.now();
+    const [failure] = failures(implementation, seeds(1, SCHEDULES));
+    if (failure) throw failure.violation;
+    return {
+      ...measures,
+      'schedules per second': Math.round((SCHEDULES * 1_000) / (performance.now() - start)),
+    };
+  },
+};
+
+/** Each write goes through the client, the network, and the write-ahead logs and stores of all three members. */
+function commit(entries: number): { readonly ms: number; readonly bytes: number } {
+  const before = liveBytes();
+  const start = performance.now();
+  const clock = new ManualClock();
+  const cluster = new implementation.EtcdCluster({
+    clock,
+    seed: 1,
+    settings: settingsOf({ members: 3 }),
+  });
+  const client = new implementation.EtcdClient(cluster);
+  let [sent, answered] = [0, 0];
+  const write = (): void => {
+    const success = [{ type: 'put', key: `key-${sent % KEYS}`, value: `value-${sent++}` }] as const;
+    client.call({ type: 'txn', transaction: { success } }, { timeout: seconds(5) }, () => {
+      answered++;
+      if (sent < entries) write();
+    });
+  };
+  for (let writer = 0; writer < WRITERS; writer++) write();
+  clock.runUntil(Infinity, () => answered === entries);
+  const ms = performance.now() - start;
+  const bytes = liveBytes() - before;
+  if (cluster.leader?.server?.node.state.store.revision !== entries + 1)
+    throw new Error('Some writes have failed.');
+  return { ms, bytes };
+}
+
+function liveBytes(): number {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc')();
+  return process.memoryUsage().heapUsed;
+}

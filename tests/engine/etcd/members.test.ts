@@ -1,0 +1,154 @@
+/** A whole cluster on several etcd members. */
+import { expect, test } from 'vitest';
+import { Cluster, type EtcdOptions } from '#engine';
+
+const RUN = 'run nginx --image nginx';
+const three = (etcd: EtcdOptions = {}): Cluster => new Cluster({ etcd: { members: 3, ...etcd } });
+const roles = async (cluster: Cluster): Promise<string[]> =>
+  (await cluster.etcd.status()).map(({ role }) => role);
+
+async function timed(cluster: Cluster, line: string): Promise<[output: string, seconds: number]> {
+  const start = cluster.now;
+  const { stdout, stderr } = await cluster.kubectl(line);
+  return [(stdout + stderr).trim(), Math.floor((cluster.now - start) / 1e6)];
+}
+
+test.each([1, 3, 5])(
+  'with %i members, the headline run stores the same Pod versions as a plain run',
+  async (members) => {
+    const versions = async (cluster: Cluster) => {
+      await cluster.kubectl(RUN);
+      await cluster.until({ pod: 'nginx', phase: 'Running' });
+      const puts = cluster.trace.ofKind('etcd.put').filter(({ data }) => data.key.includes('/pods/'));
+      return puts.map(({ id, step, data }) => [step, data.version, cluster.trace.causes(id)[0]?.kind]);
+    };
+    const plain = new Cluster();
+    expect(await versions(three({ members }))).toEqual(await versions(plain));
+    expect(plain.trace.ofKind('raft.state')).toEqual([]);
+  },
+);
+
+test('a leader that is stopped hands over first, and one that crashes costs an election', async () => {
+  const [stopped, crashed] = [three(), three()];
+  await stopped.stop('etcd-1');
+  expect(await roles(stopped)).toEqual(['stopped', 'leader', 'follower']);
+  await crashed.etcd.crash('etcd-1');
+  expect(await timed(stopped, RUN)).toEqual(['pod/nginx created', 0]);
+  expect(await timed(crashed, RUN)).toEqual(['pod/nginx created', 1]);
+});
+
+test('without a quorum, a write fails after 7 seconds, and may be stored later anyway', async () => {
+  const cluster = three();
+  await cluster.stop('etcd-2');
+  await cluster.stop('etcd-3');
+  expect(await timed(cluster, RUN)).toEqual(['Error from server: etcdserver: request timed out', 7]);
+  expect(cluster.pod('nginx')).toBeUndefined();
+  await cluster.start('etcd-3');
+  await cluster.until({ pod: 'nginx', phase: 'Running' });
+});
+
+test('a waiting request succeeds once there is a leader again', async () => {
+  const cluster = three();
+  await cluster.etcd.partition(['etcd-1'], ['etcd-2'], ['etcd-3']);
+  await cluster.sleep('3s');
+  const answer = timed(cluster, RUN);
+  await cluster.sleep('3s');
+  await cluster.etcd.heal('etcd-2', 'etcd-3');
+  expect(await answer).toEqual(['pod/nginx created', expect.toBeOneOf([3, 4])]);
+});
+
+test('the single member of a plain cluster can be stopped in the middle of a run', async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl(RUN);
+  await cluster.stop('etcd-1');
+  expect(await timed(cluster, 'create namespace a')).toEqual([expect.stringContaining('Timeout'), 34]);
+  expect(await timed(cluster, 'get pods')).toEqual([expect.stringContaining('Timeout'), 60]);
+  const cached = await cluster.request({
+    method: 'GET',
+    path: '/api/v1/pods',
+    query: { resourceVersion: '0' },
+  });
+  expect(cached.body).toMatchObject({ items: [{ metadata: { name: 'nginx' } }] });
+  await cluster.start('etcd-1');
+  await cluster.until({ pod: 'nginx', phase: 'Running' });
+});
+
+test.each(['0s', '10ms', '30ms', '700ms'])(
+  'a Deployment survives an outage that begins after %s',
+  async (span) => {
+    const cluster = three();
+    await cluster.kubectl('create deployment web --image nginx --replicas 2');
+    await cluster.sleep(span);
+    await cluster.etcd.crash('etcd-1');
+    await cluster.etcd.crash('etcd-2');
+    await cluster.sleep('90s');
+    await cluster.start('etcd-2');
+    expect((await cluster.kubectl('rollout status deployment web --timeout 2m')).stdout).toContain(
+      'successfully',
+    );
+  },
+);
+
+test.each([{}, { snapshotCount: 2, snapshotCatchUpEntries: 1 }])(
+  'objects are the same after all members restart: %j',
+  async (options) => {
+    const cluster = three(options);
+    await cluster.stop('etcd-3');
+    await cluster.kubectl(RUN);
+    await cluster.kubectl('get clusterroles');
+    await cluster.sleep('3s');
+    const read = async () =>
+      (await cluster.kubectl('get pod/nginx clusterrole/view -o json --show-managed-fields')).stdout;
+    const before = await read();
+    expect(before).toContain('kubectl-run');
+    for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) await cluster.etcd.restart(name);
+    await cluster.sleep('3s');
+    expect(await read()).toBe(before);
+    expect(new Set((await cluster.etcd.status()).map(({ revision }) => revision)).size).toBe(1);
+  },
+);
+
+test('a member can be replaced', async () => {
+  const cluster = three();
+  await cluster.etcd.put('color', 'blue');
+  await cluster.stop('etcd-3');
+  await expect(cluster.etcd.addMember('etcd-4')).rejects.toThrow('etcdserver: unhealthy cluster');
+  await expect(cluster.etcd.removeMember('etcd-2')).rejects.toThrow('etcdserver: unhealthy cluster');
+  await cluster.etcd.removeMember('etcd-3');
+  await cluster.etcd.addMember('etcd-4');
+  await cluster.sleep('1s');
+  expect(await roles(cluster)).toEqual(['leader', 'follower', 'learner']);
+  await cluster.etcd.promoteMember('etcd-4');
+  await cluster.stop('etcd-1');
+  await cluster.etcd.put('size', 'small');
+  expect(await cluster.etcd.get('color', { member: 'etcd-4' })).toBe('blue');
+  expect(await timed(cluster, RUN)).toEqual(['pod/nginx created', 0]);
+});
+
+test('the same seed gives the same trace', async () => {
+  const run = async (): Promise<string> => {
+    const cluster = three();
+    await cluster.etcd.flakyNetwork({ drop: 0.2, duplicate: 0.2, jitter: '30ms' });
+    await cluster.etcd.crash('etcd-1', { tornWrite: true });
+    await cluster.kubectl(RUN);
+    return String(cluster.trace);
+  };
+  expect(await run()).toBe(await run());
+});
+
+test.each<[string, (cluster: Cluster) => Promise<unknown>]>([
+  ['etcd.members must be a whole number from 1 to 7', () => three({ members: 1e9 }).sleep('1s')],
+  ["There's no option etcd.member.", () => three({ member: 3 } as EtcdOptions).sleep('1s')],
+  [
+    "There's no etcd member etcd-4. This cluster has etcd-1, etcd-2, etcd-3.",
+    ({ etcd }) => etcd.crash('etcd-4'),
+  ],
+  ['Name each member at most once', ({ etcd }) => etcd.partition(['etcd-1'], ['etcd-1'])],
+  ['two different members', ({ etcd }) => etcd.cut('etcd-1', 'etcd-1')],
+  ["'slow' isn't a duration", ({ etcd }) => etcd.slowDisk('etcd-1', 'slow')],
+  ['numbers from 0 to 1', ({ etcd }) => etcd.flakyNetwork({ drop: 20 })],
+  ['belong to the API server', ({ etcd }) => etcd.put('/registry/pods/default/a', '')],
+  ['such as etcd-4', ({ etcd }) => etcd.addMember('<b>')],
+])('a mistake gets a clear error: %s', async (message, call) => {
+  await expect(call(three())).rejects.toThrow(message);
+});
