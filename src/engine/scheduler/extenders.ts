@@ -1,17 +1,19 @@
 /**
- * Scheduler extenders: servers that can rule out nodes after Filter, and add to the scores. They load with a configuration
- * that has some. Source: pkg/scheduler/schedule_one.go (`findNodesThatPassExtenders`, `prioritizeNodes`) and scheduler.go
- * (`buildExtenders`), 1.36.4.
+ * Scheduler extenders: servers that can rule out nodes, add to the scores, take part in preemption, and bind Pods. They
+ * load with a configuration that has some. Source: pkg/scheduler/schedule_one.go (`findNodesThatPassExtenders`,
+ * `prioritizeNodes`, `extendersBinding`) and scheduler.go (`buildExtenders`), 1.36.4.
  */
 import { goQuote } from '../api/go-quote.ts';
-import type { Diagnosis } from '../plugin-api/scheduling/framework.ts';
+import type { Diagnosis, PreemptionCandidate } from '../plugin-api/scheduling/framework.ts';
 import type { NodeInfo } from '../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../plugin-api/scheduling/status.ts';
 import { host } from '../sim/host.ts';
+import type { SchedulerCache } from './cache.ts';
 import type { CompleteConfiguration, Extender } from './configuration/scheduler-configuration.ts';
+import { processPreemption } from './extender-preemption.ts';
 import type { ExtenderFilterResult, HostPriorityList } from './extender-v1.ts';
-import { type Caller, ExtenderError, HttpExtender } from './http-extender.ts';
+import { type Caller, ExtenderError, HttpExtender, named } from './http-extender.ts';
 import type { ScoreTable } from './score-table.ts';
 
 /** Stands for all extenders among the plugins that have refused a Pod. */
@@ -28,11 +30,6 @@ export class Extenders {
     const [ignorable, needed] = [true, false].map((wanted) =>
       configured.filter((each) => (each.ignorable ?? false) === wanted),
     ) as [Extender[], Extender[]];
-    for (const { urlPrefix, bindVerb, preemptVerb } of configured)
-      if (bindVerb || preemptVerb)
-        throw new Error(
-          `This cluster doesn't support the ${bindVerb ? 'bindVerb' : 'preemptVerb'} of the extender ${urlPrefix}. Remove it. Extenders can have a filterVerb and a prioritizeVerb here.`,
-        );
     this.#all = [...needed, ...ignorable].map((config) => new HttpExtender(config));
   }
 
@@ -114,12 +111,48 @@ export class Extenders {
     const lots = nodes.map(({ name }) => (scored.has(name) ? random.bits() : 0));
     return { nodes: scores.nodes, plugins, totals, lots };
   }
-}
 
-/** The object's fields under these names. Go doesn't mind if they're in lower case. */
-function named<T extends object>(object: object, names: readonly (keyof T & string)[]): T {
-  const byName = new Map(Object.entries(object).map(([name, value]) => [name.toLowerCase(), value]));
-  return Object.fromEntries(names.map((name) => [name, byName.get(name.toLowerCase())])) as T;
+  /** The candidates for preemption that all extenders accept, or the error of one that has to answer. */
+  async preempt(
+    pod: ReadonlyPod,
+    candidates: readonly PreemptionCandidate[],
+    caller: Caller & { readonly cache: SchedulerCache },
+  ): Promise<readonly PreemptionCandidate[] | Status> {
+    let left = candidates;
+    for (const extender of this.#all) {
+      if (left.length === 0 || !extender.config.preemptVerb || !extender.isInterested(pod)) continue;
+      try {
+        left = await processPreemption(extender, pod, left, caller.cache.snapshot, caller);
+      } catch (error) {
+        if (!(error instanceof ExtenderError)) throw error;
+        if (!extender.config.ignorable) return Status.error(`preemption: ${error.message}`);
+      }
+    }
+    return left;
+  }
+
+  /** Has the extender with a `bindVerb` bind the Pod. Undefined leaves that to the Bind plugins. */
+  async bind(
+    pod: ReadonlyPod,
+    node: string,
+    caller: Caller,
+  ): Promise<{ plugin: string; status?: Status } | undefined> {
+    const extender = this.#all.find((each) => each.config.bindVerb && each.isInterested(pod));
+    if (!extender) return undefined;
+    const { bindVerb = '', urlPrefix: plugin, ignorable } = extender.config;
+    const { name, namespace, uid } = pod.metadata;
+    const args = { PodName: name, PodNamespace: namespace, PodUID: uid, Node: node };
+    try {
+      const result = named<{ Error?: string }>(await extender.send(bindVerb, 15, pod, args, caller), [
+        'Error',
+      ]);
+      if (result.Error) throw new ExtenderError(result.Error);
+      return { plugin };
+    } catch (error) {
+      if (!(error instanceof ExtenderError)) throw error;
+      return ignorable ? undefined : { plugin, status: Status.error(error.message) };
+    }
+  }
 }
 
 function leftBy(
@@ -131,8 +164,9 @@ function leftBy(
     nodeCacheCapable && NodeNames
       ? NodeNames
       : (Nodes?.items ?? []).map(({ metadata }) => metadata.name ?? '');
+  const byName = new Map(asked.map((node) => [node.name, node]));
   return names.map((name) => {
-    const node = asked.find((each) => each.name === name);
+    const node = byName.get(name);
     if (node) return node;
     throw new ExtenderError(
       `extender ${goQuote(urlPrefix)} claims a filtered node ${goQuote(name)} which is not found in the input node list`,

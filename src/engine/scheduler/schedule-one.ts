@@ -83,7 +83,8 @@ export async function schedulePod(
   const cycle = batch && {
     number: context.queue.schedulingCycle,
     now: context.sim.now,
-    signature: context.framework.signPod(pod),
+    // Extenders have to be asked about every Pod.
+    signature: context.extenders ? undefined : context.framework.signPod(pod),
   };
   const found = await findNodesThatFitPod(context, state, pod, list, cycle);
   if ('error' in found) return { outcome: 'error', status: found.error };
@@ -355,7 +356,8 @@ async function bindingCycle(
   const preBind = await framework.runPreBind(pod, node, state);
   if (preBind) return failed(preBind);
   const key = objectKey(pod);
-  const { plugin, status } = await framework.runBind(pod, node, state);
+  const { plugin, status } =
+    (await context.extenders?.bind(pod, node, context)) ?? (await framework.runBind(pod, node, state));
   emit('extension.called', {
     pod: key,
     point: 'Bind',

@@ -22,10 +22,7 @@ import { micros, seconds } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import { SchedulerCache } from './cache.ts';
 import { unconfigured } from './configuration/plugin-sets.ts';
-import type {
-  CompleteConfiguration,
-  SchedulerConfiguration,
-} from './configuration/scheduler-configuration.ts';
+import type { SchedulerConfiguration } from './configuration/scheduler-configuration.ts';
 import { type Decision, decisionOf } from './decision.ts';
 import { EventRecorder } from './event-recorder.ts';
 import type { Extenders } from './extenders.ts';
@@ -171,15 +168,10 @@ export class Scheduler {
   async start(): Promise<void> {
     const { config } = this.#options;
     if (config !== undefined) {
-      const configuration =
-        typeof config === 'string'
-          ? (
-              await this.#sim.load(() => import('./configuration/configuration-text.ts'))
-            ).loadConfigurationText(config)
-          : (await this.#sim.load(() => import('./configuration/configuration.ts'))).loadConfiguration(
-              config,
-            );
-      this.#configure(await this.#withExtenders(configuration));
+      const { configured } = await this.#sim.load(() => import('./configured.ts'));
+      const [configuration, extenders] = await configured(this.#sim, config);
+      this.#extenders = extenders;
+      this.#configure(configuration);
     }
     this.#nodes.handle({
       added: (node) => this.#nodeAdded(node),
@@ -195,13 +187,6 @@ export class Scheduler {
     await this.#nodes.start();
     await this.#pods.start();
     this.#sim.spawn('kube-scheduler', () => this.#run());
-  }
-
-  async #withExtenders(configuration: CompleteConfiguration): Promise<CompleteConfiguration> {
-    if (!configuration.extenders) return configuration;
-    const { Extenders } = await this.#sim.load(() => import('./extenders.ts'));
-    this.#extenders = new Extenders(configuration.extenders);
-    return this.#extenders.adapt(configuration);
   }
 
   /** Runs other plugins of the reader's from now on. Built-in ones go on with what they know. */
@@ -234,14 +219,11 @@ export class Scheduler {
    * cluster does not notice. Rejects with an Error in words when there is no such pod or node.
    */
   async whatIf(podKey: string, change: NodeChange): Promise<Decision> {
+    const { whatIf, noSuchPod } = await this.#sim.load(() => import('./what-if.ts'));
     const pod = this.#pods.store.get(podKey);
-    if (!pod)
-      throw new Error(
-        `The scheduler doesn't have a Pod ${podKey}. Either there isn't one, or it has finished.`,
-      );
+    if (!pod) throw noSuchPod(podKey);
     const schedulerName = schedulerNameOf(pod);
     const context = this.#contextOf(schedulerName);
-    const { whatIf } = await this.#sim.load(() => import('./what-if.ts'));
     return whatIf(pod, change, {
       cache: this.#cache.copy(),
       context,
@@ -452,6 +434,7 @@ export class Scheduler {
       runRemovePod: (pod, removed, node, state) => framework().runRemovePod(pod, removed, node, state),
       nominatedPods: (nodeName) => this.#queue.nominatedPods(nodeName),
       waitingPod: (uid) => framework().waitingPod(uid),
+      callExtenders: (pod, candidates) => this.#extenders?.preempt(pod, candidates, context()),
       preempt: (preemptor, victims, nodeName) => preemption.start(preemptor, victims, nodeName),
       isPreempting: (uid) => preemption.isRunning(uid),
     };

@@ -68,6 +68,9 @@ export async function whatIf(pod: ReadonlyPod, change: NodeChange, basis: WhatIf
   return compareDecisions(before, await cycle(waiting, basis));
 }
 
+export const noSuchPod = (podKey: string): Error =>
+  new Error(`The scheduler doesn't have a Pod ${podKey}. Either there isn't one, or it has finished.`);
+
 /** Names of nodes that an error lists. */
 const NAMES_MAX = 10;
 

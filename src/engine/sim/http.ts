@@ -7,9 +7,23 @@ export interface HttpRequest {
   readonly body: string;
   /** In real time. */
   readonly timeoutMs: number;
+  /** For a URL with `https://`. */
+  readonly tls?: TlsConfig | undefined;
+}
+
+/** As in an extender's configuration. Certificates and keys are PEM: in a file, or as base64. */
+export interface TlsConfig {
+  readonly insecure?: boolean;
+  readonly serverName?: string;
+  readonly caFile?: string;
+  readonly certFile?: string;
+  readonly keyFile?: string;
+  readonly caData?: string;
+  readonly certData?: string;
+  readonly keyData?: string;
 }
 
 /** What came back, or why nothing did. */
 export type HttpAnswer =
   | { readonly status: number; readonly body: string }
-  | { readonly failure: 'refused' | 'closed' | 'timeout' };
+  | { readonly failure: 'refused' | 'closed' | 'timeout' | 'untrusted' };

@@ -1,5 +1,5 @@
 /** Sends requests with Node's http module, if the engine runs in Node. */
-import type { HttpAnswer, HttpRequest } from './http.ts';
+import type { HttpAnswer, HttpRequest, TlsConfig } from './http.ts';
 
 /** What's used of Node's. */
 interface NodeHttp {
@@ -18,22 +18,28 @@ interface Outgoing {
 }
 
 declare const process: unknown;
+declare const atob: (base64: string) => string;
 declare const AbortSignal: { timeout(ms: number): unknown };
 
-/** A variable, because a browser's bundle has this file too, and no such module. */
-const HTTP = 'node:http';
+/** The name is a variable, because a browser's bundle has this file too, and no such module. */
+const builtIn = <T>(name: string): Promise<T> => import(/* @vite-ignore */ name);
 
 /** Whether the engine runs in Node. A page has no network for it. */
 export const hasNode = typeof process !== 'undefined';
 
-export async function sendByNode({ url, body, timeoutMs }: HttpRequest): Promise<HttpAnswer> {
-  const { request } = (await import(/* @vite-ignore */ HTTP)) as NodeHttp;
+/** Rejects if a certificate or a key can't be read. */
+export async function sendByNode({ url, body, timeoutMs, tls = {} }: HttpRequest): Promise<HttpAnswer> {
+  const secure = url.startsWith('https:');
+  const { request } = await builtIn<NodeHttp>(secure ? 'node:https' : 'node:http');
+  const tlsOptions = secure && (await tlsOptionsOf(tls));
   return new Promise((resolve) => {
     const fail = ({ name, code }: Error & { code?: string }): void => {
+      if (/CERT|SIGNATURE/.test(String(code))) return resolve({ failure: 'untrusted' });
       const late = name === 'AbortError' || name === 'TimeoutError';
       resolve({ failure: late ? 'timeout' : code === 'ECONNREFUSED' ? 'refused' : 'closed' });
     };
     const options = {
+      ...tlsOptions,
       method: 'POST',
       headers: { 'content-type': 'application/json', accept: 'application/json' },
       signal: AbortSignal.timeout(timeoutMs),
@@ -53,4 +59,16 @@ export async function sendByNode({ url, body, timeoutMs }: HttpRequest): Promise
       .on('error', fail)
       .end(body);
   });
+}
+
+async function tlsOptionsOf(tls: TlsConfig): Promise<object> {
+  const { readFileSync } = await builtIn<{ readFileSync(path: string): unknown }>('node:fs');
+  const pem = (data?: string, file?: string): unknown => (data ? atob(data) : file && readFileSync(file));
+  return {
+    ca: pem(tls.caData, tls.caFile),
+    cert: pem(tls.certData, tls.certFile),
+    key: pem(tls.keyData, tls.keyFile),
+    servername: tls.serverName,
+    rejectUnauthorized: !tls.insecure,
+  };
 }

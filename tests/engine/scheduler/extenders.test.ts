@@ -184,7 +184,88 @@ test('what if: the extender is asked about the changed nodes', async () => {
   });
 });
 
-test('a verb that this scheduler doesn’t know is refused', async () => {
-  const cluster = clusterWith({ urlPrefix: 'http://localhost:1', bindVerb: 'bind' });
-  await expect(cluster.kubectl('get nodes')).rejects.toThrow("doesn't support the bindVerb");
+test('an extender with a bindVerb binds the Pod instead of DefaultBinder', async () => {
+  let cluster: Cluster;
+  const bind = async ({ body }: Asked) => {
+    const binding = { metadata: { name: body.PodName }, target: { kind: 'Node', name: 'c' } };
+    const path = `/api/v1/namespaces/default/pods/${body.PodName}/binding`;
+    await cluster.request({ method: 'POST', path, body: { apiVersion: 'v1', kind: 'Binding', ...binding } });
+    return {};
+  };
+  await withServer(bind, async (urlPrefix, asked) => {
+    cluster = clusterWith({ urlPrefix, bindVerb: 'bind' });
+    const { winner } = await schedule(cluster);
+    const { metadata, spec } = cluster.pod('nginx') ?? {};
+    expect(asked.map(({ body }) => body)).toEqual([
+      { PodName: 'nginx', PodNamespace: 'default', PodUID: metadata?.uid, Node: winner },
+    ]);
+    expect(winner).not.toBe('c');
+    expect(spec?.nodeName).toBe('c');
+  });
+});
+
+test('a failed bindVerb keeps the Pod waiting, unless the extender is ignorable', async () => {
+  await withServer(
+    () => ({ Error: 'no license left' }),
+    async (urlPrefix) => {
+      const podWith = async (ignorable: boolean) => {
+        const cluster = clusterWith({ urlPrefix, bindVerb: 'bind', ignorable });
+        await schedule(cluster);
+        return cluster.pod('nginx');
+      };
+      expect((await podWith(false))?.status?.conditions).toMatchObject([
+        { reason: 'SchedulerError', message: 'no license left' },
+      ]);
+      expect((await podWith(true))?.spec.nodeName).toMatch(/^[abc]$/);
+    },
+  );
+});
+
+/** Fills every node, and returns the status of a more important Pod. */
+async function preemptWith(extender: Extender) {
+  const cluster = clusterWith({ preemptVerb: 'preempt', nodeCacheCapable: true, ...extender });
+  const containers = [{ name: 'app', image: 'nginx', resources: { requests: { cpu: '2' } } }];
+  const create = (name: string, spec: object) =>
+    cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers, ...spec } });
+  for (const { name } of nodes) await create(name, { nodeName: name });
+  await create('urgent', { priorityClassName: 'system-cluster-critical' });
+  await cluster.sleep('10s');
+  const { spec, status } = cluster.pod('urgent') ?? {};
+  return { node: spec?.nodeName, message: status?.conditions?.[0]?.message };
+}
+
+test.each(['a', 'b'])('a preemptVerb can limit preemption to node %s', async (node) => {
+  const only = ({ body }: Asked) => ({ NodeNameToMetaVictims: { [node]: body.NodeNameToMetaVictims[node] } });
+  await withServer(only, async (urlPrefix, asked) => {
+    expect((await preemptWith({ urlPrefix })).node).toBe(node);
+    expect(asked[0]?.body).toMatchObject({
+      NodeNameToVictims: null,
+      NodeNameToMetaVictims: { c: { Pods: [{ UID: expect.any(String) }], NumPDBViolations: 0 } },
+    });
+  });
+});
+
+test.each([
+  [{}, 'preemption: no candidate node for preemption'],
+  [{ a: { Pods: [] } }, 'expected at least one victim pod on node "a"'],
+  [{ a: { Pods: [{ UID: 'x' }] } }, 'claims to preempt pod (UID: &{x}) on node: a'],
+])('nothing is preempted if a preemptVerb answers with %j', async (NodeNameToMetaVictims, message) => {
+  await withServer(
+    () => ({ NodeNameToMetaVictims }),
+    async (urlPrefix) => {
+      expect(await preemptWith({ urlPrefix })).toEqual({ message: expect.stringContaining(message) });
+    },
+  );
+});
+
+test('an extender scores every Pod, even where identical Pods could share one ranking', async () => {
+  await withServer(favor('b'), async (url, asked) => {
+    const profiles = [{ pluginConfig: [{ name: 'PodTopologySpread', args: { defaultingType: 'List' } }] }];
+    const cluster = new Cluster({ nodes, scheduler: { config: { profiles, extenders: [scoring(url)] } } });
+    const containers = [{ name: 'app', image: 'nginx', resources: { requests: { cpu: '2' } } }];
+    for (const name of ['one', 'two'])
+      await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } });
+    await cluster.sleep('1s');
+    expect(asked.map(({ body }) => body.Pod.metadata.name)).toEqual(['one', 'two']);
+  });
 });

@@ -48,6 +48,6 @@ const asSent = (request: AdmissionRequest<KubeObject>): AdmissionRequest<KubeObj
 
 /** Source: k8s.io/apiserver/pkg/util/webhook/client.go. */
 function withTimeout(url: string, timeoutSeconds: number): string {
-  const [, origin = url, path = '', query = ''] = /^(http:\/\/[^/?]*)([^?]*)\??(.*)$/.exec(url) ?? [];
+  const [, origin = url, path = '', query = ''] = /^(https?:\/\/[^/?]*)([^?]*)\??(.*)$/.exec(url) ?? [];
   return `${origin}${path || '/'}?${query && `${query}&`}timeout=${timeoutSeconds}s`;
 }

@@ -8,6 +8,7 @@ import type { LabelSelector, Service } from '../../api/core-v1.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import type { PatchOperation } from '../../api/json-patch.ts';
+import { callLocalServer, failureWords, isReachable } from '../../api/local-server.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import { host } from '../../sim/host.ts';
@@ -101,6 +102,17 @@ async function post(
   const { service, caBundle } = clientConfig;
   const backend = service && server.lookup<Service>('', 'services', service.namespace, service.name);
   if (service && !backend) fail(`service ${goQuote(service.name)} not found`);
+  // Unless the program simulates its servers, a webhook on this machine is called for real.
+  if (servers.length === 0 && caBundle && isReachable(url)) {
+    const answer = await callLocalServer(sim, {
+      name,
+      url,
+      body: review,
+      timeoutSeconds,
+      tls: { caData: caBundle },
+    });
+    return 'failure' in answer ? fail(failureWords(url, answer) ?? 'context deadline exceeded') : answer;
+  }
   const found = servers.find((each) => each.address === address);
   if (!found || (backend && !isServed(backend, server)))
     return fail(unreachable(backend ? `${backend.spec?.clusterIP}:${service?.port ?? 443}` : address));

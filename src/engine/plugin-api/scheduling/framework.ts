@@ -287,6 +287,13 @@ export interface Tally<T> {
   count(counts: T, node: NodeInfo, by: 1 | -1): void;
 }
 
+/** A node, and the Pods that would have to go, starting with the most important one. */
+export interface PreemptionCandidate {
+  readonly node: string;
+  readonly victims: readonly ReadonlyPod[];
+  readonly budgetViolations: number;
+}
+
 /** What a plugin can use besides its arguments. */
 export interface Handle {
   /** A client for the API server. It sends requests as the scheduler's user. */
@@ -330,6 +337,11 @@ export interface Handle {
   waitingPod(uid: string): WaitingPod | undefined;
   /** Whether the Pods that are making room for this one are still being deleted. */
   isPreempting(uid: string): boolean;
+  /** Asks the scheduler's extenders which candidates they accept. It returns undefined if there are no extenders. */
+  callExtenders?(
+    pod: ReadonlyPod,
+    candidates: readonly PreemptionCandidate[],
+  ): Promise<readonly PreemptionCandidate[] | Status> | undefined;
   /** Deletes Pods to make room for another one, in the background. */
   preempt(preemptor: ReadonlyPod, victims: readonly ReadonlyPod[], nodeName: string): void;
 }

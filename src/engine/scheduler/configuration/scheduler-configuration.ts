@@ -1,4 +1,5 @@
 /** kubescheduler.config.k8s.io/v1. Source: k8s.io/kube-scheduler/config/v1/types.go, 1.36.4. */
+import type { TlsConfig } from '../../sim/http.ts';
 
 /** The sets of a profile's `plugins`. */
 export const pluginSets = [
@@ -51,7 +52,7 @@ export interface Extender {
   /** Multiplies its scores. Needed with a `prioritizeVerb`. */
   readonly weight?: number;
   readonly enableHTTPS?: boolean;
-  readonly tlsConfig?: Readonly<Record<string, unknown>>;
+  readonly tlsConfig?: TlsConfig;
   /** The default is `5s`. */
   readonly httpTimeout?: string;
   /** It knows the nodes, so their names are enough. */

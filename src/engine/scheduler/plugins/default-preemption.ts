@@ -6,6 +6,7 @@
  */
 import {
   type AnyPlugin,
+  type PreemptionCandidate as Candidate,
   type CycleState,
   countReasons,
   type DeepReadonly,
@@ -38,13 +39,6 @@ export interface DefaultPreemptionArgs {
   readonly minCandidateNodesAbsolute: number;
 }
 
-/** A node, and the Pods that would have to go, starting with the most important one. */
-export interface Candidate {
-  readonly node: string;
-  readonly victims: readonly ReadonlyPod[];
-  readonly budgetViolations: number;
-}
-
 export const DefaultPreemption = {
   name: 'DefaultPreemption',
   defaultArgs: { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 },
@@ -58,13 +52,16 @@ export const DefaultPreemption = {
       const why = notEligible(pod, nodes, handle);
       if (why) return Status.unschedulable(`preemption: ${why}`);
       const { candidates, rejections } = await findCandidates(pod, nodes, state, handle, args);
-      const best = pickBest(candidates)[0];
-      if (!best) {
+      if (candidates.length === 0) {
         rejections.absent = Status.unresolvable(notHelpful);
         const all = handle.nodes().length;
         const message = `0/${all} nodes are available: ${countReasons(rejections, all).join(', ')}.`;
         return { result: { nominatedNodeName: '' }, status: Status.unschedulable(`preemption: ${message}`) };
       }
+      const accepted = (await handle.callExtenders?.(pod, candidates)) ?? candidates;
+      if (accepted instanceof Status) return accepted;
+      const [best] = pickBest(accepted);
+      if (!best) return Status.unschedulable('preemption: no candidate node for preemption');
       handle.preempt(pod, best.victims, best.node);
       return { nominatedNodeName: best.node };
     },
