@@ -47,6 +47,13 @@ const groups: readonly Group[] = [
     first: ['Trace', 'TraceEvent', 'EventKind', 'EventData', 'formatEvent', 'steps'],
   },
   {
+    title: 'The bytes of a connection',
+    about:
+      'What kubectl and the API server send each other over TCP, TLS and HTTP/2, and a proxy to put between them.',
+    files: ['wire/wire.ts', 'wire/proxy.ts', 'wire/fields.ts', 'wire/tcp.ts', 'wire/tls/', 'wire/http2/'],
+    first: ['Wire', 'TlsRecord', 'TrafficKeys', 'Frame', 'ProxyOptions'],
+  },
+  {
     title: 'Scheduler plugins',
     about:
       'A plugin is an object with a name and a function for each extension point it uses, such as `score`. The scheduler calls them in the same order as the real one.',

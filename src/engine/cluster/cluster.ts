@@ -49,6 +49,8 @@ import { Trace } from '../trace/trace.ts';
 import type { Certificate } from '../wire/certificate.ts';
 import { Network } from '../wire/connection.ts';
 import type { OutsideClients, ServeOptions } from '../wire/outside-clients.ts';
+import type { ProxyOptions } from '../wire/proxy.ts';
+import type { Wire } from '../wire/wire.ts';
 import type { Fault, FaultChange } from './faults.ts';
 import { initialObjects, nodeOptions, podCidrOf } from './initial-objects.ts';
 import type { NodeOptions } from './node-options.ts';
@@ -318,13 +320,32 @@ export class Cluster implements Displayable {
 
   /**
    * One of the cluster's certificates: `apiserver.crt`, `admin.crt`, `ca.crt`, or `other-ca.crt`, which belongs to
-   * another cluster. You can also pass a certificate as PEM, or as the base64 text from a kubeconfig. Rejects with an
-   * Error if it isn't a certificate.
+   * another cluster. `expired.crt` and `impostor.crt` are for `proxy`. You can also pass a certificate as PEM, or as the
+   * base64 text from a kubeconfig. Rejects with an Error if it isn't a certificate.
    */
   certificate(text: string): Promise<Certificate> {
     return this.#ask(`certificate('${text.slice(0, 20)}')`, ({ certificate }) =>
       certificate(this.#sim, text),
     );
+  }
+
+  /**
+   * The bytes of the last connection that kubectl or your program opened, with its keys. For an earlier one, pass its
+   * number from the `connection.opened` event. Looking doesn't change the run. Rejects with an Error if there's none.
+   */
+  wire(connection?: number): Promise<Wire> {
+    const look = async () =>
+      (await import('../wire/capture.ts')).capture(this.#network, this.trace, this.#server, connection);
+    // While other calls are running, the clock has to be stopped.
+    return this.#sim.outstanding[0] ? this.#ask('wire()', () => this.#sim.load(look)) : look();
+  }
+
+  /**
+   * Puts a proxy in front of the API server, which can log, delay, drop or change what kubectl and your program send:
+   * `await cluster.proxy({ onRequest: ({ path }) => console.log(path) })`. Without options, it removes the proxy.
+   */
+  proxy(options?: ProxyOptions): Promise<void> {
+    return this.#ask('proxy(…)', ({ proxy }) => proxy(this.#network, this.#sim, options));
   }
 
   /**

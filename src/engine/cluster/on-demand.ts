@@ -12,6 +12,8 @@ import type { Simulation } from '../sim/simulation.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Certificate } from '../wire/certificate.ts';
+import type { Network } from '../wire/connection.ts';
+import type { ProxyOptions } from '../wire/proxy.ts';
 import type { ClusterOptions } from './options.ts';
 
 export { podVersions } from '../apiserver/pod-versions.ts';
@@ -68,7 +70,15 @@ export function systemCalls(
 }
 
 export async function certificate(sim: Simulation, text: string): Promise<Certificate> {
-  return (await sim.load(() => import('../wire/certificate.ts'))).readCertificate(text);
+  return (await sim.load(() => import('../wire/read-certificate.ts'))).readCertificate(text, sim);
+}
+
+export async function proxy(
+  network: Network,
+  sim: Simulation,
+  options: ProxyOptions | undefined,
+): Promise<void> {
+  (await sim.load(() => import('../wire/proxy.ts'))).useProxy(network, sim, options);
 }
 
 /** What is due at that instant is done when it returns. */

@@ -1,15 +1,21 @@
 /**
- * Makes certificates as the cluster's authority does (X.509, RFC 5280). The authority's key isn't in this cluster, so the
+ * Makes certificates as the cluster's authority does (X.509, RFC 5280). This controller doesn't have the authority's key, so the
  * signature has the right length and is random. Source: pkg/controller/certificates/authority, 1.36.4.
  */
 import { base64OfBytes } from '../api/base64.ts';
 import { tags } from '../api/der.ts';
-import { utf8 } from '../api/utf8.ts';
+import {
+  AUTHORITY_KEY_ID,
+  type Bytes,
+  der,
+  extension,
+  name,
+  objectIdentifier,
+  time,
+} from '../api/der-writer.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { type Micros, micros, rfc3339, seconds } from '../sim/time.ts';
+import { micros, rfc3339, seconds } from '../sim/time.ts';
 import { attributes, type CertificateRequest, SUBJECT_ALT_NAME } from './certificate-request.ts';
-
-type Bytes = readonly number[];
 
 const YEAR = seconds(365 * 24 * 3600);
 /** Clocks may differ by that much. */
@@ -19,7 +25,7 @@ const SHORT = seconds(8 * 3600);
 
 const SERIAL_BYTES = 16;
 const SIGNATURE_BYTES = 256;
-const [SET, PRINTABLE_STRING, UTF8_STRING, NULL] = [0x31, 0x13, 0x0c, 0x05];
+const NULL = 0x05;
 const [VERSION, EXTENSIONS, KEY_IDENTIFIER] = [0xa0, 0xa3, 0x80];
 
 const SHA256_WITH_RSA = '1.2.840.113549.1.1.11';
@@ -44,8 +50,6 @@ const purposes: Readonly<Record<string, string>> = {
   'server auth': '1.3.6.1.5.5.7.3.1',
   'client auth': '1.3.6.1.5.5.7.3.2',
 };
-/** `subjectKeyIdentifier` of the authority's certificate. */
-const AUTHORITY_KEY = '7493e835945c231f85557a0669e76f62fc2d7298';
 
 /** PEM, after lines that say what's in it, as OpenSSL writes them: kubectl reads them in this cluster. */
 export function signedCertificate(
@@ -66,7 +70,7 @@ export function signedCertificate(
     der(tags.integer, [1 + random.below(127), ...randomBytes(random, SERIAL_BYTES - 1)]),
     algorithm,
     name([[attributes.commonName, ['kubernetes']]]),
-    der(tags.sequence, utcTime(notBefore), utcTime(notAfter)),
+    der(tags.sequence, time(rfc3339(notBefore)), time(rfc3339(notAfter))),
     name(values),
     request.publicKey,
     der(EXTENSIONS, der(tags.sequence, ...extensions(request, usages))),
@@ -96,7 +100,7 @@ function extensions({ alternativeNames }: CertificateRequest, usages: readonly s
   const last = Math.max(...bits);
   const set = [...new Set(bits)].reduce((byte, bit) => byte | (0x80 >> bit), 0);
   const extended = usages.flatMap((usage) => purposes[usage] ?? []).sort();
-  const authority = AUTHORITY_KEY.match(/../g)?.map((byte) => Number.parseInt(byte, 16)) ?? [];
+  const authority = AUTHORITY_KEY_ID.match(/../g)?.map((byte) => Number.parseInt(byte, 16)) ?? [];
   return [
     ...(bits.length > 0 ? [extension('2.5.29.15', der(tags.bitString, [7 - last, set]), true)] : []),
     ...(extended.length > 0
@@ -109,46 +113,6 @@ function extensions({ alternativeNames }: CertificateRequest, usages: readonly s
       : []),
   ];
 }
-
-const extension = (id: string, value: Bytes, isCritical = false): Bytes =>
-  der(
-    tags.sequence,
-    objectIdentifier(id),
-    isCritical ? der(tags.boolean, [0xff]) : [],
-    der(tags.octetString, value),
-  );
-
-/** A value with its tag and its length. */
-function der(tag: number, ...parts: readonly Bytes[]): Bytes {
-  const content = parts.flat();
-  const length: number[] = [];
-  for (let rest = content.length; rest > 0; rest >>= 8) length.unshift(rest & 255);
-  return [tag, ...(content.length < 128 ? [content.length] : [128 + length.length, ...length]), ...content];
-}
-
-function objectIdentifier(id: string): Bytes {
-  const [first = 0, second = 0, ...rest] = id.split('.').map(Number);
-  const septets = (number: number): number[] =>
-    number < 128 ? [number] : [...septets(number >> 7).map((byte) => byte | 128), number & 127];
-  return der(tags.objectIdentifier, [40 * first + second, ...rest.flatMap(septets)]);
-}
-
-/** The values of one type stand together. */
-const name = (values: readonly (readonly [type: string, texts: readonly string[]])[]): Bytes =>
-  der(
-    tags.sequence,
-    ...values.flatMap(([type, texts]) =>
-      texts.length > 0
-        ? [der(SET, ...texts.map((text) => der(tags.sequence, objectIdentifier(type), string(text))))]
-        : [],
-    ),
-  );
-
-const string = (text: string): Bytes =>
-  der(/^[\w '()+,\-./:=?]*$/.test(text) && !text.includes('_') ? PRINTABLE_STRING : UTF8_STRING, utf8(text));
-
-/** `261224211722Z`. */
-const utcTime = (at: Micros): Bytes => der(tags.utcTime, utf8(rfc3339(at).slice(2).replace(/[-:T]/g, '')));
 
 const randomBytes = (random: ReturnType<Simulation['random']>, count: number): Bytes =>
   Array.from({ length: count }, () => random.below(256));

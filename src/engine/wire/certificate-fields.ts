@@ -116,6 +116,7 @@ export function extensionText(bytes: Uint8Array, { name, value }: Extension): st
   }
   if (name === 'extKeyUsage') return value.parts.map((purpose) => identifier(bytes, purpose)).join(', ');
   if (name === 'basicConstraints') return value.parts.length > 0 ? 'an authority' : 'no authority';
+  if (name === 'comment') return textOf(bytes, value);
   if (name === 'subjectAltName') return `${value.parts.length} names`;
   return `${content.length} bytes`;
 }

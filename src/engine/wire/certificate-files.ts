@@ -1,59 +1,170 @@
 /**
- * Certificates of a cluster, real to the last bit: the same names, kinds and lengths as those of the recorded one, made by
- * the same commands of OpenSSL, with keys that nobody has kept. The files have the names that kubeadm gives them.
+ * The certificates of a run, and their keys. They're made from the seed when someone asks for them. Those of the API
+ * server and the administrator have the same names and lengths as on the cluster that we recorded.
  */
+import { hexToBytes } from '@noble/hashes/utils.js';
+import type { ClientCertificate } from '../api/client.ts';
+import { tags } from '../api/der.ts';
+import {
+  AUTHORITY_KEY_ID,
+  type Bytes,
+  der,
+  extension,
+  name,
+  objectIdentifier,
+  time,
+} from '../api/der-writer.ts';
+import { utf8 } from '../api/utf8.ts';
+import { RandomStream } from '../sim/random.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import { Certificate } from './certificate.ts';
+import { randomBytes } from './fields.ts';
+import { identifierNames } from './object-identifiers.ts';
+import { RsaKey } from './rsa-key.ts';
 
-/** DER in base64. `other-ca.crt` is the authority of another cluster, whose name is the same. */
-export const certificateFiles: Readonly<Record<string, string>> = {
-  'ca.crt':
-    'MIIDCzCCAfOgAwIBAgIUU3XlPI7+dtk9JWoEV0PgmdAMIowwDQYJKoZIhvcNAQELBQAwFTETMBEGA1UEAwwKa3ViZXJuZXRlczAe' +
-    'Fw0yNjExMjMyMTIyMDBaFw0zNjExMjAyMTIyMDBaMBUxEzARBgNVBAMMCmt1YmVybmV0ZXMwggEiMA0GCSqGSIb3DQEBAQUAA4IB' +
-    'DwAwggEKAoIBAQDBVfusQNumvaKFbZu2csyeH/zS0Ua1kSprgEfI3ocIBGIayQ+LBKtd4f/2lqc3eB88tllnHVpibTa/ogqBWvCZ' +
-    'Qy2rxL0ZJYRWHX4xu468uioH5vlF0l6L6OCvGPQlVruHSNuQLOYvJCdl+ZswsVV8P+mKPYVxMYC9CVZ2+2XE8P3g2PQDvUUzMPVd' +
-    'g4PgPhvcfn6Sw1Akp2uQCOog4HOhND4BO4bBNcteDpeZY1939ZLOTtYkforke8a3zByN4MDL5Mx0A4OKsKlw7hJaHZli7iQjo4kb' +
-    'x3Wy+WaX07YheuMHkCmODyQsf7cE5LUlXAcZXGD3PjTgZKRWXZZbpkapAgMBAAGjUzBRMB0GA1UdDgQWBBR0k+g1lFwjH4VVegZp' +
-    '529i/C1ymDAfBgNVHSMEGDAWgBR0k+g1lFwjH4VVegZp529i/C1ymDAPBgNVHRMBAf8EBTADAQH/MA0GCSqGSIb3DQEBCwUAA4IB' +
-    'AQCnK0CvJTU/gP3NIuS1W6+908LromLdm3sXe08PlZw2Ob/jPJd6jQ3X6yCpBI7lLAZjZ0BLx7xYj3b+jRxPGhne/YLCz/Uywtn8' +
-    '/8BNl7QIn3SWPI3Ej7TFN2hbs+KJRG8tKPyWad45+gikFB6oumLOsR8bJBhb3BOO867tgz5FN+/T6/Zd8ziOZPYAxLhu2P/aYuZ8' +
-    '7M+2WDwNJ5qGuqtqFsJVNyULS37GiElUtsCdq8h4RpWCfqU/zKgLvSIzejAAOXNIbX2j//aAB1As91sS+hag9pgTIrhKXX5E1x4a' +
-    'mtX9D8PVRT8cGokVhHK65p1CVc7OpHvmBzfV+FXptTsf',
-  'apiserver.crt':
-    'MIIDlDCCAnygAwIBAgIUIcJNKBJVHqsBWJmGic6b+M3KufUwDQYJKoZIhvcNAQELBQAwFTETMBEGA1UEAwwKa3ViZXJuZXRlczAe' +
-    'Fw0yNjExMjMyMTIyMDBaFw0zNjExMjAyMTIyMDBaMBkxFzAVBgNVBAMMDmt1YmUtYXBpc2VydmVyMIIBIjANBgkqhkiG9w0BAQEF' +
-    'AAOCAQ8AMIIBCgKCAQEAplWmlhkLhSDnOLreLvPytKwP2yNpE3SsrcrqirNq9WmyqzZaDVy9HdPFCZ/PqY9PIyvqV+DJm2jQAzrs' +
-    'vMPOZ58wakEtGGZtYwyI2tsSdJSpbo4FxSNVhIZoC3AQByUmLRbllcgdCvoXgxCrDzyBfqWWqamLMFJyMlG6QyaS0ToHhsmJ4iUJ' +
-    'UzeC96qeyAaCDAVcr0WcHS4AtmDxPqIRJqnFsmzvrTIxIzbXwQxqfxV+Eg/O06i2kDFi63dwyO5Iy8Y0wF2iGU920Yra86puIXwf' +
-    'M47Jz/m0eirzyTpIjKCyrePH4xwW5u9ySsmVBmTX4AtynrjP7mzLOeZBCB45iQIDAQABo4HXMIHUMA4GA1UdDwEB/wQEAwIFoDAT' +
-    'BgNVHSUEDDAKBggrBgEFBQcDATBtBgNVHREEZjBkggprdWJlcm5ldGVzghJrdWJlcm5ldGVzLmRlZmF1bHSCFmt1YmVybmV0ZXMu' +
-    'ZGVmYXVsdC5zdmOCCWxvY2FsaG9zdIINY29udHJvbC1wbGFuZYcECmAAAYcErBIAAocEfwAAATAdBgNVHQ4EFgQU/XsSDqz/+w+g' +
-    'HEUCNmIl2uFqRF0wHwYDVR0jBBgwFoAUdJPoNZRcIx+FVXoGaedvYvwtcpgwDQYJKoZIhvcNAQELBQADggEBAKwu5cEFbrzD/XKX' +
-    'o/XxNBEMAA8WUEhMjtgaDO9n5ArVJWPt3NiwC9y2+tpX6PFX5rCkcco0Lu0ixp8DJSZoEREyTQzP0BmAzebaxw3C5JylyI7eyvkn' +
-    '9CHlcaD+LQ+gns2dS16HtwQNZzDPGFrJEuL/NJ3gGmsOucuq+yDtRy+AsGskWyoHFzbvDGDiin2rYIA10Y3IFUP6orV9yPvKKCgx' +
-    'kUUThu3kK6vUxPlh/LAOuEOZK1NYD7YXBhn4Gx8EzDOy20UTJKsifOfEMloTK8sFab+ucnh0tfD61sEYuZ/ERCQvsX0qTlDQYYh6' +
-    'mqKA4Vl9rKxqM2ih/ioZj75Fc00=',
-  'admin.crt':
-    'MIIDPjCCAiagAwIBAgIUI96q/Yo2EATI8j8wcv7GTl62C/owDQYJKoZIhvcNAQELBQAwFTETMBEGA1UEAwwKa3ViZXJuZXRlczAe' +
-    'Fw0yNjExMjMyMTIyMDBaFw0zNjExMjAyMTIyMDBaMDQxFzAVBgNVBAoMDnN5c3RlbTptYXN0ZXJzMRkwFwYDVQQDDBBrdWJlcm5l' +
-    'dGVzLWFkbWluMIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAxhZivVj6LJ0mBP5VcHZZr9wPctcTV5VNLShK9SUEwrTg' +
-    'YW0ibzwE0ygBne91Up0+vvIj6yniu85xf1N4S+X3ay+RgKpZwo6/5vsoE0rrMyJH6xLtfZmZj/7nZhZZhR6WyNMQuj3aOjBYtLzV' +
-    '6gSriN2r3jETaxx5Q85udHCpXq1lmFhx+dTrZPrKsnwCt2RckeD9LO4Y1NUQzj6pfXE960HZCBcFDqUP2IWS/Qm5R9hUZ7WB4FIN' +
-    'l3sbSBbrOeorrD02RuTbOrHeszafWfALndp+LwsKTREWijxi3izX9eblm6QmqQs5aA6HMGKk/bGx0fhZ3vPbjxrpbNgkoqTIzwID' +
-    'AQABo2cwZTAOBgNVHQ8BAf8EBAMCBaAwEwYDVR0lBAwwCgYIKwYBBQUHAwIwHQYDVR0OBBYEFKq5AT7fvAPYpRcclkyqjBIYqWBh' +
-    'MB8GA1UdIwQYMBaAFHST6DWUXCMfhVV6Bmnnb2L8LXKYMA0GCSqGSIb3DQEBCwUAA4IBAQCV5a2tHfsXEN2YSVqGPVVkTBZkwRKC' +
-    '2BhERR0Bb1SSt6/pOYS4AN0zJexd5ue1dEoVdVoGcEOdcGucd6mSL4/zUKte/PCn1Cz1ienzMfIFkrVVztVC+Se+hH2eAdi//BUu' +
-    '6tP2gBtRBcMY4H9FDHjvJz3+Fdl/vVguY5v7wRpmLawZYcJF1rW4JKB6U9yb30UXe4mgznvH4Qx0CuyGZyMTgLNlLJwYWWHhzRac' +
-    'VSEoUFn8h88EOsjmcx8YPI4rz0TEcKgLDoPoBsR0Wxfy89iWHIgDIqKlS/AMwpZCnz4hno0hSpv7gAFefPb9pOqpQVKxyqQRBSvw' +
-    '2ROshnLI8Ymb',
-  'other-ca.crt':
-    'MIIDCzCCAfOgAwIBAgIUTTNzncS/RkzoMY4nsHToc5EXdy0wDQYJKoZIhvcNAQELBQAwFTETMBEGA1UEAwwKa3ViZXJuZXRlczAe' +
-    'Fw0yNjExMjMyMTIyMDBaFw0zNjExMjAyMTIyMDBaMBUxEzARBgNVBAMMCmt1YmVybmV0ZXMwggEiMA0GCSqGSIb3DQEBAQUAA4IB' +
-    'DwAwggEKAoIBAQDEaxJVZqcFq6F0KIeVKdxw6m79TH2+jmUTLUdM2nT/tQVfgHT7cM5bsXRZdB5SodeZ/wmIbgyM0BAnZm3onO/Z' +
-    'EsT6JIzWFOZjEpRQyPcM8PoXjkBapM36lQJFIAv5GO67l4s7EM4q4EtVIaR37u4hs/3bNdvXCCYYanbpXq4Gvlqbdz7rP2CzDTob' +
-    'AVxFryV2dNSdfvNiluZJCzDJb1FRaKQyNfpG7C0YcUBAGKK3GaOEa1iFc+e6R3l8bSvKcjRkGWpQ+3yp7eZ51hST2yWViuumYLSB' +
-    'ukG/J5O4w4NFPiLH1tsWd/ldgkWeO0vZ0uGgTj13yG8OAABt3nnJxKJvAgMBAAGjUzBRMB0GA1UdDgQWBBRyQMDsz70bXUEujtJM' +
-    'IN0H1HtVODAfBgNVHSMEGDAWgBRyQMDsz70bXUEujtJMIN0H1HtVODAPBgNVHRMBAf8EBTADAQH/MA0GCSqGSIb3DQEBCwUAA4IB' +
-    'AQBIcIsWQZw5AoNr8RyvKsRW2ZZsbyt3ZSnCJJD0zuId/6opWT9eiXInFNH+kRE2fYKmlBT9HxkEYFRia7lpdvjpK2BvIqQfSDiX' +
-    '8LrHbfcXkSEYg3EpRhLAFg+SB7hQB4stWM8F7f3fdZfWvdkDsbz8StROWZceb3wDfJvTI2N7Hv7R1VaCzsFWytFJAM37stiSdvNx' +
-    '7yWKW9OpmzQdIo00X1MGFvKfhBrM6i2XHitOr/NlZL4JnphrOqLQf8XhIMrUlU05XJVdNHCNvJcxyUf73LodUNQictTEjIzn4l2O' +
-    'doICgNo3DbKwKKJtlq8PHc4/XeCUt9YBRb822o3goQXk',
+export interface Identity {
+  readonly certificate: Certificate;
+  readonly key: RsaKey;
+}
+
+interface Template extends ClientCertificate {
+  readonly purpose: 'authority' | 'serverAuth' | 'clientAuth';
+  /** The names of two keys: the certificate's own, and the one that signs it. */
+  readonly key: string;
+  readonly signer: string;
+  readonly notBefore?: string;
+}
+
+const AUTHORITY = 'kubernetes';
+const COMMENT = 'For the One Pod book only';
+const serverNames = [
+  'kubernetes',
+  'kubernetes.default',
+  'kubernetes.default.svc',
+  'localhost',
+  'control-plane',
+];
+const serverAddresses = ['10.96.0.1', '172.18.0.2', '127.0.0.1'];
+
+const authority: Template = {
+  commonName: AUTHORITY,
+  organizations: [],
+  purpose: 'authority',
+  key: 'ca',
+  signer: 'ca',
 };
+const server: Template = {
+  ...authority,
+  commonName: 'kube-apiserver',
+  purpose: 'serverAuth',
+  key: 'apiserver',
+};
+const client = (subject: ClientCertificate): Template => ({
+  ...subject,
+  purpose: 'clientAuth',
+  key: `user ${subject.commonName}`,
+  signer: (subject.issuer ?? AUTHORITY) === AUTHORITY ? 'ca' : 'stranger',
+});
+
+const templates: Readonly<Record<string, Template>> = {
+  'ca.crt': authority,
+  'apiserver.crt': server,
+  'admin.crt': client({ commonName: 'kubernetes-admin', organizations: ['system:masters'] }),
+  // The authority of another cluster, which has the same name.
+  'other-ca.crt': { ...authority, key: 'other-ca', signer: 'other-ca' },
+  'expired.crt': { ...server, notBefore: '2020-01-01T00:00:00Z', notAfter: '2021-01-01T00:00:00Z' },
+  'impostor.crt': { ...server, issuer: 'stranger', key: 'impostor', signer: 'stranger' },
+};
+
+export const certificateNames: readonly string[] = Object.keys(templates);
+
+const [NULL, IA5_STRING, KEY_IDENTIFIER, DNS_NAME, IP_ADDRESS] = [0x05, 0x16, 0x80, 0x82, 0x87];
+const [VERSION, EXTENSIONS] = [0xa0, 0xa3];
+
+export class CertificateFiles {
+  readonly #seed: number;
+  readonly #keys = new Map<string, RsaKey>();
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  /** @param file one of `certificateNames` */
+  get(file: string): Identity {
+    return this.#issue(templates[file] as Template);
+  }
+
+  ofClient(subject: ClientCertificate): Identity {
+    return this.#issue(client(subject));
+  }
+
+  #key(owner: string): RsaKey {
+    const key = this.#keys.get(owner) ?? new RsaKey(new RandomStream(this.#seed, `key of ${owner}`));
+    this.#keys.set(owner, key);
+    return key;
+  }
+
+  #issue(template: Template): Identity {
+    const {
+      issuer = AUTHORITY,
+      notBefore = '2026-11-23T21:22:00Z',
+      notAfter = '2036-11-20T21:22:00Z',
+    } = template;
+    const [key, signer] = [this.#key(template.key), this.#key(template.signer)];
+    const random = new RandomStream(this.#seed, `serial number ${template.key} ${notAfter}`);
+    const signerId = template.signer === 'ca' ? hexToBytes(AUTHORITY_KEY_ID) : signer.modulus.subarray(-20);
+    const publicKey = sequence(der(tags.integer, [0, ...key.modulus]), der(tags.integer, [...key.exponent]));
+    const toBeSigned = sequence(
+      der(VERSION, der(tags.integer, [2])),
+      der(tags.integer, [1 + random.below(127), ...randomBytes(random, 8)]),
+      algorithm('sha256WithRSAEncryption'),
+      name([[idOf('CN'), [issuer]]]),
+      sequence(time(notBefore), time(notAfter)),
+      name([
+        ...template.organizations.map((each) => [idOf('O'), [each]] as const),
+        [idOf('CN'), [template.commonName]],
+      ]),
+      sequence(algorithm('rsaEncryption'), der(tags.bitString, [0], publicKey)),
+      der(
+        EXTENSIONS,
+        sequence(
+          ...extensions(template, [...signerId]),
+          extension(idOf('comment'), der(IA5_STRING, utf8(COMMENT))),
+        ),
+      ),
+    );
+    const signature = der(tags.bitString, [0, ...signer.sign(Uint8Array.from(toBeSigned))]);
+    const bytes = Uint8Array.from(sequence(toBeSigned, algorithm('sha256WithRSAEncryption'), signature));
+    return { certificate: new Certificate(bytes), key };
+  }
+}
+
+/** Each run makes its keys only once. */
+export function certificateFiles({ shared, seed }: Simulation): CertificateFiles {
+  if (!shared.has('certificates')) shared.set('certificates', new CertificateFiles(seed));
+  return shared.get('certificates') as CertificateFiles;
+}
+
+function extensions({ purpose }: Template, signerId: Bytes): Bytes[] {
+  if (purpose === 'authority')
+    return [
+      extension(idOf('subjectKeyIdentifier'), der(tags.octetString, signerId)),
+      extension(idOf('basicConstraints'), sequence(der(tags.boolean, [0xff])), true),
+    ];
+  const names = sequence(
+    ...serverNames.map((each) => der(DNS_NAME, utf8(each))),
+    ...serverAddresses.map((each) => der(IP_ADDRESS, each.split('.').map(Number))),
+  );
+  return [
+    // digitalSignature and keyEncipherment
+    extension(idOf('keyUsage'), der(tags.bitString, [5, 0b1010_0000]), true),
+    extension(idOf('extKeyUsage'), sequence(objectIdentifier(idOf(purpose)))),
+    ...(purpose === 'serverAuth' ? [extension(idOf('subjectAltName'), names)] : []),
+    extension(idOf('authorityKeyIdentifier'), sequence(der(KEY_IDENTIFIER, signerId))),
+  ];
+}
+
+const sequence = (...parts: Bytes[]): Bytes => der(tags.sequence, ...parts);
+const algorithm = (label: string): Bytes => sequence(objectIdentifier(idOf(label)), der(NULL));
+const idOf = (label: string): string =>
+  Object.keys(identifierNames).find((id) => identifierNames[id] === label) as string;

@@ -1,50 +1,54 @@
-/** A certificate's bytes, a row for each field: where it stands, its bytes, and what it says. */
-
+/** A certificate's bytes, field by field. */
 import { contentOf, type DerValue } from '../api/der.ts';
-import { byteRow } from '../display/byte-row.ts';
-import type { ByteRow } from '../display/display.ts';
 import {
   alternativeName,
-  type CertificateFields,
   distinguishedName,
   extensionText,
+  fieldsOf,
   identifier,
   timeOf,
 } from './certificate-fields.ts';
+import type { Field, Labeled } from './fields.ts';
 
-/** All rows together are all bytes, but for the headers around `validity` and the list of extensions. */
-export function certificateRows(bytes: Uint8Array, fields: CertificateFields): ByteRow[] {
-  const { tbsCertificate, version, serialNumber, subjectPublicKeyInfo, signatureValue } = fields;
-  /** Of what the other rows are inside of, only its tag and length. */
-  const row = (depth: number, value: DerValue, field: string): ByteRow =>
-    byteRow(bytes, value.offset, value === tbsCertificate ? value.contentOffset : value.end, depth, field);
-  const extensions = fields.extensions.flatMap((extension) => {
+export function labeledCertificate(bytes: Uint8Array): Labeled {
+  const parts = fieldsOf(bytes);
+  const { tbsCertificate, version, serialNumber, subjectPublicKeyInfo, signatureValue } = parts;
+  const label = (depth: number, { offset, end }: DerValue, name: string, value = ''): Field => ({
+    start: offset,
+    end,
+    depth,
+    name,
+    value,
+  });
+  const extensions = parts.extensions.flatMap((extension) => {
     const { name, critical, whole, value } = extension;
     return [
-      row(1, whole, `${name}${critical ? ' (critical)' : ''}: ${extensionText(bytes, extension)}`),
+      label(1, whole, `${name}${critical ? ' (critical)' : ''}`, extensionText(bytes, extension)),
       ...(name === 'subjectAltName' ? value.parts : []).map((each) =>
-        row(2, each, alternativeName(bytes, each)),
+        label(2, each, alternativeName(bytes, each)),
       ),
     ];
   });
-  return [
-    row(
+  const fields = [
+    label(
       0,
       tbsCertificate,
-      `tbsCertificate: what is signed, ${tbsCertificate.end - tbsCertificate.offset} bytes`,
+      'tbsCertificate',
+      `what is signed, ${tbsCertificate.end - tbsCertificate.offset} bytes`,
     ),
-    ...(version ? [row(1, version, `version: ${(bytes[version.end - 1] ?? 0) + 1}`)] : []),
-    row(1, serialNumber, `serialNumber: ${contentOf(bytes, serialNumber).length} bytes`),
-    row(1, fields.signature, `signature: ${identifier(bytes, fields.signature)}`),
-    row(1, fields.issuer, `issuer: ${distinguishedName(bytes, fields.issuer)}`),
-    row(1, fields.notBefore, `notBefore: ${timeOf(bytes, fields.notBefore)}`),
-    row(1, fields.notAfter, `notAfter: ${timeOf(bytes, fields.notAfter)}`),
-    row(1, fields.subject, `subject: ${distinguishedName(bytes, fields.subject)}`),
-    row(1, subjectPublicKeyInfo, `subjectPublicKeyInfo: ${algorithmOf(bytes, subjectPublicKeyInfo)}`),
+    ...(version ? [label(1, version, 'version', String((bytes[version.end - 1] ?? 0) + 1))] : []),
+    label(1, serialNumber, 'serialNumber', `${contentOf(bytes, serialNumber).length} bytes`),
+    label(1, parts.signature, 'signature', identifier(bytes, parts.signature)),
+    label(1, parts.issuer, 'issuer', distinguishedName(bytes, parts.issuer)),
+    label(1, parts.notBefore, 'notBefore', timeOf(bytes, parts.notBefore)),
+    label(1, parts.notAfter, 'notAfter', timeOf(bytes, parts.notAfter)),
+    label(1, parts.subject, 'subject', distinguishedName(bytes, parts.subject)),
+    label(1, subjectPublicKeyInfo, 'subjectPublicKeyInfo', algorithmOf(bytes, subjectPublicKeyInfo)),
     ...extensions,
-    row(0, fields.signatureAlgorithm, `signatureAlgorithm: ${identifier(bytes, fields.signatureAlgorithm)}`),
-    row(0, signatureValue, `signatureValue: ${contentOf(bytes, signatureValue).length - 1} bytes`),
+    label(0, parts.signatureAlgorithm, 'signatureAlgorithm', identifier(bytes, parts.signatureAlgorithm)),
+    label(0, signatureValue, 'signatureValue', `${contentOf(bytes, signatureValue).length - 1} bytes`),
   ];
+  return { bytes, fields };
 }
 
 const algorithmOf = (bytes: Uint8Array, { parts: [algorithm] }: DerValue): string =>

@@ -2,7 +2,6 @@
  * An X.509 certificate (RFC 5280): who it is about, who says so, until when, and the signature under all that. It is
  * read from its bytes, and believed or not as by kubectl: source crypto/x509 of Go, whose words the refusals have.
  */
-import { fromBase64 } from '../api/base64-text.ts';
 import { contentOf, type DerValue, readDer } from '../api/der.ts';
 import { parseAddress, printAddress } from '../api/ip-address.ts';
 import type { Displayable, View } from '../display/display.ts';
@@ -15,8 +14,8 @@ import {
   identifier,
   timeOf,
 } from './certificate-fields.ts';
-import { certificateFiles } from './certificate-files.ts';
-import { certificateRows } from './certificate-rows.ts';
+import { labeledCertificate } from './certificate-rows.ts';
+import { byteRows } from './fields.ts';
 import { isSignedWith, type RsaPublicKey } from './rsa.ts';
 
 /** Who is shown a certificate by a server. */
@@ -98,7 +97,7 @@ export class Certificate implements Displayable {
     return {
       kind: 'bytes',
       title: `${this.subject}: ${this.bytes.length} bytes`,
-      rows: certificateRows(this.bytes, this.#fields),
+      rows: byteRows(labeledCertificate(this.bytes)),
       caption: `Signed by ${this.issuer}; good until ${this.notAfter}.`,
     };
   }
@@ -135,23 +134,3 @@ function notFor(host: string, names: readonly string[]): string {
 
 /** A bit string without the byte in front that counts its unused bits. */
 const bitsOf = (bytes: Uint8Array, value: DerValue): Uint8Array => contentOf(bytes, value).subarray(1);
-
-/**
- * A certificate of the cluster by its file's name, or one as text: PEM, or the base64 of it that a kubeconfig has. Of
- * several the first. Throws an Error that says what else it is.
- */
-export function readCertificate(text: string): Certificate {
-  const [, kind, body] = /-----BEGIN ([^-]+)-----([^-]+)/.exec(text) ?? [];
-  if (kind?.includes('PRIVATE KEY'))
-    throw new Error(
-      'This is a private key. Anyone who has it can use your identity, so never paste it into a page.',
-    );
-  const file = certificateFiles[text];
-  if (!file && !body && !/^[\w+/=\s]{40,}$/.test(text))
-    throw new Error(
-      `There's no certificate ${text}. The cluster has ${Object.keys(certificateFiles).join(', ')}.`,
-    );
-  const content = fromBase64((file ?? body ?? text).replace(/\s/g, ''));
-  if (content.startsWith('-----BEGIN')) return readCertificate(content);
-  return new Certificate(Uint8Array.from(content, (byte) => byte.charCodeAt(0)));
-}

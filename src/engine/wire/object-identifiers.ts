@@ -14,6 +14,7 @@ export const identifierNames: Readonly<Record<string, string>> = {
   '2.5.29.19': 'basicConstraints',
   '2.5.29.35': 'authorityKeyIdentifier',
   '2.5.29.37': 'extKeyUsage',
+  '2.16.840.1.113730.1.13': 'comment',
   // Purposes of a key
   '1.3.6.1.5.5.7.3.1': 'serverAuth',
   '1.3.6.1.5.5.7.3.2': 'clientAuth',

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Cluster, printView } from '#engine';
-import { certificateFiles } from '../../../src/engine/wire/certificate-files.ts';
+import { certificateNames } from '../../../src/engine/wire/certificate-files.ts';
 
 const cluster = new Cluster();
 const [server, admin, authority, other] = await Promise.all(
@@ -30,17 +30,14 @@ interface Recorded {
   readonly subjectAltNames?: readonly string[];
 }
 
-test.each(Object.keys(certificateFiles))(
-  '%s is read as Node reads it, and signed by whom it says',
-  async (file) => {
-    const ours = await cluster.certificate(file);
-    const nodes = new X509Certificate(ours.bytes);
-    expect(new Date(ours.notBefore)).toEqual(new Date(nodes.validFrom));
-    expect(new Date(ours.notAfter)).toEqual(new Date(nodes.validTo));
-    for (const signer of [authority, other])
-      expect(ours.isSignedBy(signer)).toBe(nodes.verify(new X509Certificate(signer.bytes).publicKey));
-  },
-);
+test.each(certificateNames)('%s is read as Node reads it, and signed by whom it says', async (file) => {
+  const ours = await cluster.certificate(file);
+  const nodes = new X509Certificate(ours.bytes);
+  expect(new Date(ours.notBefore)).toEqual(new Date(nodes.validFrom));
+  expect(new Date(ours.notAfter)).toEqual(new Date(nodes.validTo));
+  for (const signer of [authority, other])
+    expect(ours.isSignedBy(signer)).toBe(nodes.verify(new X509Certificate(signer.bytes).publicKey));
+});
 
 // What crypto/x509 of Go 1.26.8 says of the same certificates.
 test.each([
@@ -70,12 +67,12 @@ test('an authority of the same name has another key; a certificate has its days,
 
 test('it shows its bytes field by field', () => {
   const text = printView(admin.view());
-  expect(text).toContain('0069  30 34 31 17 30 15 06 …    subject: CN=kubernetes-admin,O=system:masters');
+  expect(text).toContain('005e  30 34 31 17 30 15 06 …    subject: CN=kubernetes-admin,O=system:masters');
   expect(text).toContain('extKeyUsage: clientAuth');
 });
 
 test('PEM is read, and the base64 of it that a kubeconfig has', async () => {
-  const pem = `-----BEGIN CERTIFICATE-----\n${certificateFiles['admin.crt']}\n-----END CERTIFICATE-----\n`;
+  const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(admin.bytes).toString('base64')}\n-----END CERTIFICATE-----\n`;
   for (const text of [pem, btoa(pem)]) expect((await cluster.certificate(text)).subject).toBe(admin.subject);
 });
 

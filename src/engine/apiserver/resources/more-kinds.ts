@@ -102,9 +102,8 @@ class MoreKinds {
     const { sim, storage } = this.#server;
     if (resource.storedAs) return;
     const isNew = storage.cachedList(resource, '').length === 0;
-    const random = sim.random(`${resource.kind} from the start`);
-    for (const object of isNew ? objectsFromTheStart(resource.kind) : []) {
-      const metadata = metadataInOrder({ ...object.metadata, generation: 1, uid: random.uuid() });
+    for (const object of isNew ? objectsFromTheStart(resource.kind, sim.seed) : []) {
+      const metadata = metadataInOrder({ ...object.metadata, generation: 1 });
       storage.load(resource, { ...object, metadata });
     }
     if (resource.kind === 'CustomResourceDefinition')

@@ -3,9 +3,11 @@
  * addresses, the groups that it serves, and how it shares itself out among its clients.
  * Source: pkg/controlplane; k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go.
  */
+
 import type { FlowSchema, PolicyRulesWithSubjects, Subject } from '../../api/flowcontrol-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { ownEndpointSlice, ownEndpoints } from '../../api/own-endpoints.ts';
+import { RandomStream } from '../../sim/random.ts';
 import { builtIn } from '../discovery/discovery.ts';
 
 const CREATED = '2026-11-23T21:23:06Z';
@@ -187,7 +189,15 @@ const flowSchemas = (): FlowSchema[] =>
     },
   }));
 
-export function objectsFromTheStart(kind: string): readonly KubeObject[] {
+export function objectsFromTheStart(kind: string, seed: number): readonly KubeObject[] {
+  const random = new RandomStream(seed, `${kind} from the start`);
+  return withoutUids(kind).map((object) => ({
+    ...object,
+    metadata: { ...object.metadata, uid: random.uuid() },
+  }));
+}
+
+function withoutUids(kind: string): readonly KubeObject[] {
   switch (kind) {
     case 'APIService':
       return apiServices();

@@ -1,0 +1,232 @@
+/** Both ends of an HTTP/2 connection, as client-go and the API server use it. Source: golang.org/x/net/http2. */
+import type { RandomStream } from '../../sim/random.ts';
+import { seconds } from '../../sim/time.ts';
+import { ONE_WAY_MICROS } from '../connection.ts';
+import { bigEndian, bytesOf, chunks, concat, join, peerOf, randomBytes, type Side } from '../fields.ts';
+import {
+  type HttpStep,
+  type RequestStep,
+  type ResponseStep,
+  requestLength,
+  type Write,
+} from '../http-steps.ts';
+import { FrameDecoder } from './frame-decoder.ts';
+import {
+  DEFAULT_FRAME_SIZE,
+  DEFAULT_WINDOW,
+  errorCode,
+  frame,
+  PREFACE,
+  type Settings,
+  settingsFrame,
+} from './frames.ts';
+import type { Header } from './header-table.ts';
+import { HpackEncoder } from './hpack-encoder.ts';
+
+const serverSettings = {
+  MAX_FRAME_SIZE: 262_144,
+  MAX_CONCURRENT_STREAMS: 100,
+  MAX_HEADER_LIST_SIZE: 1_048_896,
+  HEADER_TABLE_SIZE: 4096,
+  INITIAL_WINDOW_SIZE: 262_144,
+  NO_RFC7540_PRIORITIES: 1,
+} satisfies Settings;
+
+/** Enough for all streams at once. */
+const SERVER_WINDOW = serverSettings.MAX_CONCURRENT_STREAMS * serverSettings.INITIAL_WINDOW_SIZE;
+const CLIENT_WINDOW_INCREMENT = 1 << 30;
+/** A receiver waits until it has read this many bytes before it sends a WINDOW_UPDATE. */
+const WINDOW_UPDATE_MIN = 4096;
+/** The server only knows a body's length in advance if the body fits into its buffer. */
+const RESPONSE_BUFFER_BYTES = 4096;
+const PING_AFTER = seconds(30);
+const CONNECTION = 0;
+const EMPTY = new Uint8Array();
+
+/** One direction of the connection. */
+class Sender {
+  readonly encoder = new HpackEncoder();
+  readonly decoder = new FrameDecoder();
+  /** The receiver's settings, once they've arrived. */
+  limits: Settings = {};
+  /** For each stream, and for the connection: how much was sent that the receiver hasn't made room for again. */
+  readonly #inFlight = new Map<number, number>();
+  connectionWindow = DEFAULT_WINDOW;
+
+  get frameSize(): number {
+    return this.limits.MAX_FRAME_SIZE ?? DEFAULT_FRAME_SIZE;
+  }
+
+  inFlight(stream: number): number {
+    return this.#inFlight.get(stream) ?? 0;
+  }
+
+  count(stream: number, bytes: number): void {
+    this.#inFlight.set(stream, this.inFlight(stream) + bytes);
+  }
+
+  /** How large the next DATA frame can be. */
+  room(stream: number): number {
+    const streamWindow = this.limits.INITIAL_WINDOW_SIZE ?? DEFAULT_WINDOW;
+    return Math.min(
+      this.frameSize,
+      streamWindow - this.inFlight(stream),
+      this.connectionWindow - this.inFlight(CONNECTION),
+    );
+  }
+}
+
+export class Http2Session {
+  readonly writes: Write[] = [];
+  readonly #senders = { client: new Sender(), server: new Sender() };
+  readonly #random: RandomStream;
+  #now: number;
+  /** When the server last sent a frame. */
+  #heardAt: number | undefined;
+  #lastStream = 0;
+
+  constructor(at: number, maxFrameSize: number, random: RandomStream) {
+    this.#now = at;
+    this.#random = random;
+    const { server } = this.#senders;
+    server.limits = {
+      ENABLE_PUSH: 0,
+      INITIAL_WINDOW_SIZE: 4 << 20,
+      MAX_FRAME_SIZE: maxFrameSize,
+      MAX_HEADER_LIST_SIZE: 10 << 20,
+    };
+    server.connectionWindow += CLIENT_WINDOW_INCREMENT;
+    this.#write(
+      'client',
+      bytesOf(PREFACE),
+      settingsFrame(server.limits),
+      windowUpdate(CONNECTION, CLIENT_WINDOW_INCREMENT),
+    );
+  }
+
+  take(step: HttpStep): void {
+    // The first request doesn't wait for the server's settings.
+    if (step.at > this.#now || step.kind !== 'request') this.waitUntil(step.at);
+    const stream = 2 * step.exchange + 1;
+    switch (step.kind) {
+      case 'request':
+        return this.#request(stream, step);
+      case 'response':
+        return this.#response(stream, step);
+      case 'chunk':
+        return this.#data('server', stream, step.body, false);
+      case 'end':
+        return this.#data('server', stream, EMPTY, true);
+      case 'cancel':
+        return this.#write('client', frame('RST_STREAM', stream, errorCode('CANCEL')));
+      case 'shutdown':
+        return this.#write(
+          'server',
+          frame('GOAWAY', CONNECTION, concat([bigEndian(4, this.#lastStream), errorCode('NO_ERROR')])),
+        );
+    }
+  }
+
+  /** If the server is silent for too long in the meantime, the client checks that it's still there. */
+  waitUntil(at: number): void {
+    this.#exchangeSettings();
+    while (this.#heardAt !== undefined && this.#heardAt + PING_AFTER <= at) {
+      const payload = randomBytes(this.#random, 8);
+      this.#now = this.#heardAt + PING_AFTER;
+      this.#write('client', frame('PING', CONNECTION, payload));
+      this.#now += ONE_WAY_MICROS;
+      this.#write('server', frame('PING', CONNECTION, payload, 'ACK'));
+    }
+    this.#now = Math.max(this.#now, at);
+  }
+
+  #exchangeSettings(): void {
+    if (this.#heardAt !== undefined) return;
+    const { client } = this.#senders;
+    this.#now += ONE_WAY_MICROS;
+    this.#write('server', settingsFrame(serverSettings));
+    this.#write('server', settingsFrame({}, 'ACK'), windowUpdate(CONNECTION, SERVER_WINDOW - DEFAULT_WINDOW));
+    client.limits = serverSettings;
+    client.connectionWindow = SERVER_WINDOW;
+    client.encoder.resize(serverSettings.HEADER_TABLE_SIZE);
+    this.#now += ONE_WAY_MICROS;
+    this.#write('client', settingsFrame({}, 'ACK'));
+  }
+
+  #request(stream: number, request: RequestStep): void {
+    const { authority, method, target, body } = request;
+    const headers: Header[] = [
+      [':authority', authority],
+      [':method', method],
+      [':path', target],
+      [':scheme', 'https'],
+      ...request.headers.filter(([name]) => name !== 'accept-encoding'),
+      ...requestLength(request),
+      ...request.headers.filter(([name]) => name === 'accept-encoding'),
+    ];
+    this.#lastStream = stream;
+    this.#headers('client', stream, headers, body.length === 0);
+    if (body.length > 0) this.#data('client', stream, body, true);
+  }
+
+  #response(stream: number, { status, headers, date, body }: ResponseStep): void {
+    const fits = body !== undefined && body.length <= RESPONSE_BUFFER_BYTES;
+    const length: Header[] =
+      fits && ![204, 304].includes(status) ? [['content-length', String(body.length)]] : [];
+    this.#headers(
+      'server',
+      stream,
+      [[':status', String(status)], ...headers, ...length, ['date', date]],
+      body?.length === 0,
+    );
+    if (!body?.length) return;
+    this.#data('server', stream, body, fits);
+    if (!fits) this.#data('server', stream, EMPTY, true);
+  }
+
+  #headers(from: Side, stream: number, headers: readonly Header[], endsStream: boolean): void {
+    const { encoder, frameSize } = this.#senders[from];
+    const frames = chunks(encoder.encode(headers), frameSize).map((fragment, index, all) => {
+      const last = index === all.length - 1 && 'END_HEADERS';
+      return index === 0
+        ? frame('HEADERS', stream, fragment, last, endsStream && 'END_STREAM')
+        : frame('CONTINUATION', stream, fragment, last);
+    });
+    this.#write(from, ...frames);
+  }
+
+  #data(from: Side, stream: number, body: Uint8Array, endsStream: boolean): void {
+    const sender = this.#senders[from];
+    let rest = body;
+    do {
+      if (sender.room(stream) === 0) this.#makeRoom(from, [CONNECTION, stream]);
+      const piece = rest.subarray(0, sender.room(stream));
+      rest = rest.subarray(piece.length);
+      for (const window of [CONNECTION, stream]) sender.count(window, piece.length);
+      this.#write(from, frame('DATA', stream, piece, endsStream && rest.length === 0 && 'END_STREAM'));
+    } while (rest.length > 0);
+    this.#makeRoom(from, endsStream ? [CONNECTION] : [CONNECTION, stream]);
+  }
+
+  /** The receiver reads what has arrived, and allows the sender that much more. */
+  #makeRoom(from: Side, streams: readonly number[]): void {
+    const sender = this.#senders[from];
+    const due = streams.filter((stream) => sender.inFlight(stream) >= WINDOW_UPDATE_MIN);
+    if (due.length === 0) return;
+    this.#exchangeSettings();
+    this.#write(peerOf(from), ...due.map((stream) => windowUpdate(stream, sender.inFlight(stream))));
+    for (const stream of due) sender.count(stream, -sender.inFlight(stream));
+  }
+
+  #write(from: Side, ...frames: Uint8Array[]): void {
+    if (from === 'server') this.#heardAt = this.#now;
+    this.writes.push({
+      at: this.#now,
+      from,
+      content: join(this.#senders[from].decoder.decode(concat(frames))),
+    });
+  }
+}
+
+const windowUpdate = (stream: number, increment: number): Uint8Array =>
+  frame('WINDOW_UPDATE', stream, bigEndian(4, increment));

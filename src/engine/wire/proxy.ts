@@ -1,0 +1,97 @@
+/** A program's own machine between the clients and the API server. */
+import type { ApiRequest, ApiResponse, Transport } from '../api/client.ts';
+import { deepCopy, type KubeObject } from '../api/object.ts';
+import { TransportError } from '../api/transport-error.ts';
+import { host } from '../sim/host.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import { rfc3339 } from '../sim/time.ts';
+import { certificateFiles } from './certificate-files.ts';
+import type { Network } from './connection.ts';
+import { hostOf } from './conversation.ts';
+
+type Verdict<T> = T | 'drop' | void | Promise<T | 'drop' | void>;
+
+/** What a proxy in the middle does. To delay a request or a response, `await cluster.sleep('2s')` before you return. */
+export interface ProxyOptions {
+  /**
+   * The certificate that the proxy shows. With `apiserver.crt`, the default, it has copies of both sides' private keys,
+   * so neither notices it. `expired.crt` is the same, but expired. `impostor.crt` comes from another authority, and
+   * that proxy can't pass on a client's certificate.
+   */
+  readonly certificate?: 'apiserver.crt' | 'expired.crt' | 'impostor.crt';
+  /** Gets a copy of each request. Return another request, `'drop'` to hang up, or nothing to pass the copy on. */
+  onRequest?(request: ApiRequest): Verdict<ApiRequest>;
+  /** Gets each response, except for watches. Return another response, `'drop'` to hang up, or nothing to pass it on. */
+  onResponse?(response: ApiResponse, request: ApiRequest): Verdict<ApiResponse>;
+}
+
+const certificates = ['apiserver.crt', 'expired.crt', 'impostor.crt'];
+
+/** Connections that are already open aren't affected. */
+export function useProxy(network: Network, sim: Simulation, options: ProxyOptions | undefined): void {
+  if (options === undefined) {
+    network.proxy = undefined;
+    return;
+  }
+  check(options);
+  const { certificate = 'apiserver.crt' } = options;
+  const files = certificateFiles(sim);
+  const [shown, authority] = [files.get(certificate).certificate, files.get('ca.crt').certificate];
+  network.proxy = (log, connect) => {
+    log.serverCertificate = certificate;
+    const refusal =
+      !log.tls?.insecure && shown.refusal({ host: hostOf(log), authority, time: rfc3339(sim.now) });
+    if (refusal) {
+      log.refusal = refusal;
+      throw new TransportError(`tls: failed to verify certificate: ${refusal}`);
+    }
+    return intercepted(connect(certificate === 'impostor.crt' ? undefined : log.certificate), options, sim);
+  };
+}
+
+function check(options: ProxyOptions): void {
+  if (typeof options !== 'object' || options === null)
+    throw new TypeError('A proxy is an object: cluster.proxy({ onRequest(request) { … } }).');
+  const { certificate, onRequest: _, onResponse: __, ...others } = options;
+  const [unknown] = Object.keys(others);
+  if (unknown)
+    throw new TypeError(`A proxy has no option ${unknown}. Use certificate, onRequest or onResponse.`);
+  if (certificate !== undefined && !certificates.includes(certificate))
+    throw new Error(`A proxy can't show ${certificate}. Use one of these: ${certificates.join(', ')}.`);
+}
+
+function intercepted(upstream: Transport, options: ProxyOptions, sim: Simulation): Transport {
+  /** If the reader's function fails, the proxy hangs up, like one that has crashed. */
+  async function ask<T extends object>(
+    name: string,
+    unchanged: T,
+    required: readonly (keyof T)[],
+    call: () => Verdict<T>,
+  ): Promise<T> {
+    try {
+      const verdict = ((await sim.readerCode(name, call)) ?? unchanged) as T | 'drop';
+      if (verdict !== 'drop') {
+        if (required.every((key) => verdict[key] && typeof verdict[key] === typeof unchanged[key]))
+          return verdict;
+        throw new TypeError(`Return nothing, 'drop', or an object with ${required.join(' and ')}.`);
+      }
+    } catch (error) {
+      host.readerError(name, error);
+    }
+    throw new TransportError('EOF');
+  }
+  const forwarded = ({ bodyBytes, ...request }: ApiRequest) => {
+    const copy = { ...(deepCopy(request) as ApiRequest), ...(bodyBytes && { bodyBytes: bodyBytes.slice() }) };
+    return ask<ApiRequest>('onRequest', copy, ['method', 'path'], () => options.onRequest?.(copy));
+  };
+  return {
+    async roundTrip(original) {
+      const request = await forwarded(original);
+      const response = await upstream.roundTrip(request);
+      return ask<ApiResponse>('onResponse', response, ['status', 'headers'], () =>
+        options.onResponse?.(response, request),
+      );
+    },
+    watch: async <T extends KubeObject>(request: ApiRequest) => upstream.watch<T>(await forwarded(request)),
+  };
+}

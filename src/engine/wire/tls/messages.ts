@@ -1,0 +1,171 @@
+/** The messages of a TLS 1.3 handshake (RFC 8446, section 4), with their extensions in Go's order. */
+import type { Certificate } from '../certificate.ts';
+import { fieldsOf } from '../certificate-fields.ts';
+import { labeledCertificate } from '../certificate-rows.ts';
+import { field, group, type Labeled, sized, text, uint } from '../fields.ts';
+import type { KeyShare } from './key-exchange.ts';
+import type { Choice, Offer } from './negotiation.ts';
+import {
+  cipherSuites,
+  extensionTypes,
+  groups,
+  messageTypes,
+  namesOf,
+  signatureSchemes,
+  versions,
+} from './parameters.ts';
+
+export function clientHello(
+  offer: Offer,
+  random: Uint8Array,
+  sessionId: Uint8Array,
+  shares: readonly KeyShare[],
+): Labeled {
+  const { serverName, protocols } = offer;
+  return message(
+    'ClientHello',
+    ...helloStart(random, sessionId),
+    group(
+      'cipher suites',
+      [sized(2, ...offer.cipherSuites.map(cipherSuite))],
+      `${offer.cipherSuites.length} choices`,
+    ),
+    field('compression', Uint8Array.of(1, 0), 'none'),
+    extensions(
+      serverName !== '' &&
+        extension(
+          'server_name',
+          serverName,
+          sized(2, uint('name type', 1, 0, 'host name'), sized(2, text('host name', serverName))),
+        ),
+      extension('ec_point_formats', '', sized(1, uint('format', 1, 0, 'uncompressed'))),
+      extension('renegotiation_info', '', sized(1)),
+      extension('extended_master_secret'),
+      extension('signed_certificate_timestamp'),
+      extension('status_request', '', uint('status type', 1, 1, 'OCSP'), sized(2), sized(2)),
+      extension(
+        'supported_groups',
+        `${offer.groups.length} choices`,
+        sized(2, ...offer.groups.map(namedGroup)),
+      ),
+      schemes('signature_algorithms', offer.signatureSchemes),
+      schemes('signature_algorithms_cert', offer.certificateSchemes),
+      protocols.length > 0 && alpn(protocols),
+      extension('supported_versions', offer.versions.join(', '), sized(1, ...offer.versions.map(version))),
+      extension(
+        'key_share',
+        shares.map((share) => share.group).join(', '),
+        sized(2, ...shares.flatMap(keyShare)),
+      ),
+    ),
+  );
+}
+
+export const serverHello = (
+  choice: Choice,
+  random: Uint8Array,
+  sessionId: Uint8Array,
+  share: KeyShare,
+): Labeled =>
+  message(
+    'ServerHello',
+    ...helloStart(random, sessionId),
+    cipherSuite(choice.cipherSuite),
+    uint('compression', 1, 0, 'none'),
+    extensions(
+      extension('supported_versions', choice.version, version(choice.version)),
+      extension('key_share', share.group, ...keyShare(share)),
+    ),
+  );
+
+export const encryptedExtensions = ({ serverName }: Offer, { protocol }: Choice): Labeled =>
+  message(
+    'EncryptedExtensions',
+    extensions(protocol !== undefined && alpn([protocol]), serverName !== '' && extension('server_name')),
+  );
+
+export function certificateRequest({ bytes, subject }: Certificate): Labeled {
+  const known = namesOf(signatureSchemes).filter((name) => !name.startsWith('mldsa'));
+  const { offset, end } = fieldsOf(bytes).subject;
+  return message(
+    'CertificateRequest',
+    noContext,
+    extensions(
+      extension('status_request'),
+      extension('signed_certificate_timestamp'),
+      schemes(
+        'signature_algorithms',
+        known.filter((name) => !/pkcs1|_sha1$/.test(name)),
+      ),
+      schemes('signature_algorithms_cert', known),
+      extension(
+        'certificate_authorities',
+        subject,
+        sized(2, sized(2, field('authority', bytes.subarray(offset, end), subject))),
+      ),
+    ),
+  );
+}
+
+/** A client without a certificate sends an empty list. */
+export function certificateMessage(certificate: Certificate | undefined): Labeled {
+  const entries = certificate
+    ? [
+        sized(3, group('certificate', [labeledCertificate(certificate.bytes)], certificate.subject)),
+        extensions(),
+      ]
+    : [];
+  return message('Certificate', noContext, sized(3, ...entries));
+}
+
+export const certificateVerify = (signature: Uint8Array): Labeled =>
+  message(
+    'CertificateVerify',
+    scheme('rsa_pss_rsae_sha256'),
+    sized(2, field('handshake signature', signature)),
+  );
+
+export const finished = (verifyData: Uint8Array): Labeled =>
+  message('Finished', field('verify data', verifyData));
+
+const message = (name: keyof typeof messageTypes, ...parts: Labeled[]): Labeled =>
+  group(name, [uint('message type', 1, messageTypes[name], name), sized(3, ...parts)]);
+
+const helloStart = (random: Uint8Array, sessionId: Uint8Array): Labeled[] => [
+  uint('legacy version', 2, versions['TLS 1.2'], 'TLS 1.2'),
+  field('random', random),
+  sized(1, field('session ID', sessionId)),
+];
+
+const noContext = uint('request context', 1, 0, 'none');
+
+const extensions = (...all: (Labeled | false)[]): Labeled =>
+  group('extensions', [sized(2, ...all.filter((each) => each !== false))]);
+
+const extension = (name: keyof typeof extensionTypes, summary = '', ...parts: Labeled[]): Labeled =>
+  group(name, [uint('extension type', 2, extensionTypes[name]), sized(2, ...parts)], summary);
+
+const alpn = (protocols: readonly string[]): Labeled =>
+  extension(
+    'application_layer_protocol_negotiation',
+    protocols.join(', '),
+    sized(2, ...protocols.map((name) => sized(1, text('protocol', name)))),
+  );
+
+const schemes = (name: keyof typeof extensionTypes, names: Offer['signatureSchemes']): Labeled =>
+  extension(name, `${names.length} choices`, sized(2, ...names.map(scheme)));
+
+const keyShare = (share: KeyShare): Labeled[] => [
+  namedGroup(share.group),
+  sized(2, field('public key', share.bytes)),
+];
+
+const codeFrom =
+  <Name extends string>(label: string, table: Readonly<Record<Name, number>>) =>
+  (name: Name): Labeled =>
+    uint(label, 2, table[name], name);
+
+const cipherSuite = codeFrom('cipher suite', cipherSuites);
+const namedGroup = codeFrom('group', groups);
+const scheme = codeFrom('algorithm', signatureSchemes);
+const version = codeFrom('version', versions);

@@ -1,0 +1,148 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { Cluster, type Wire } from '#engine';
+import { exchangesOf } from '../../golden/adapters/wire/recorded-server.ts';
+import { record } from '../../golden/adapters/wire/recorder.ts';
+
+async function headline(seed = 1) {
+  const cluster = new Cluster({ seed });
+  await cluster.kubectl('run nginx --image nginx');
+  return { cluster, wire: await cluster.wire() };
+}
+
+const responses = (wire: Wire) => exchangesOf(record(wire)).map(({ response }) => response);
+const names = (wire: Wire) => wire.toJSON().messages.map(({ from, name }) => `${from} ${name}`);
+
+test('a run has the same trace whether anyone looks or not', async () => {
+  const run = async (look: (cluster: Cluster) => unknown) => {
+    const cluster = new Cluster();
+    await cluster.kubectl('run nginx --image nginx');
+    await look(cluster);
+    await cluster.until({ pod: 'nginx', phase: 'Running' });
+    await look(cluster);
+    const watching = cluster.kubectl('get pods -w', { interruptAfter: '2s' });
+    await cluster.sleep('1s');
+    await look(cluster);
+    await cluster.kubectl('label pod nginx a=b -o yaml --show-managed-fields');
+    await watching;
+    return JSON.stringify(cluster.trace.events);
+  };
+  expect(await run((cluster) => cluster.wire())).toBe(await run(() => {}));
+});
+
+test('the bytes depend on the seed, and not on when you look', async () => {
+  const [{ cluster, wire }, again, other] = [await headline(), await headline(), await headline(2)];
+  await cluster.kubectl('delete pod nginx');
+  expect(again.wire.pcapng()).toEqual(wire.pcapng());
+  expect((await cluster.wire(wire.connection)).pcapng()).toEqual(wire.pcapng());
+  expect((await cluster.wire()).keys).not.toEqual(wire.keys);
+  expect(other.wire.keys).not.toEqual(wire.keys);
+  expect(other.wire.record('server', 'Certificate').content).not.toEqual(
+    wire.record('server', 'Certificate').content,
+  );
+});
+
+test("the API server's answer is the recorded one, including managedFields", async () => {
+  const { connections } = JSON.parse(readFileSync('tests/golden/cited/wire/run-warm.json', 'utf8'));
+  const stable = (body = '') =>
+    body.replace(/("(uid|resourceVersion|creationTimestamp|time)":"|kube-api-access-)[^"]*/g, '$1');
+  const { cluster, wire } = await headline();
+  const [response] = responses(wire);
+  expect(stable(response?.body)).toBe(stable(exchangesOf(connections[0])[0]?.response.body));
+  const { stdout } = await cluster.kubectl("get flowschema exempt -o jsonpath='{.metadata.uid}'");
+  expect(response?.headers).toMatchObject({
+    'x-kubernetes-pf-flowschema-uid': stdout,
+    date: 'Mon, 23 Nov 2026 21:24:28 GMT',
+  });
+});
+
+test.each(['pods', 'nodes', 'pod nginx -o json'])(
+  'get %s carries managedFields, whether kubectl prints them or not',
+  async (what) => {
+    const { cluster } = await headline();
+    await cluster.sleep('5s');
+    await cluster.kubectl(`get ${what}`);
+    const hidden = responses(await cluster.wire())[0]?.body;
+    await cluster.kubectl(`get ${what} --show-managed-fields`);
+    expect(hidden).toContain('managedFields');
+    expect(hidden).toBe(responses(await cluster.wire())[0]?.body);
+  },
+);
+
+test('only the right keys decrypt a record, and only if no bit has changed', async () => {
+  const { wire } = await headline();
+  const data = wire.record('client', 'DATA');
+  expect(Buffer.concat(wire.packets.map(({ bytes }) => bytes)).includes('nginx')).toBe(false);
+  expect(data.decrypt(wire.keys.client)).toEqual(data.content.bytes);
+  expect(data.decrypt(wire.keys.server)).toBeUndefined();
+  data.bytes[20] = (data.bytes[20] ?? 0) ^ 1;
+  expect(data.decrypt(wire.keys.client)).toBeUndefined();
+});
+
+test('the packets carry the records, with valid checksums', async () => {
+  const { wire } = await headline();
+  expect(Buffer.concat(wire.packets.map(({ payload }) => payload))).toEqual(
+    Buffer.concat(wire.records.map(({ bytes }) => bytes)),
+  );
+  const sum = (bytes: Uint8Array) => bytes.reduce((total, byte, at) => total + byte * (at % 2 ? 1 : 256), 0);
+  for (const { bytes } of wire.packets) {
+    expect(sum(bytes.subarray(0, 20)) % 0xffff).toBe(0);
+    expect((sum(bytes.subarray(12)) + 6 + bytes.length - 20) % 0xffff).toBe(0);
+  }
+});
+
+test('every byte in the viewer belongs to a field', async () => {
+  const { messages } = (await headline()).wire.toJSON();
+  expect(messages).toHaveLength(26);
+  for (const { hex, fields } of messages.flatMap(({ layers }) => layers)) {
+    const outermost = fields.filter(({ depth }) => depth === 0);
+    expect([0, ...outermost.map(({ end }) => end)]).toEqual([
+      ...outermost.map(({ start }) => start),
+      hex.length / 2,
+    ]);
+  }
+});
+
+test('a large body waits for room in the window, and the viewer gets only its start', async () => {
+  const cluster = new Cluster();
+  await cluster.request({
+    method: 'POST',
+    path: '/api/v1/namespaces/default/pods',
+    bodyText: 'x'.repeat(400_000),
+  });
+  const wire = await cluster.wire();
+  const lengths = exchangesOf(record(wire))[0]?.request.data.map(({ length }) => length);
+  expect(lengths).toEqual([16_384, 16_384, 16_384, 16_383, 262_144, 72_321]);
+  expect(wire.toJSON().note).toMatch(/^These are the first 300 of \d+ packets/);
+});
+
+test('a watch gets its events, and a PING after 30 seconds without one', async () => {
+  const { cluster } = await headline();
+  await cluster.kubectl('get pods -w', { interruptAfter: '40s' });
+  const wire = await cluster.wire();
+  expect(responses(wire)[1]?.body).toMatch(/^{"type":"MODIFIED".*Running/s);
+  expect(names(wire).slice(-6, -2)).toEqual([
+    'client PING',
+    'server PING',
+    'client RST_STREAM',
+    'client FIN, ACK',
+  ]);
+});
+
+test('logs are sent as they come, and exec says that its connection is missing', async () => {
+  const { cluster } = await headline();
+  await cluster.sleep('5s');
+  const { stdout } = await cluster.kubectl('logs -f nginx', { interruptAfter: '1s' });
+  expect(responses(await cluster.wire()).at(-1)?.body).toBe(stdout);
+  await cluster.kubectl('exec nginx -- ls');
+  expect((await cluster.wire()).toJSON().note).toContain('WebSocket');
+});
+
+test('mistakes get an error that says what to do', async () => {
+  await expect(new Cluster().wire()).rejects.toThrow('Run a command first');
+  const { cluster, wire } = await headline();
+  await expect(cluster.wire(1)).rejects.toThrow(`your program opened: ${wire.connection}.`);
+  expect(() => wire.record('client', 'PING')).toThrow("The client didn't send PING. It sent ClientHello,");
+  expect(() => wire.record('client', 'ClientHello').decrypt(wire.keys.client)).toThrow("isn't encrypted");
+  expect(() => wire.record('client', 'DATA').decrypt(wire.keys as never)).toThrow('wire.keys.client');
+});
