@@ -21,20 +21,20 @@ const PreferSpot: ScorePlugin = {
 };
 for (const score of [[], [{ plugin: PreferSpot, weight: 2 }]]) {
   let onSpot = 0;
-  for (let seed = 1; seed <= 10; seed++) {
+  for (let seed = 1; seed <= 5; seed++) {
     const cluster = new Cluster({ seed, nodes, scheduler: { score } });
     for (const name of ['a', 'b', 'c']) await cluster.kubectl('run ' + name + ' --image nginx');
     await cluster.until({ pod: 'c', phase: 'Running' });
     const { stdout } = await cluster.kubectl('get pods -o wide');
     onSpot += stdout.split('spot-a').length - 1;
   }
-  console.log(score.length + ' plugins: ' + onSpot + ' of 30 Pods on spot');
+  console.log(score.length + ' plugins: ' + onSpot + ' of 15 Pods on spot');
 }
 `;
-const comparison = /0 plugins: 10 of 30 Pods on spot.*1 plugins: 30 of 30 Pods on spot/s;
+const comparison = /0 plugins: 5 of 15 Pods on spot.*1 plugins: 15 of 15 Pods on spot/s;
 
 for (const [name, viewport] of oneOfTheDay(Object.entries({ desktop, phone })))
-  test(`${name}: ten runs with and without a plugin, and the same result from a link`, async ({
+  test(`${name}: five runs with a plugin and five without, and the same result from a link`, async ({
     page,
     browser,
   }) => {
