@@ -95,7 +95,7 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
 /** `a b` for `a%20b`; what cannot be read so stays as it is. */
 function unescaped(part: string): string {
   try {
-    return decodeURIComponent(part);
+    return part.includes('%') ? decodeURIComponent(part) : part;
   } catch {
     return part;
   }

@@ -44,13 +44,13 @@ import type { NodeChange } from '../scheduler/what-if.ts';
 import { host } from '../sim/host.ts';
 import { type Process, Simulation } from '../sim/simulation.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../sim/time.ts';
-import type { EventData } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
 import type { Certificate } from '../wire/certificate.ts';
 import { Network } from '../wire/connection.ts';
 import type { OutsideClients, ServeOptions } from '../wire/outside-clients.ts';
 import type { ProxyOptions } from '../wire/proxy.ts';
 import type { Wire } from '../wire/wire.ts';
+import { concernsControllers } from './concerns-controllers.ts';
 import type { Fault, FaultChange } from './faults.ts';
 import { initialObjects, nodeOptions, podCidrOf } from './initial-objects.ts';
 import type { NodeOptions } from './node-options.ts';
@@ -467,10 +467,7 @@ export class Cluster implements Displayable {
   /** The controllers load with the first write that one of them may act on, or when something breaks. */
   #startControllers(): void {
     const unsubscribe = this.trace.subscribe((event) => {
-      const { key, value } = event.data as Partial<EventData['etcd.put']>;
-      // Every run writes Pods, Events and Leases, but a controller may have to look after these.
-      const matters = /^.registry.(?!pods|events|leases)|"(finalizers|ownerReferences|ephemeral)"/;
-      if (!matters.test(key + JSON.stringify(value)) && event.kind !== 'fault.began') return;
+      if (!concernsControllers(event)) return;
       unsubscribe();
       this.#sim.spawn('controllers', async () => {
         const { runControllers } = await this.#sim.load(() => import('./controllers.ts'));

@@ -66,17 +66,19 @@ export class Trace implements Iterable<TraceEvent> {
       const [data, options] = said as [EventData[typeof kind], EmitOptions?];
       const id = this.#events.length + 1;
       const cause = options?.cause ?? this.#sim.cause;
-      const event = Object.freeze({
+      // A spread in the middle of a literal would make every field after it slow.
+      const fields: Record<string, unknown> = {
         id,
         at: this.#sim.now,
         actor,
         kind,
         step: this.#sim.step ?? step,
-        ...(cause !== undefined && { cause }),
-        data: Object.freeze(data),
-        basis: source === undefined && isRecorded(kind) ? 'recorded' : 'modelled',
-        ...(source === undefined ? emitSource() : { source }),
-      }) as TraceEvent;
+      };
+      if (cause !== undefined) fields.cause = cause;
+      fields.data = Object.freeze(data);
+      fields.basis = source === undefined && isRecorded(kind) ? 'recorded' : 'modelled';
+      Object.assign(fields, source === undefined ? emitSource() : { source });
+      const event = Object.freeze(fields) as unknown as TraceEvent;
       this.#events.push(event);
       if (!options?.aside) this.#sim.cause = id;
       for (const listener of this.#listeners) listener(event);
