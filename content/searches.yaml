@@ -21,7 +21,6 @@ etcd-and-raft:
   - "etcdserver: request timed out"
   - kubectl hangs
 filter:
-  - why is my pod pending
   - pod stays Pending
   - 0/4 nodes are available
   - FailedScheduling

@@ -25,6 +25,10 @@ const commands: Readonly<Record<string, Command>> = {
     summary: 'Run a program, and print what happened in its cluster',
     load: () => import('./trace/command.ts'),
   },
+  why: {
+    summary: 'Explain why a Pod in your own cluster is pending',
+    load: () => import('./why/command.ts'),
+  },
 };
 
 const help = `Usage: one-pod COMMAND [OPTIONS]

@@ -24,6 +24,7 @@ const all = [
   ...lookups,
   'your-work/',
   'errors/',
+  'why/',
   'recorded/',
   'source/trace/steps.ts/',
 ];

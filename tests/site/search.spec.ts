@@ -29,7 +29,8 @@ test('a question finds the step that answers it first, and more after it, each w
   const field = page.getByRole('searchbox');
   const results = page.getByRole('main').getByRole('listitem');
   for (const [question, step] of [
-    ['why is my pod pending', 'Step 13, '],
+    ['why is my pod pending', 'Why is my Pod pending?'],
+    ['FailedScheduling', 'Step 13, '],
     ['ImagePullBackOff', 'Step 19, '],
     ['x509: certificate signed by unknown authority', 'x509: certificate signed by unknown authority'],
     ['crashloopbackoff', 'Step 22, '],

@@ -1,0 +1,128 @@
+/** `one-pod why`: explains why a Pod in the user's own cluster is pending. */
+import { createReadStream } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { surroundings } from '../../book/site.ts';
+import { Analysis, type ListedPod } from '../../why/analysis.ts';
+import { answerText, plain, wrapped } from '../../why/answer-text.ts';
+import { ClusterExport } from '../../why/cluster-export.ts';
+import { limits } from '../../why/limits.ts';
+import { readFile } from '../../why/read/read-export.ts';
+import { InputError } from '../../why/read/shape.ts';
+import { count, series } from '../../why/words.ts';
+import { UsageError, UserError } from '../user-error.ts';
+import { askKubectl, type Question } from './ask-kubectl.ts';
+
+/** Without a name, this many Pods get an answer. */
+const ANSWERS_MAX = 5;
+
+const help = `Usage: one-pod why [POD] [OPTIONS]
+
+Explains why a Pod is pending, and what would help. Without a name, it explains
+up to ${ANSWERS_MAX} waiting Pods. It runs "kubectl get", and doesn't change anything.
+
+Options:
+  -n, --namespace NAME   Look for the Pod in this namespace (default: all)
+  -f, --filename FILE    Read kubectl's output from a file, or from stdin with "-",
+                         instead of running kubectl. You can repeat this option.
+      --config FILE      Use this KubeSchedulerConfiguration
+      --context NAME     Pass this context to kubectl
+      --kubeconfig FILE  Pass this kubeconfig to kubectl`;
+
+const options = {
+  namespace: { type: 'string', short: 'n' },
+  'all-namespaces': { type: 'boolean', short: 'A' },
+  filename: { type: 'string', short: 'f', multiple: true },
+  config: { type: 'string' },
+  context: { type: 'string' },
+  kubeconfig: { type: 'string' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+export async function run(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
+  if (values.help) {
+    console.log(help);
+    return 0;
+  }
+  const name = positionals.join('/').replace(/^(?:po|pods?)\//, '') || undefined;
+  if (name?.includes('/'))
+    throw new UsageError("Give one Pod's name. For its namespace, use -n. For a file, use -f.");
+  const flags = (['context', 'kubeconfig'] as const).flatMap((flag) =>
+    values[flag] === undefined ? [] : [`--${flag}=${values[flag]}`],
+  );
+  const question = { name, namespace: values['all-namespaces'] ? undefined : values.namespace, flags };
+  try {
+    const cluster = await readFiles(values.config ? [values.config] : []);
+    if (values.config && !cluster.configuration)
+      throw new UserError(`${values.config} isn't a KubeSchedulerConfiguration.`);
+    cluster.merge(await (values.filename ? readFiles(values.filename) : readCluster(question)));
+    await printAnswers(new Analysis(cluster), question);
+    return 0;
+  } catch (error) {
+    throw error instanceof InputError ? new UserError(plain(error.message)) : error;
+  }
+}
+
+async function readFiles(paths: readonly string[]): Promise<ClusterExport> {
+  const cluster = new ClusterExport();
+  for (const path of paths)
+    cluster.merge(
+      await (path === '-' ? readFile('stdin', process.stdin) : readFile(path, createReadStream(path))),
+    );
+  return cluster;
+}
+
+async function readCluster(question: Question): Promise<ClusterExport> {
+  if (process.stderr.isTTY) console.error('Reading your cluster with kubectl…\n');
+  const { cluster, forbidden } = await askKubectl(question);
+  if (forbidden.length > 0)
+    console.error(`You aren't allowed to list all ${series(forbidden)}, so the answer uses the rest.\n`);
+  return cluster;
+}
+
+function choosePods(analysis: Analysis, { name, namespace }: Question): ListedPod[] {
+  const isInScope = (pod: ListedPod): boolean => !namespace || pod.namespace === namespace;
+  if (!name) return analysis.waiting().filter(isInScope);
+  const similar = analysis.search(name);
+  const found = similar.filter((pod) => pod.name === name && isInScope(pod));
+  if (found.length > 0) return found;
+  const hint =
+    similar.length > 0 ? ` Did you mean ${series(similar.slice(0, 3).map(argumentsFor), 'or')}?` : '';
+  throw new InputError(
+    `Couldn't find a Pod called ${name}${namespace ? ` in the namespace ${namespace}` : ''}.${hint}`,
+  );
+}
+
+const argumentsFor = ({ name, namespace }: ListedPod): string => `${name} -n ${namespace}`;
+
+async function printAnswers(analysis: Analysis, question: Question): Promise<void> {
+  if (analysis.cluster.lacks('pods')) throw new InputError("Couldn't find any Pods.");
+  const pods = choosePods(analysis, question);
+  if (pods.length === 0) {
+    const where = question.namespace ? ` in the namespace ${question.namespace}` : '';
+    console.log(
+      `No Pods are pending${where}.${analysis.cluster.isCutOff ? ' But the file seems to be cut off.' : ''}`,
+    );
+  }
+  let ranScheduler = false;
+  for (const pod of pods.slice(0, ANSWERS_MAX)) {
+    const answer = await analysis.explain(pod);
+    const alike = pod.alike > 0 ? `, and ${pod.alike} more like it` : '';
+    if (!question.name || pods.length > 1) console.log(plain(`── ${pod.namespace}/${pod.name}${alike} ──\n`));
+    console.log(`${answerText(answer, surroundings.site ?? '/')}\n`);
+    ranScheduler ||= answer.step <= 13;
+  }
+  const rest = pods.slice(ANSWERS_MAX);
+  if (rest.length > 0)
+    console.log(
+      plain(
+        `You can ask about ${count(rest.length, 'more Pod')} by name: ${series(rest.map(argumentsFor), 'and', 20)}\n`,
+      ),
+    );
+  if (ranScheduler)
+    console.log(
+      ["What an export can't show", ...limits.map((limit) => `  - ${wrapped(limit).join('\n    ')}`)].join(
+        '\n',
+      ),
+    );
+}

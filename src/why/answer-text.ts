@@ -1,0 +1,87 @@
+/** An answer as plain text, for the terminal and the clipboard. */
+import type { Answer, Note, Row } from './answer.ts';
+import { stepPaths, stepRange, stepTopics } from './steps.ts';
+import { count, series } from './words.ts';
+
+const WIDTH = 100;
+/** How many nodes a row names. */
+export const NODES_SHOWN = 3;
+
+/** Text from a cluster could contain escape sequences for the terminal. */
+export const printable = (text: string): string => text.replace(/(?!\n)[\p{Cc}\p{Cf}]/gu, ' ');
+
+export const plain = (text: string): string => printable(text.replaceAll('`', ''));
+
+/** @param book the address of the book's title page */
+export function answerText(answer: Answer, book: string): string {
+  const { headline, step, rows = [], notes = [], suggestions = [], timings = [], doubts = [] } = answer;
+  const section = (title: string, lines: string[]): string[] =>
+    lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : [];
+  const changes = aligned(suggestions.map(({ text, outcome }) => [plain(text), `→ ${plain(outcome)}`]));
+  const blocks = [
+    [plain(headline)],
+    aligned(rows.flatMap(rowCells)),
+    ...notes.map(noteLines),
+    section(
+      'What would help',
+      suggestions.flatMap(({ caveat }, index) => [
+        changes[index] ?? '',
+        ...(caveat ? [`  ${plain(caveat)}`] : []),
+      ]),
+    ),
+    wrapped(plain(answer.whereToEdit ?? '')),
+    section(
+      'How long each step took',
+      aligned(timings.map(({ from, to, text, duration }) => [stepRange(from, to), text, duration])),
+    ),
+    section("What we can't be sure of", doubts.flatMap(noteLines)),
+    [`Step ${step} explains ${stepTopics[step]}: ${book}${stepPaths[step]}`],
+  ];
+  return printable(
+    blocks
+      .filter((lines) => lines.length > 0)
+      .map((lines) => lines.join('\n'))
+      .join('\n\n'),
+  );
+}
+
+/** The lines that name a row's first nodes. */
+export function nodeLines({ nodes }: Row, most = NODES_SHOWN): string[] {
+  if (nodes.length === 0) return [];
+  if (nodes.every(({ detail }) => !detail))
+    return [
+      series(
+        nodes.map(({ name }) => name),
+        'and',
+        most,
+      ),
+    ];
+  const lines = nodes.map(({ name, detail }) => (detail ? `${name}: ${detail}` : name));
+  return lines.length > most + 1
+    ? [...lines.slice(0, most), `and ${count(lines.length - most, 'more node')}`]
+    : lines;
+}
+
+const rowCells = (row: Row): string[][] => [
+  [count(row.count, 'node'), plain(row.text)],
+  ...[...nodeLines(row), ...(row.also ? [row.also] : [])].map((line) => ['', `  ${plain(line)}`]),
+];
+
+const noteLines = ({ text, quote, command }: Note): string[] => [
+  ...wrapped(plain(text)),
+  ...wrapped(quote ?? '').map((line) => `  > ${line}`),
+  ...(command ? [`  ${command}`] : []),
+];
+
+export const wrapped = (text: string): string[] =>
+  text.match(new RegExp(`\\S.{0,${WIDTH - 5}}(?=\\s|$)|\\S+`, 'g')) ?? [];
+
+function aligned(rows: readonly string[][]): string[] {
+  const widthOf = (column: number): number => Math.max(...rows.map((cells) => cells[column]?.length ?? 0));
+  return rows.map((cells) =>
+    cells
+      .map((cell, column) => cell.padEnd(widthOf(column)))
+      .join('  ')
+      .trimEnd(),
+  );
+}

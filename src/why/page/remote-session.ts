@@ -1,0 +1,39 @@
+/** The page's end of the worker. The worker is made from a blob, so it also starts if the book is opened from a file. */
+import type { Session } from './session.ts';
+import type { Call, Reply } from './worker.ts';
+import SessionWorker from './worker.ts?worker&inline';
+
+export class RemoteSession {
+  readonly #worker = new SessionWorker();
+  readonly #calls: { resolve(result: never): void; reject(error: Error): void }[] = [];
+  #failure: Error | undefined;
+
+  constructor(onProgress: (share: number) => void) {
+    this.#worker.onmessage = ({ data }: MessageEvent<Reply>) => {
+      if ('progress' in data) onProgress(data.progress);
+      else if ('error' in data) this.#calls.shift()?.reject(new Error(data.error));
+      else this.#calls.shift()?.resolve(data.result as never);
+    };
+    this.#worker.onerror = () => {
+      this.#failure = new Error(
+        "Couldn't run the scheduler in this browser. Reload the page, or use `npx one-pod why`.",
+      );
+      for (const call of this.#calls.splice(0)) call.reject(this.#failure);
+    };
+  }
+
+  call<M extends keyof Session>(
+    method: M,
+    ...args: Parameters<Session[M]>
+  ): Promise<Awaited<ReturnType<Session[M]>>> {
+    if (this.#failure) return Promise.reject(this.#failure);
+    this.#worker.postMessage({ method, args } satisfies Call);
+    return new Promise((resolve, reject) => this.#calls.push({ resolve, reject }));
+  }
+
+  /** Forgets the cluster. Open calls never finish. */
+  close(): void {
+    this.#worker.onmessage = null;
+    this.#worker.terminate();
+  }
+}

@@ -1,0 +1,64 @@
+/** The layout of `kubectl describe`: lines of `Name: value`, each with indented lines below it. */
+import { indentOf } from './kubectl-yaml.ts';
+
+export class Description {
+  readonly name: string;
+  /** What follows the colon. */
+  readonly value: string;
+  readonly #below: string[];
+  #parts: Description[] | undefined;
+
+  constructor(line: string, below: string[] = []) {
+    const colon = line.includes(':') ? line.indexOf(':') : line.length;
+    const value = line.slice(colon + 1).trim();
+    this.name = line.slice(0, colon).trim();
+    this.value = value === '<none>' ? '' : value;
+    this.#below = below;
+  }
+
+  get parts(): readonly Description[] {
+    if (this.#parts) return this.#parts;
+    const indent = indentOf(this.#below[0] ?? '');
+    this.#parts = [];
+    for (const line of this.#below) {
+      const last = this.#parts.at(-1);
+      if (last && indentOf(line) > indent) last.#below.push(line);
+      else this.#parts.push(new Description(line));
+    }
+    return this.#parts;
+  }
+
+  has(name: string): boolean {
+    return this.parts.some((part) => part.name === name);
+  }
+
+  /** A part that's missing is empty. */
+  part(name: string): Description {
+    return this.parts.find((part) => part.name === name) ?? new Description('');
+  }
+
+  text(name: string): string | undefined {
+    return this.part(name).value || undefined;
+  }
+
+  /** A list with one entry on each line. */
+  list(name: string): string[] {
+    const part = this.part(name);
+    return [part.value, ...part.#below.map((line) => line.trim())].filter((entry) => entry !== '');
+  }
+
+  /** The cells of a table, including its heading. */
+  table(name: string): string[][] {
+    return this.part(name).#below.map((line) => line.trim().split(/\s{2,}/));
+  }
+
+  /** Lines such as `cpu: 2`. */
+  values(name: string): Record<string, string> {
+    return Object.fromEntries(this.part(name).parts.map((part) => [part.name, part.value]));
+  }
+
+  /** Lines such as `app=web`. */
+  labels(name: string): Record<string, string> {
+    return Object.fromEntries(this.list(name).map((label) => label.split('=')));
+  }
+}

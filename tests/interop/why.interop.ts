@@ -1,0 +1,135 @@
+/** Every suggestion of "Why is my Pod pending?" for the recorded cases, on a real kube-apiserver and kube-scheduler. */
+import { writeFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import type { PersistentVolume, Pod } from '../../src/engine/api/core-v1.ts';
+import type { KubeObject } from '../../src/engine/api/object.ts';
+import { explain, node, pod } from '../why/objects.ts';
+import { pathOf, RealCluster, WITHOUT_ADMISSION } from '../why/real-cluster.ts';
+import { configurationOf, exportOf, unfitCases } from '../why/recorded-cases.ts';
+import {
+  API_SERVER_PROGRAMS,
+  kubeconfigFor,
+  type RunningApiServer,
+  startRealApiServer,
+} from './real-api-server.ts';
+import {
+  kubectl,
+  needs,
+  pathOf as programPath,
+  type RunningProgram,
+  runToEnd,
+  start,
+  whyUnavailable,
+} from './real-programs.ts';
+
+const programs = [...API_SERVER_PROGRAMS, 'kube-scheduler'];
+const cases = unfitCases(process.env['RECORDINGS']).map((recorded, index) => ({
+  ...recorded,
+  schedulerName: recorded.pluginConfig ? `profile-${index}` : 'default-scheduler',
+}));
+const confirmed: number[] = [];
+let server: RunningApiServer;
+let scheduler: RunningProgram;
+let cluster: RealCluster;
+
+beforeEach((context) => needs(context, ...programs));
+
+beforeAll(async () => {
+  if (whyUnavailable(...programs)) return;
+  server = await startRealApiServer([WITHOUT_ADMISSION]);
+  const profiles = cases.flatMap(({ schedulerName, pluginConfig }) =>
+    pluginConfig ? [{ schedulerName, pluginConfig }] : [],
+  );
+  const file = join(server.folder, 'scheduler.json');
+  const settings = {
+    clientConnection: { kubeconfig: server.kubeconfig },
+    leaderElection: { leaderElect: false },
+  };
+  writeFileSync(
+    file,
+    JSON.stringify({ ...configurationOf({ schedulerName: 'default-scheduler' }, ...profiles), ...settings }),
+  );
+  scheduler = start('kube-scheduler', [`--config=${file}`, '--secure-port=0']);
+  cluster = await RealCluster.connect(server);
+});
+
+afterAll(async () => {
+  await scheduler?.stop();
+  await server?.stop();
+});
+
+/** A gate keeps a nominated Pod waiting. */
+const keptWaiting = (object: KubeObject): KubeObject =>
+  object.kind === 'Pod' && !(object as Pod).spec.nodeName
+    ? ({ ...object, spec: { ...(object as Pod).spec, schedulingGates: [{ name: 'wait' }] } } as Pod)
+    : object;
+
+/** A suggestion leaves it to the reader where a new volume is stored. */
+const withStorage = (object: KubeObject): KubeObject =>
+  object.kind === 'PersistentVolume'
+    ? ({
+        ...object,
+        spec: { ...(object as PersistentVolume).spec, hostPath: { path: '/data' } },
+      } as PersistentVolume)
+    : object;
+
+for (const recorded of cases)
+  test(recorded.name, async ({ skip }) => {
+    const { message = '', suggestions = [] } = await explain(exportOf(recorded), recorded.pod);
+    const objects = recorded.objects.map(keptWaiting);
+    // Without preemption, only the suggestion can get the Pod a node.
+    const schedule = (pending: Pod) =>
+      cluster.schedule({
+        ...pending,
+        spec: { ...pending.spec, schedulerName: recorded.schedulerName, preemptionPolicy: 'Never' },
+      });
+    const before = await cluster
+      .become(objects)
+      .then(() => schedule(recorded.pod))
+      .catch((error: Error) =>
+        error.message.includes(' is invalid')
+          ? skip(`The API server rejects the recording. ${error.message}`)
+          : Promise.reject(error),
+      );
+    expect(before.message?.slice(0, message.length)).toBe(message);
+    for (const { text, nodes, change } of suggestions) {
+      const [put, remove] = [(change.put ?? []) as KubeObject[], (change.remove ?? []) as Pod[]];
+      const gone = remove.map(pathOf);
+      await cluster.become([
+        ...objects.filter((object) => !gone.includes(pathOf(object))),
+        ...put.map(withStorage),
+      ]);
+      expect(await schedule(change.pod as Pod), text).toEqual({ node: expect.toBeOneOf([...nodes]) });
+    }
+    if (suggestions.length > 0) confirmed.push(suggestions.length);
+  });
+
+test('at least 100 cases have suggestions that were all confirmed', () => {
+  console.log(
+    `${confirmed.reduce((sum, each) => sum + each, 0)} suggestions in ${confirmed.length} of ${cases.length} cases`,
+  );
+  expect(confirmed.length).toBeGreaterThanOrEqual(100);
+});
+
+test('one-pod why works with the real kubectl, for an administrator and for a user of one namespace', async () => {
+  await cluster.become([node('a'), pod('big', { nodeName: 'a' }, '3')]);
+  await cluster.schedule(pod('web', {}, '2'));
+  await kubectl(server.kubeconfig, 'create role reader --verb=get,list --resource=pods');
+  await kubectl(server.kubeconfig, 'create rolebinding reader --role=reader --user=dana');
+  const env = {
+    HOME: server.folder,
+    PATH: [dirname(programPath('kubectl') ?? ''), process.env['PATH']].join(delimiter),
+  };
+  const why = (args: string[], input = '') =>
+    runToEnd(process.execPath, ['src/cli/main.ts', 'why', 'web', ...args], { env, input });
+  expect((await why(['--kubeconfig', server.kubeconfig])).stdout).toContain('a: 1 free, 2 needed');
+  expect((await why(['-f', '-'], await kubectl(server.kubeconfig, 'describe pods,nodes'))).stdout).toContain(
+    'a: 1 free, 2 needed',
+  );
+  expect(await why(['--kubeconfig', await kubeconfigFor(server, 'dana')])).toEqual({
+    exitCode: 0,
+    stdout: expect.stringMatching(/1 node +doesn't have enough CPU/),
+    stderr: expect.stringMatching(/^You aren't allowed to list all nodes, pods/),
+  });
+});

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { bookSteps } from '../../src/book/steps.ts';
+import { stepPaths } from '../../src/why/steps.ts';
+import { explain, node, pod } from './objects.ts';
+
+const at = (seconds: number): string => new Date(Date.UTC(2026, 0, 5, 9, 0, seconds)).toISOString();
+const web = pod('web', { nodeName: 'a' }, '1', { uid: 'new', creationTimestamp: at(0) });
+const withState = (state: object, conditions: object[] = [], ready = false) => ({
+  ...web,
+  status: {
+    phase: 'Pending',
+    conditions,
+    containerStatuses: [{ name: 'app', ready, restartCount: 0, state }],
+  },
+});
+const creating = withState({ waiting: { reason: 'ContainerCreating' } });
+const event = (reason: string, seconds: number, message = '', uid = 'new') => ({
+  kind: 'Event',
+  metadata: { name: reason },
+  involvedObject: { kind: 'Pod', name: 'web', uid },
+  reason,
+  message,
+  firstTimestamp: at(seconds),
+});
+const timings = async (objects: object[]) =>
+  (await explain(objects, web)).timings?.map(({ from, to, duration }) => `${from}-${to} ${duration}`);
+
+test.each([
+  ['FailedMount', 'configmap "settings" not found', 16],
+  ['FailedCreatePodSandBox', 'no runtime for "gvisor" is configured', 17],
+  ['FailedCreatePodSandBox', 'failed to setup network for sandbox: no IP addresses available', 18],
+  ['Pulling', 'Pulling image "nginx"', 19],
+])('ContainerCreating after %s (%s) is step %i', async (reason, quote, step) => {
+  const answer = await explain([creating, event(reason, 9, quote), event('FailedAttachVolume', 1)]);
+  expect(answer).toMatchObject({ step, notes: [{ quote }], doubts: [] });
+});
+
+test("events of an earlier Pod with the same name don't count", async () => {
+  const answer = await explain([creating, event('Pulling', 1, '', 'old')]);
+  expect(answer).toMatchObject({ step: 16, doubts: [{ command: 'kubectl describe pod web -n default' }] });
+});
+
+test("a node that has stopped responding matters more than the Pod's status", async () => {
+  const silent = { ...node('a'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
+  expect((await explain([silent, creating])).summary).toBe('Waiting for its node');
+});
+
+test('times come from events, or else from conditions', async () => {
+  const conditions = Object.entries({ PodScheduled: 2, Ready: 60 }).map(([type, seconds]) => ({
+    type,
+    status: 'True',
+    lastTransitionTime: at(seconds),
+  }));
+  const running = withState({ running: { startedAt: at(46) } }, conditions, true);
+  const events = [
+    event('Pulling', 5),
+    event('Pulled', 45, 'Successfully pulled image "nginx" in 40.2s'),
+    event('Created', 45),
+    event('Started', 46),
+  ];
+  expect(await timings([running, ...events])).toEqual([
+    '12-15 2s',
+    '16-18 3s',
+    '19-19 40.2s',
+    '20-20 under 1s',
+    '21-21 1s',
+    '22-23 14s',
+  ]);
+  expect(await timings([running])).toEqual(['12-15 2s', '16-21 44s', '22-23 14s']);
+  expect(await timings([creating, event('Scheduled', 1), event('FailedMount', 91)])).toEqual([
+    '12-15 1s',
+    '16-18 at least 90s so far',
+  ]);
+});
+
+test("answers link to the book's steps", () => {
+  expect(Object.fromEntries(bookSteps().map(({ number, path }) => [number, path]))).toMatchObject(stepPaths);
+});
