@@ -74,7 +74,7 @@ describe('the rules', () => {
   test('a component imports another one only where the real ones meet, and that goes for types too', () => {
     const kubelet = (text: string) => foldersImportWhatTheyMay([file('src/engine/kubelet/kubelet.ts', text)]);
     expect(kubelet(`import type { Etcd } from '../etcd/etcd.ts';`)).toEqual([
-      'src/engine/kubelet/kubelet.ts:1: kubelet imports etcd, but may import sim, api, trace, display, linux (scripts/lint/engine-structure.ts)',
+      'src/engine/kubelet/kubelet.ts:1: kubelet imports etcd, but may import sim, api, trace, display, plugin-api, linux (scripts/lint/engine-structure.ts)',
     ]);
     expect(kubelet(`const { Etcd } = await import('../etcd/etcd.ts');`)).toHaveLength(1);
     expect(kubelet(`import { Status } from '#engine';`)).toHaveLength(1);

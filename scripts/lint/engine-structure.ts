@@ -40,7 +40,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   // The machine in front of the cluster, with a shell and kubectl.
   workstation: [...ground, 'linux', 'userland', 'kubectl'],
   // Talks to the container runtime through CRI, which is part of api.
-  kubelet: [...ground, 'linux'],
+  kubelet: [...ground, 'plugin-api', 'linux'],
   cni: [...ground, 'linux'],
   runc: ground,
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],

@@ -166,6 +166,11 @@ export function describe(event: TraceEvent): string {
       return `The kubelet unmounts the volumes of ${nameOf(data.pod)}`;
     case 'probe.finished':
       return `The ${data.probe} probe of ${data.container} ${data.result === 'success' ? 'succeeds' : `fails: ${data.output.trim()}`}`;
+    case 'kubelet.started':
+      return `The kubelet on ${data.node} starts`;
+    case 'pleg.checked':
+      if (data.error) return "PLEG can't check the containers";
+      return `PLEG checks ${data.pod ? `the containers of ${nameOf(data.pod)}` : 'all containers'} and finds ${data.changed ? 'a change' : 'nothing new'}`;
     case 'pleg.event':
       return `The kubelet notices ${data.type} for ${nameOf(data.pod)}`;
     case 'status.generated':

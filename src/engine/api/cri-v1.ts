@@ -243,6 +243,7 @@ export class CriError extends Error {
     | 'AlreadyExists'
     | 'DeadlineExceeded'
     | 'FailedPrecondition'
+    | 'Unavailable'
     | 'Unknown';
 
   constructor(code: CriError['code'], message: string) {

@@ -22,7 +22,7 @@ export class Informer<T extends KubeObject> {
   readonly #handlers: InformerHandlers<T>[] = [];
   readonly #store = new Map<string, T>();
   #watch: Watch<T> | undefined;
-  #stopped = false;
+  #stops = 0;
 
   constructor(
     sim: Simulation,
@@ -48,12 +48,13 @@ export class Informer<T extends KubeObject> {
 
   /** Lists, opens the watch, and goes on in a process of its own. Returns when the first list is in. */
   async start(): Promise<void> {
+    const stops = this.#stops;
     let resourceVersion = await this.#list();
     this.#watch = await this.#open(resourceVersion);
     this.#sim.spawn(`informer ${this.#path}`, async () => {
-      while (!this.#stopped) {
+      while (stops === this.#stops) {
         resourceVersion = await this.#follow(resourceVersion);
-        if (this.#stopped) return;
+        if (stops !== this.#stops) return;
         await this.#sim.sleep('1s');
         try {
           if (resourceVersion === '') resourceVersion = await this.#list();
@@ -66,8 +67,9 @@ export class Informer<T extends KubeObject> {
     });
   }
 
+  /** It keeps what it has seen, and can be started again. */
   stop(): void {
-    this.#stopped = true;
+    this.#stops++;
     this.#watch?.stop();
   }
 

@@ -27,6 +27,8 @@ export function applyToKubelet({ pods }: KubeletState, event: TraceEvent): Kubel
     return worker && { pods: withEntry(pods, pod, { ...worker, ...changed }) };
   };
   switch (event.kind) {
+    case 'kubelet.started':
+      return noPods;
     case 'kubelet.pod': {
       const { pod, operation } = event.data;
       if (operation === 'REMOVE') return { pods: withoutEntry(pods, pod) };

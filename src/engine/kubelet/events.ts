@@ -3,107 +3,121 @@
  * waits for them; one that repeats is counted up. Source: client-go tools/record, `eventBroadcaster` and
  * `EventCorrelator`.
  */
-import type { ApiClient } from '../api/client.ts';
-import type { Pod } from '../api/core-v1.ts';
+import type { Node, Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
-import type { Simulation } from '../sim/simulation.ts';
 import type { Step } from '../sim/step.ts';
 import { EPOCH_SECONDS, rfc3339 } from '../sim/time.ts';
-import { listOf } from './init-containers.ts';
+import type { WorkerContext } from './worker-context.ts';
 
-interface Recorded {
-  readonly pod: DeepReadonly<Pod>;
-  readonly type: 'Normal' | 'Warning';
+/** As much of an Event as it takes to tell whether it repeats. */
+export interface Told {
+  readonly metadata: { readonly name: string };
+  readonly involvedObject: { readonly uid?: string | undefined; readonly fieldPath?: string };
+  readonly type: string;
   readonly reason: string;
   readonly message: string;
-  readonly container: string | undefined;
-  readonly step: Step | undefined;
-  readonly name: string;
-  readonly time: string;
+  readonly lastTimestamp: string;
+  readonly count: number;
+}
+
+/** What has been posted about one object. */
+export interface EventHistory {
+  readonly events: Told[];
+  /** For each type, how many more Events were allowed at that time. */
+  budgets?: Map<string, { readonly left: number; readonly at: number }>;
 }
 
 export class EventRecorder {
-  readonly #sim: Simulation;
-  readonly #client: ApiClient;
-  readonly #nodeName: string;
-  readonly #queue: Channel<Recorded>;
-  readonly #posted = new Map<string, { readonly name: string; count: number }>();
+  /** By the pod's uid. The Node has none. */
+  readonly histories: Map<string | undefined, EventHistory> = new Map();
+  readonly #context: WorkerContext;
+  readonly #queue: Channel<[path: string, event: Told, step: Step | undefined]>;
   #recorded = 0;
+  #isStarted = false;
 
-  constructor(sim: Simulation, client: ApiClient, nodeName: string) {
-    this.#sim = sim;
-    this.#client = client;
-    this.#nodeName = nodeName;
-    this.#queue = new Channel(sim, 'an Event to post');
+  constructor(context: WorkerContext) {
+    this.#context = context;
+    this.#queue = new Channel(context.sim, 'an Event to post');
   }
 
   start(): void {
-    this.#sim.spawn(`kubelet/${this.#nodeName} events`, async () => {
-      for (let event = await this.#queue.receive(); event; event = await this.#queue.receive())
-        await this.#post(event);
+    if (this.#isStarted) return;
+    this.#isStarted = true;
+    this.#context.sim.spawn(`${this.#context.name} events`, async () => {
+      for (let next = await this.#queue.receive(); next; next = await this.#queue.receive())
+        await this.#post(...next);
     });
   }
 
   /** `container` is the container that it is about, which becomes `fieldPath`. */
   record(
-    pod: DeepReadonly<Pod>,
+    about: DeepReadonly<Pod | Node>,
     type: 'Normal' | 'Warning',
     reason: string,
     message: string,
     container?: string,
   ): void {
+    const { sim, nodeName } = this.#context;
+    const { name, namespace = 'default', uid, resourceVersion } = about.metadata;
     const nanos =
-      BigInt(EPOCH_SECONDS) * 1_000_000_000n +
-      BigInt(this.#sim.now) * 1_000n +
-      BigInt(this.#recorded++ % 1_000);
-    const name = `${pod.metadata.name}.${nanos.toString(16)}`;
-    const { step, now } = this.#sim;
-    this.#queue.send({ pod, type, reason, message, container, step, name, time: rfc3339(now) });
+      BigInt(EPOCH_SECONDS) * 1_000_000_000n + BigInt(sim.now) * 1_000n + BigInt(this.#recorded++ % 1_000);
+    const time = rfc3339(sim.now);
+    const event = {
+      kind: 'Event',
+      apiVersion: 'v1',
+      metadata: { name: `${name}.${nanos.toString(16)}`, namespace },
+      involvedObject:
+        'containers' in about.spec
+          ? {
+              kind: 'Pod',
+              namespace,
+              name,
+              uid,
+              apiVersion: 'v1',
+              resourceVersion,
+              ...(container && { fieldPath: `spec.${listOf(about.spec, container)}{${container}}` }),
+            }
+          : { kind: 'Node', name, apiVersion: 'v1' },
+      reason,
+      message,
+      source: { component: 'kubelet', host: nodeName },
+      firstTimestamp: time,
+      lastTimestamp: time,
+      count: 1,
+      type,
+      eventTime: null,
+      reportingComponent: 'kubelet',
+      reportingInstance: nodeName,
+    };
+    this.#queue.send([`/api/v1/namespaces/${namespace}/events`, event as Told, sim.step]);
   }
 
-  async #post({ pod, type, reason, message, container, step, name, time }: Recorded): Promise<void> {
-    this.#sim.step = step;
-    const { namespace = '', uid } = pod.metadata;
-    const path = `/api/v1/namespaces/${namespace}/events`;
-    const key = [uid, container, type, reason, message].join('\n');
-    const earlier = this.#posted.get(key);
+  async #post(path: string, event: Told, step: Step | undefined): Promise<void> {
+    const { sim, client } = this.#context;
+    sim.step = step;
+    const history = this.histories.get(event.involvedObject.uid) ?? { events: [] };
+    this.histories.set(event.involvedObject.uid, history);
     try {
-      if (earlier) {
-        const { countUp } = await this.#sim.load(() => import('./repeated-event.ts'));
-        return await countUp(this.#client, path, earlier, time, message);
-      }
-      this.#posted.set(key, { name, count: 1 });
-      await this.#client.create(path, {
-        kind: 'Event',
-        apiVersion: 'v1',
-        metadata: { name, namespace },
-        involvedObject: {
-          kind: 'Pod',
-          namespace,
-          name: pod.metadata.name,
-          uid,
-          apiVersion: 'v1',
-          resourceVersion: pod.metadata.resourceVersion,
-          ...(container !== undefined && {
-            fieldPath: `spec.${listOf(pod, container)}{${container}}`,
-          }),
-        },
-        reason,
-        message,
-        source: { component: 'kubelet', host: this.#nodeName },
-        firstTimestamp: time,
-        lastTimestamp: time,
-        count: 1,
-        type,
-        eventTime: null,
-        reportingComponent: 'kubelet',
-        reportingInstance: this.#nodeName,
-      });
+      if (history.budgets || history.events.some(({ reason }) => reason === event.reason))
+        return await (await sim.load(() => import('./repeated-event.ts'))).correlate(
+          this.#context,
+          path,
+          event,
+          history,
+        );
+      history.events.push(event);
+      await client.create(path, event);
     } catch (error) {
       // An Event that the server refuses is dropped, as by the real recorder.
       if (!(error instanceof StatusError)) throw error;
     }
   }
 }
+
+/** The field of a Pod's spec that has the container. */
+const listOf = (spec: DeepReadonly<Pod['spec']>, name: string): string =>
+  (['initContainers', 'ephemeralContainers'] as const).find((list) =>
+    spec[list]?.some((container) => container.name === name),
+  ) ?? 'containers';

@@ -51,10 +51,12 @@ export function pullFailed(
   wait: (next: (now: Micros, last: PullBackOff | undefined) => PullBackOff) => void,
 ): unknown {
   if (!(error instanceof CriError)) return error;
+  // The kubelet's client leaves out a code that says nothing.
+  const why = error.code === 'Unknown' ? error.message : String(error);
   wait((now, last) => {
     const span = last ? micros(Math.min(last.span * 2, BACKOFF_MICROS_MAX)) : BACKOFF_MICROS;
-    return { until: micros(now + span), span, error: String(error) };
+    return { until: micros(now + span), span, error: why };
   });
-  tell('Warning', 'Failed', `Failed to pull image "${image}": ${error}`);
-  return new StartError('ErrImagePull', String(error));
+  tell('Warning', 'Failed', `Failed to pull image "${image}": ${why}`);
+  return new StartError('ErrImagePull', why);
 }

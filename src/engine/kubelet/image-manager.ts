@@ -2,47 +2,47 @@
  * Sees to it that a container's image is on the node, as its pull policy wants, and tells by Events what it did.
  * Source: pkg/kubelet/images/image_manager.go, 1.36.4.
  */
-import type { Container, Pod } from '../api/core-v1.ts';
+import type { Container } from '../api/core-v1.ts';
 import type { ImageSpec, PodSandboxConfig } from '../api/cri-v1.ts';
 import { imageReference } from '../api/image-reference.ts';
 import type { DeepReadonly } from '../api/object.ts';
-import type { Simulation } from '../sim/simulation.ts';
 import { formatDuration, micros } from '../sim/time.ts';
-import type { CriClient } from './cri-client.ts';
-import type { EventRecorder } from './events.ts';
-import type { PullBackOff } from './image-failures.ts';
+import { Mutex } from './mutex.ts';
+import type { PodWorker } from './pod-worker.ts';
+import type { WorkerContext } from './worker-context.ts';
 
 export class ImageManager {
-  readonly #sim: Simulation;
-  readonly #cri: CriClient;
-  readonly #events: EventRecorder;
-  /** Per pod and image: how long the next try has to wait after a failed one, and that one's error. */
-  readonly #backoff = new Map<string, PullBackOff>();
-
+  /** The credentials that each private image was pulled with, by its id. A real kubelet keeps them on its disk. */
+  pulledWith: Map<string, Set<string>> = new Map();
+  readonly #context: WorkerContext;
   /** One image after the other: `serializeImagePulls`, which is on by default. */
-  readonly #waiting: (() => void)[] = [];
-  #isPulling = false;
+  readonly #pulling: Mutex;
 
-  constructor(sim: Simulation, cri: CriClient, events: EventRecorder) {
-    this.#sim = sim;
-    this.#cri = cri;
-    this.#events = events;
+  constructor(context: WorkerContext) {
+    this.#context = context;
+    this.#pulling = new Mutex(context.sim);
   }
 
   /** Returns the image's id. Rejects with a StartError: ErrImagePull, ImagePullBackOff or ErrImageNeverPull. */
   async ensure(
-    pod: DeepReadonly<Pod>,
+    { pod, pullBackOffs }: PodWorker,
     container: DeepReadonly<Container>,
     sandboxConfig: PodSandboxConfig,
   ): Promise<string> {
+    const { sim, cri, events } = this.#context;
+    const failures = () => sim.load(() => import('./image-failures.ts'));
     const name = container.image ?? '';
     const image: ImageSpec = { image: withTag(name), annotations: sandboxConfig.annotations };
     const event = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
-      this.#events.record(pod, type, reason, message, container.name);
-    if (!imageReference.test(name)) throw (await this.#failures()).invalidName(name, event);
+      events.record(pod, type, reason, message, container.name);
+    if (!imageReference.test(name)) throw (await failures()).invalidName(name, event);
+    const keyring =
+      pod.spec.imagePullSecrets || this.pulledWith.size > 0
+        ? await (await sim.load(() => import('./pull-credentials.ts'))).keyringOf(this.#context, pod, name)
+        : undefined;
     if (container.imagePullPolicy !== 'Always') {
-      const present = (await this.#cri.call('ImageStatus', { image })).image;
-      if (present) {
+      const present = (await cri.call('ImageStatus', { image })).image;
+      if (present && (keyring?.mayUse(present.id) ?? true)) {
         event(
           'Normal',
           'Pulled',
@@ -50,50 +50,34 @@ export class ImageManager {
         );
         return present.id;
       }
-      if (container.imagePullPolicy === 'Never') {
-        throw (await this.#failures()).neverPulled(name, event);
-      }
+      if (container.imagePullPolicy === 'Never') throw (await failures()).neverPulled(name, event);
     }
-    const key = `${pod.metadata.uid} ${name}`;
-    const backoff = this.#backoff.get(key);
-    if (backoff && this.#sim.now < backoff.until) {
-      throw (await this.#failures()).backingOff(name, backoff, event);
-    }
+    const backoff = pullBackOffs.get(name);
+    if (backoff && sim.now < backoff.until) throw (await failures()).backingOff(name, backoff, event);
     event('Normal', 'Pulling', `Pulling image "${name}"`);
-    const asked = this.#sim.now;
-    await this.#turn();
-    const began = this.#sim.now;
-    try {
-      const { imageRef } = await this.#cri.call('PullImage', { image, sandboxConfig });
-      this.#backoff.delete(key);
-      const [pulled, waited] = [began, asked].map((from) =>
-        formatDuration(micros(Math.floor((this.#sim.now - from) / 1_000) * 1_000)),
-      );
-      const { image: present } = await this.#cri.call('ImageStatus', { image });
-      event(
-        'Normal',
-        'Pulled',
-        `Successfully pulled image "${name}" in ${pulled} (${waited} including waiting). Image size: ${present?.size ?? 0} bytes.`,
-      );
-      return imageRef;
-    } catch (error) {
-      const { pullFailed } = await this.#failures();
-      throw pullFailed(name, error, event, (next) => this.#backoff.set(key, next(this.#sim.now, backoff)));
-    } finally {
-      const next = this.#waiting.shift();
-      if (next) next();
-      else this.#isPulling = false;
-    }
-  }
-
-  #failures(): Promise<typeof import('./image-failures.ts')> {
-    return this.#sim.load(() => import('./image-failures.ts'));
-  }
-
-  async #turn(): Promise<void> {
-    if (this.#isPulling)
-      await this.#sim.block<void>('the pull of another image', (wake) => this.#waiting.push(wake));
-    this.#isPulling = true;
+    const asked = sim.now;
+    return this.#pulling.run(async () => {
+      const began = sim.now;
+      try {
+        const request = { image, sandboxConfig };
+        const { imageRef } = await (keyring?.pull(request) ?? cri.call('PullImage', request));
+        pullBackOffs.delete(name);
+        const [pulled, waited] = [began, asked].map((from) =>
+          formatDuration(micros(Math.floor((sim.now - from) / 1_000) * 1_000)),
+        );
+        const { image: present } = await cri.call('ImageStatus', { image });
+        event(
+          'Normal',
+          'Pulled',
+          `Successfully pulled image "${name}" in ${pulled} (${waited} including waiting). Image size: ${present?.size ?? 0} bytes.`,
+        );
+        return imageRef;
+      } catch (error) {
+        throw (await failures()).pullFailed(name, error, event, (next) =>
+          pullBackOffs.set(name, next(sim.now, backoff)),
+        );
+      }
+    });
   }
 }
 

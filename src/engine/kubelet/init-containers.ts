@@ -3,66 +3,44 @@
  * (a sidecar) has done its part when it runs. Pure.
  * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go (`computeInitContainerActions`), 1.36.4.
  */
-import type { Container, ContainerStatus, Pod } from '../api/core-v1.ts';
+import type { Container, Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { isDue, newestOf } from './restart-rules.ts';
+import { isSidecar } from './sidecars.ts';
+import type { RuntimeStatus } from './status.ts';
 
-export const isSidecar = ({ restartPolicy }: DeepReadonly<Container>): boolean => restartPolicy === 'Always';
-
-export const isInitContainer = (pod: DeepReadonly<Pod>, name: string | undefined): boolean =>
-  pod.spec.initContainers?.some((container) => container.name === name) ?? false;
-
-/** The field of a Pod's spec that has the container. */
-export const listOf = ({ spec }: DeepReadonly<Pod>, name: string): string =>
-  (['initContainers', 'ephemeralContainers'] as const).find((list) =>
-    spec[list]?.some((container) => container.name === name),
-  ) ?? 'containers';
-
-export const sidecarRuns = (
-  pod: DeepReadonly<Pod>,
-  statuses: readonly DeepReadonly<ContainerStatus>[],
-): boolean =>
-  (pod.spec.initContainers ?? []).some(
-    (container) =>
-      isSidecar(container) && statuses.some(({ name, state }) => name === container.name && state?.running),
-  );
-
-export function isInitialized(
-  container: DeepReadonly<Container>,
-  status: DeepReadonly<ContainerStatus> | undefined,
-): boolean {
-  if (isSidecar(container)) return status?.state?.running !== undefined;
-  return status?.state?.terminated?.exitCode === 0;
+export interface Initialization {
+  readonly state: 'going' | 'done' | 'failed';
+  /** The next init container, and sidecars that have ended. */
+  readonly start: readonly DeepReadonly<Container>[];
 }
 
-/** The names of the init containers that have still to do their part, in their order. */
-export const incompleteInit = (
+/** @param hasStarted whether a running container has passed its startup probe */
+export function initialization(
   pod: DeepReadonly<Pod>,
-  statuses: readonly DeepReadonly<ContainerStatus>[],
-): string[] =>
-  (pod.spec.initContainers ?? [])
-    .filter(
-      (container) =>
-        !isInitialized(
-          container,
-          statuses.find(({ name }) => name === container.name),
-        ),
-    )
-    .map(({ name }) => name);
-
-/** What initialization says of the pod's phase; undefined when it is over, and the others decide. */
-export function initPhase(
-  pod: DeepReadonly<Pod>,
-  statuses: readonly DeepReadonly<ContainerStatus>[],
-): 'Pending' | 'Failed' | undefined {
-  for (const container of pod.spec.initContainers ?? []) {
-    const { state, lastState } = statuses.find(({ name }) => name === container.name) ?? {};
-    if (isSidecar(container)) {
-      if (state?.waiting && !lastState?.terminated) return 'Pending';
-      continue;
-    }
-    const ended = state?.terminated ?? (state?.waiting ? lastState?.terminated : undefined);
-    if (ended && ended.exitCode !== 0) return pod.spec.restartPolicy === 'Never' ? 'Failed' : 'Pending';
-    if (!ended) return 'Pending';
-  }
-  return undefined;
+  runtime: RuntimeStatus,
+  hasStarted: (container: DeepReadonly<Container>) => boolean,
+): Initialization {
+  const { initContainers = [], containers } = pod.spec;
+  const runs = (container: DeepReadonly<Container>): boolean =>
+    newestOf(runtime, container)?.state === 'CONTAINER_RUNNING';
+  const index = containers.some(runs)
+    ? initContainers.length
+    : Math.max(
+        0,
+        initContainers.findLastIndex((container) => newestOf(runtime, container)),
+      );
+  const start = initContainers
+    .slice(0, index)
+    .filter((container) => isSidecar(container) && !runs(container));
+  const [current, next] = initContainers.slice(index);
+  if (!current) return { state: 'done', start };
+  const isThrough = isSidecar(current)
+    ? runs(current) && hasStarted(current)
+    : newestOf(runtime, current)?.exitCode === 0;
+  if (isThrough) return next ? { state: 'going', start: [...start, next] } : { state: 'done', start };
+  if (runs(current)) return { state: 'going', start };
+  return isDue(pod, current, runtime)
+    ? { state: 'going', start: [...start, current] }
+    : { state: 'failed', start: [] };
 }

@@ -3,26 +3,23 @@
  * they run. The sync loop only hands out work; each pod has a worker of its own.
  * Source: pkg/kubelet/kubelet.go (`syncLoop`), pkg/kubelet/config, 1.36.4; order as in golden/story/nginx.json.
  */
-import type { ApiClient } from '../api/client.ts';
+import { ApiClient } from '../api/client.ts';
 import type { Node, Pod, Service } from '../api/core-v1.ts';
 import type { CriRuntime } from '../api/cri-v1.ts';
 import { Informer } from '../api/informer.ts';
 import { type DeepReadonly, deepEqual, objectKey } from '../api/object.ts';
 import type { KubeletRequest } from '../api/pod-streams.ts';
 import { Channel } from '../sim/channel.ts';
+import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { type Micros, micros } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import { CriClient } from './cri-client.ts';
 import { EventRecorder } from './events.ts';
 import { ImageManager } from './image-manager.ts';
-import { keepNodeLease } from './node-lease.ts';
 import { Pleg } from './pleg.ts';
 import { PodWorker } from './pod-worker.ts';
-import { gatesHaveMoved } from './readiness-gates.ts';
 import { StatusManager } from './status-manager.ts';
 import { VolumeManager } from './volume-manager.ts';
-import type { WorkerContext } from './worker-context.ts';
 
 /** What reaches the sync loop: a change of a pod from the API, or a pod to look at again. */
 type Update =
@@ -41,126 +38,142 @@ export interface KubeletOptions {
   readonly runtime: CriRuntime;
 }
 
+/** One run of the program. A kubelet that's started again is a new one, and remembers nothing. */
 export class Kubelet {
+  readonly options: KubeletOptions;
+  readonly sim: Simulation;
   readonly nodeName: string;
-  readonly #sim: Simulation;
-  readonly #trace: Trace;
-  readonly #client: ApiClient;
-  readonly #emit: Emit;
-  readonly #cri: CriClient;
-  readonly #events: EventRecorder;
-  readonly #pleg: Pleg;
-  readonly #statuses: StatusManager;
-  readonly #services: Informer<Service>;
-  readonly #updates: Channel<Update>;
-  readonly #workers = new Map<string, PodWorker>();
-  /** When a pod is looked at again, by its uid: the last word counts. Source: pkg/kubelet/util/queue/work_queue.go. */
-  readonly #due = new Map<string, Micros>();
+  /** `kubelet/node-1` */
+  readonly name: string;
+  readonly random: RandomStream;
+  readonly client: ApiClient;
+  readonly cri: CriClient;
+  readonly events: EventRecorder;
+  readonly images: ImageManager;
+  readonly pleg: Pleg;
+  readonly statuses: StatusManager;
+  readonly volumes: VolumeManager;
+  readonly podInformer: Informer<Pod>;
+  readonly serviceInformer: Informer<Service>;
+  readonly updates: Channel<Update>;
+  /** By their pod's uid. */
+  readonly workers: Map<string, PodWorker> = new Map();
+  readonly emit: Emit;
+  /** As the kubelet has read it last. */
+  node!: DeepReadonly<Node>;
+  hostIP = '';
+  hasMemoryPressure = false;
+  isStopped = false;
 
-  constructor({ sim, trace, client, nodeName, runtime }: KubeletOptions) {
+  constructor(options: KubeletOptions) {
+    const { sim, trace, client, nodeName } = options;
+    this.options = options;
+    this.sim = sim;
     this.nodeName = nodeName;
-    this.#sim = sim;
-    this.#trace = trace;
-    this.#client = client;
-    this.#emit = trace.emitter(`kubelet/${nodeName}`);
-    this.#cri = new CriClient(sim, trace, nodeName, runtime);
-    this.#events = new EventRecorder(sim, client, nodeName);
-    this.#updates = new Channel(sim, 'an update for the sync loop');
-    this.#pleg = new Pleg(sim, trace, this.#cri, nodeName, (uid) =>
-      this.#updates.send({ operation: 'PLEG', uid }),
+    this.name = `kubelet/${nodeName}`;
+    this.random = sim.random(this.name);
+    const toTrace = trace.emitter(this.name);
+    this.emit = (...event) => (this.isStopped ? 0 : toTrace(...event));
+    this.client = new ApiClient(
+      {
+        roundTrip: (request) => this.whileRunning(() => client.transport.roundTrip(request)),
+        watch: (request) => client.transport.watch(request),
+      },
+      client.userAgent,
     );
-    this.#statuses = new StatusManager(sim, trace, client, nodeName);
-    this.#services = new Informer(sim, client, '/api/v1/services');
+    this.cri = new CriClient(this);
+    this.events = new EventRecorder(this);
+    this.images = new ImageManager(this);
+    this.pleg = new Pleg(this);
+    this.statuses = new StatusManager(this);
+    this.volumes = new VolumeManager(this);
+    this.updates = new Channel(sim, 'an update for the sync loop');
+    this.serviceInformer = new Informer(sim, this.client, '/api/v1/services');
+    this.podInformer = new Informer<Pod>(sim, this.client, '/api/v1/pods', {
+      fieldSelector: `spec.nodeName=${nodeName}`,
+    }).handle({
+      added: (pod) => this.updates.send({ operation: 'ADD', pod }),
+      updated: (before, pod) => {
+        const isNamesake = before.metadata.uid !== pod.metadata.uid;
+        if (isNamesake) this.updates.send({ operation: 'REMOVE', pod: before });
+        this.updates.send({ operation: isNamesake ? 'ADD' : operationOf(before, pod), pod });
+      },
+      deleted: (pod) => this.updates.send({ operation: 'REMOVE', pod }),
+    });
+  }
+
+  /** All that the kubelet knows of, by `namespace/name`. */
+  get services(): ReadonlyMap<string, DeepReadonly<Service>> {
+    return this.serviceInformer.store;
   }
 
   /** Reads its Node, lists and watches its pods, and goes on in processes of its own. Called in a process. */
   async start(): Promise<void> {
-    const node = await this.#client.get<Node>(`/api/v1/nodes/${this.nodeName}`);
-    const context = this.#workerContext(
-      node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
+    const { sim, name, updates } = this;
+    this.node ??= await this.client.get<Node>(`/api/v1/nodes/${this.nodeName}`);
+    this.hostIP = this.node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
+    sim.shared.set(name, async (request: KubeletRequest) =>
+      (await sim.load(() => import('./server.ts'))).serve(this, request),
     );
-    this.#sim.shared.set(context.name, async (request: KubeletRequest) =>
-      (await this.#sim.load(() => import('./server.ts'))).serve(context, this.#workers.values(), request),
-    );
-    await this.#services.start();
-    this.#statuses.start();
-    this.#events.start();
-    this.#pleg.start(() => this.#workers.size > 0);
-    keepNodeLease(this.#sim, this.#client, this.nodeName, this.#statuses);
-    this.#sim.spawn(`kubelet/${this.nodeName} sync loop`, async () => {
-      for (let update = await this.#updates.receive(); update; update = await this.#updates.receive())
-        this.#handle(update, context);
+    await this.serviceInformer.start();
+    this.statuses.start();
+    this.events.start();
+    this.pleg.start();
+    sim.spawn(`${name} housekeeping`, async () => {
+      await sim.sleep('10s');
+      (await sim.load(() => import('./housekeeping.ts'))).keepHouse(this);
     });
-    const pods = new Informer<Pod>(this.#sim, this.#client, '/api/v1/pods', {
-      fieldSelector: `spec.nodeName=${this.nodeName}`,
+    sim.spawn(`${name} sync loop`, async () => {
+      for (let update = await updates.receive(); update; update = await updates.receive())
+        this.#handle(update);
     });
-    pods.handle({
-      added: (pod) => this.#updates.send({ operation: 'ADD', pod }),
-      updated: (before, pod) => this.#updates.send({ operation: operationOf(before, pod), pod }),
-      deleted: (pod) => this.#updates.send({ operation: 'REMOVE', pod }),
-    });
-    await pods.start();
+    await this.podInformer.start();
   }
 
-  #handle(update: Update, context: WorkerContext): void {
+  /**
+   * Asks another program for something. That's where the processes of a stopped kubelet end: the other program finishes
+   * what it has begun, and nobody gets the answer.
+   */
+  async whileRunning<T>(ask: () => Promise<T>): Promise<T> {
+    try {
+      return this.isStopped ? (undefined as never) : await ask();
+    } finally {
+      if (this.isStopped) await this.sim.block('nothing', () => {});
+    }
+  }
+
+  #handle(update: Update): void {
+    const { sim, emit, workers } = this;
     if (!('pod' in update)) {
-      const worker = this.#workers.get(update.uid);
-      if (!worker || worker.finished) return;
+      const worker = workers.get(update.uid);
+      if (!worker || worker.terminating) return;
       if (update.operation === 'SYNC') {
-        this.#sim.step = 16;
-        this.#emit('kubelet.pod', { pod: objectKey(worker.pod), operation: 'SYNC' });
+        sim.step = 16;
+        emit('kubelet.pod', { pod: objectKey(worker.pod), operation: 'SYNC' });
       }
       worker.update('sync');
       return;
     }
     const { operation, pod } = update;
     const uid = pod.metadata.uid ?? '';
-    this.#sim.step = operation === 'RECONCILE' && pod.status.phase !== 'Pending' ? 23 : 16;
-    this.#emit('kubelet.pod', { pod: objectKey(pod), operation });
-    const worker = this.#workers.get(uid);
+    sim.step = operation === 'RECONCILE' && pod.status.phase !== 'Pending' ? 23 : 16;
+    emit('kubelet.pod', { pod: objectKey(pod), operation });
+    const worker = workers.get(uid);
     if (operation === 'REMOVE') {
-      if (worker && !worker.finished) worker.update('kill');
-      this.#workers.delete(uid);
-      this.#statuses.forget(uid);
+      worker?.update('kill');
+      workers.delete(uid);
+      this.statuses.forget(uid);
     } else if (!worker) {
-      const started = new PodWorker(context, pod);
-      this.#workers.set(uid, started);
+      const started = new PodWorker(this, pod);
+      workers.set(uid, started);
       started.update('create', pod);
     } else if (worker.finished) {
-      if (operation === 'DELETE') this.#statuses.retry(uid);
+      if (operation === 'DELETE') this.statuses.retry(uid);
     } else if (operation !== 'RECONCILE') {
       worker.update('update', pod);
-    } else if (gatesHaveMoved(pod)) {
+    } else if (worker.watch?.gatesHaveMoved(pod)) {
       worker.update('sync', pod);
     }
-  }
-
-  #workerContext(hostIP: string): WorkerContext {
-    return {
-      sim: this.#sim,
-      emit: this.#emit,
-      name: `kubelet/${this.nodeName}`,
-      random: this.#sim.random(`kubelet/${this.nodeName}`),
-      hostIP,
-      client: this.#client,
-      cri: this.#cri,
-      events: this.#events,
-      images: new ImageManager(this.#sim, this.#cri, this.#events),
-      pleg: this.#pleg,
-      statuses: this.#statuses,
-      volumes: new VolumeManager(this.#sim, this.#trace, this.#client, this.#events, this.nodeName),
-      services: this.#services.store,
-      syncAfter: (uid, span) => {
-        const due = micros(this.#sim.now + span);
-        this.#due.set(uid, due);
-        this.#sim.spawn(`kubelet/${this.nodeName} retry`, async () => {
-          await this.#sim.sleep(span);
-          if (this.#due.get(uid) !== due) return;
-          this.#due.delete(uid);
-          this.#updates.send({ operation: 'SYNC', uid });
-        });
-      },
-    };
   }
 }
 

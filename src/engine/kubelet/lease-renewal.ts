@@ -3,39 +3,16 @@ import type { ApiClient } from '../api/client.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { rfc3339Micro, seconds } from '../sim/time.ts';
-import type { StatusManager } from './status-manager.ts';
+import { rfc3339Micro } from '../sim/time.ts';
 
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 const LEASE_SECONDS = 40;
-/** If a renewal takes that long, the control plane may have given up on the node. */
-const CUT_OFF_SPAN = seconds(LEASE_SECONDS);
 
 interface Lease extends KubeObject {
   spec: { holderIdentity: string; leaseDurationSeconds: number; renewTime: string };
 }
 
-/** Renews the Lease every 10 s, forever. */
-export async function renewLease(
-  sim: Simulation,
-  client: ApiClient,
-  nodeName: string,
-  statuses: StatusManager,
-): Promise<void> {
-  const lease = new LeaseRenewal(sim, client, nodeName);
-  for (;;) {
-    sim.cause = undefined;
-    const begun = sim.now;
-    await lease.renew();
-    if (sim.now - begun > CUT_OFF_SPAN) {
-      const { reportHealthy } = await sim.load(() => import('./node-status.ts'));
-      await reportHealthy(sim, client, nodeName, statuses);
-    }
-    await sim.sleep('10s');
-  }
-}
-
-class LeaseRenewal {
+export class LeaseRenewal {
   readonly #sim: Simulation;
   readonly #client: ApiClient;
   readonly #nodeName: string;
@@ -47,8 +24,8 @@ class LeaseRenewal {
     this.#nodeName = nodeName;
   }
 
-  /** Updates the Lease it knows; the first time, or after a conflict, it looks first, and creates a missing one. */
-  async renew(): Promise<void> {
+  /** Returns whether it worked. The first time, or after a conflict, it looks first, and creates a missing Lease. */
+  async renew(): Promise<boolean> {
     const path = `${LEASES}/${this.#nodeName}`;
     const renewTime = rfc3339Micro(this.#sim.now);
     try {
@@ -60,6 +37,7 @@ class LeaseRenewal {
       this.#lease = undefined;
       if (error.status.code === 404) await this.#create(renewTime);
     }
+    return this.#lease !== undefined;
   }
 
   async #create(renewTime: string): Promise<void> {

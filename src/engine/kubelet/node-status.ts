@@ -1,79 +1,71 @@
-/**
- * Says that the node and its Pods are well, after it has been cut off. Loads then. While it's connected, its status doesn't
- * change: the Lease is its only heartbeat. Source: pkg/kubelet/kubelet_node_status.go and nodestatus/setters.go, 1.36.4.
- */
-import type { ApiClient } from '../api/client.ts';
-import type { Node, Pod, PodStatus } from '../api/core-v1.ts';
-import type { DeepReadonly } from '../api/object.ts';
+/** The conditions of a node. Source: pkg/kubelet/kubelet_node_status.go, nodestatus/setters.go and runtime.go, 1.36.4. */
+import type { Node } from '../api/core-v1.ts';
 import { StatusError } from '../api/status.ts';
-import type { Simulation } from '../sim/simulation.ts';
-import { EPOCH_SECONDS, rfc3339 } from '../sim/time.ts';
-import type { StatusManager } from './status-manager.ts';
+import { formatDuration, micros, rfc3339, seconds } from '../sim/time.ts';
+import type { WorkerContext } from './worker-context.ts';
 
-/** The conditions of a healthy node, each with the reason of the Event about it. */
-const healthy = [
-  ['MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
-  ['DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
-  ['PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
-  ['Ready', 'KubeletReady', 'kubelet is posting ready status'],
-].map(([type = '', reason = '', message = '']) => ({
-  type,
-  status: type === 'Ready' ? 'True' : 'False',
-  reason,
-  message,
-  event: reason.replace('Kubelet', 'Node'),
-}));
+/** So long the runtime may not answer, and so long PLEG may go without a check. */
+const RUNTIME_MICROS_MAX = seconds(30);
+const PLEG_MICROS_MAX = seconds(180);
 
-export async function reportHealthy(
-  sim: Simulation,
-  client: ApiClient,
-  nodeName: string,
-  statuses: StatusManager,
-): Promise<void> {
-  try {
-    await reportNode(sim, client, nodeName);
-    // The node lifecycle controller has written that its Pods aren't ready.
-    const pods = await client.list<Pod>('/api/v1/pods', { fieldSelector: `spec.nodeName=${nodeName}` });
-    for (const pod of pods.items)
-      if (readiness(pod.status) !== readiness(statuses.get(pod))) statuses.retry(pod.metadata.uid ?? '');
-  } catch (error) {
-    // Its Node may have been deleted.
-    if (!(error instanceof StatusError)) throw error;
-  }
+export interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly reason: string;
+  readonly message: string;
 }
 
-const readiness = ({ conditions }: DeepReadonly<PodStatus>): string | undefined =>
-  conditions?.find(({ type }) => type === 'Ready')?.status;
+export function conditionsOf({ sim, pleg, hasMemoryPressure }: WorkerContext): Condition[] {
+  const silence = micros(sim.now - pleg.relistedAt);
+  const down = 'container runtime is down';
+  const stuck = `PLEG is not healthy: pleg was last seen active ${formatDuration(silence)} ago; threshold is 3m0s`;
+  return [
+    hasMemoryPressure
+      ? [
+          'MemoryPressure',
+          'True',
+          'KubeletHasInsufficientMemory',
+          'kubelet has insufficient memory available',
+        ]
+      : ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
+    ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
+    ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
+    silence > RUNTIME_MICROS_MAX
+      ? ['Ready', 'False', 'KubeletNotReady', silence > PLEG_MICROS_MAX ? `[${down}, ${stuck}]` : down]
+      : ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status'],
+  ].map(([type = '', status = '', reason = '', message = '']) => ({ type, status, reason, message }));
+}
 
-async function reportNode(sim: Simulation, client: ApiClient, nodeName: string): Promise<void> {
+export function announce({ events, node, nodeName }: WorkerContext, { reason }: Condition): void {
+  const event = reason.replace('Kubelet', 'Node');
+  events.record(node, 'Normal', event, `Node ${nodeName} status is now: ${event}`);
+}
+
+/** Writes the conditions. Returns whether that worked: the Node may have been deleted. */
+export async function reportNode(context: WorkerContext): Promise<boolean> {
+  const { sim, client, nodeName } = context;
   const path = `/api/v1/nodes/${nodeName}`;
-  const { status } = await client.get<Node>(path);
-  const time = rfc3339(sim.now);
-  const changed = healthy.filter(
-    (own) => !status.conditions?.some(({ type, status }) => type === own.type && status === own.status),
-  );
-  if (changed.length === 0) return;
-  await client.patch(`${path}/status`, 'application/strategic-merge-patch+json', {
-    status: {
-      '$setElementOrder/conditions': healthy.map(({ type }) => ({ type })),
-      conditions: changed.map(({ event, ...condition }) => ({
-        ...condition,
-        lastHeartbeatTime: time,
-        lastTransitionTime: time,
-      })),
-    },
-  });
-  const nanos = BigInt(EPOCH_SECONDS) * 1_000_000_000n + BigInt(sim.now) * 1_000n;
-  for (const [index, { event }] of changed.entries())
-    await client.create('/api/v1/namespaces/default/events', {
-      kind: 'Event',
-      apiVersion: 'v1',
-      metadata: { name: `${nodeName}.${(nanos + BigInt(index)).toString(16)}`, namespace: 'default' },
-      involvedObject: { kind: 'Node', name: nodeName, apiVersion: 'v1' },
-      reason: event,
-      message: `Node ${nodeName} status is now: ${event}`,
-      source: { component: 'kubelet', host: nodeName },
-      ...{ firstTimestamp: time, lastTimestamp: time, count: 1, type: 'Normal', eventTime: null },
-      ...{ reportingComponent: 'kubelet', reportingInstance: nodeName },
+  try {
+    const { conditions: stored = [] } = (await client.get<Node>(path)).status;
+    const time = rfc3339(sim.now);
+    const own = conditionsOf(context);
+    const turned = own.filter(
+      ({ type, status }) => stored.find((old) => old.type === type)?.status !== status,
+    );
+    context.node = await client.patch<Node>(`${path}/status`, 'application/strategic-merge-patch+json', {
+      status: {
+        '$setElementOrder/conditions': own.map(({ type }) => ({ type })),
+        conditions: own.map((condition) => ({
+          ...condition,
+          lastHeartbeatTime: time,
+          ...(turned.includes(condition) && { lastTransitionTime: time }),
+        })),
+      },
     });
+    for (const condition of turned) announce(context, condition);
+    return true;
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    return false;
+  }
 }

@@ -6,11 +6,10 @@
 
 import { type ContainerStatus, CriError, type CriRequest } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
-import type { Simulation } from '../sim/simulation.ts';
-import { type Micros, micros, millis, seconds } from '../sim/time.ts';
-import type { Emit, Trace } from '../trace/trace.ts';
-import type { CriClient } from './cri-client.ts';
+import { millis, seconds } from '../sim/time.ts';
+import { Mutex } from './mutex.ts';
 import type { RuntimeStatus } from './status.ts';
+import type { WorkerContext } from './worker-context.ts';
 
 const RELIST_MICROS = seconds(1);
 /** Where in the second the polls fall; in golden/story/nginx.json the first comes 578 ms after the command. */
@@ -24,72 +23,70 @@ type Labels = Readonly<Record<string, string>>;
 type PlegState = 'running' | 'exited' | 'unknown';
 
 export class Pleg {
-  readonly #sim: Simulation;
-  readonly #cri: CriClient;
-  readonly #emit: Emit;
-  readonly #name: string;
-  readonly #changed: (uid: string) => void;
+  /** What the runtime said about each pod at the last check that found a change, by the pod's uid. */
+  readonly cache: Map<string, RuntimeStatus> = new Map();
+  /** When the last regular check began that got an answer. */
+  relistedAt = 0;
+  readonly #context: WorkerContext;
   /** Per pod: each container and sandbox with its state at the last relist. */
-  #states = new Map<string, Map<string, PlegState>>();
-  readonly #cache = new Map<string, RuntimeStatus>();
-  #relistedAt = micros(0);
+  readonly #states = new Map<string, Map<string, PlegState>>();
   readonly #waiting: (() => void)[] = [];
+  readonly #checking: Mutex;
 
-  constructor(
-    sim: Simulation,
-    trace: Trace,
-    cri: CriClient,
-    nodeName: string,
-    changed: (uid: string) => void,
-  ) {
-    this.#sim = sim;
-    this.#cri = cri;
-    this.#name = `kubelet/${nodeName}`;
-    this.#emit = trace.emitter(this.#name);
-    this.#changed = changed;
+  constructor(context: WorkerContext) {
+    this.#context = context;
+    this.#checking = new Mutex(context.sim);
   }
 
-  /** `busy` says whether the node has pods; an idle node is not polled. */
-  start(busy: () => boolean): void {
-    this.#sim.spawn(`${this.#name} PLEG`, async () => {
-      for (let span = RELIST_PHASE_MICROS; ; span = RELIST_MICROS) {
-        await this.#sim.sleep(span);
-        this.#sim.cause = undefined;
-        if (busy()) await this.relist();
-        this.#relistedAt = this.#sim.now;
+  /** A node without pods and containers isn't polled. */
+  start(): void {
+    const { sim, name, workers, cri } = this.#context;
+    sim.spawn(`${name} PLEG`, async () => {
+      for (let span = RELIST_PHASE_MICROS; !this.#context.isStopped; span = RELIST_MICROS) {
+        await sim.sleep(span);
+        sim.cause = undefined;
+        const began = sim.now;
+        if ((workers.size || this.cache.size || cri.refusal) && !(await this.relist())) continue;
+        this.relistedAt = began;
         for (const wake of this.#waiting.splice(0)) wake();
       }
     });
   }
 
-  /** What the runtime said about a pod at the last relist that found a change. */
   status(uid: string): RuntimeStatus {
-    return this.#cache.get(uid) ?? nothing;
+    return this.cache.get(uid) ?? nothing;
   }
 
   /** Waits until what `status` says is from after this time. Source: `podCache.GetNewerThan`. */
-  async newerThan(time: Micros): Promise<void> {
-    if (this.#relistedAt > time) return;
-    await this.#sim.block<void>('the PLEG to look again', (wake) =>
-      this.#waiting.push(() => wake(undefined)),
-    );
+  async newerThan(time: number): Promise<void> {
+    while (this.relistedAt <= time)
+      await this.#context.sim.block<void>('the PLEG to look again', (wake) => this.#waiting.push(wake));
   }
 
-  forget(uid: string): void {
-    this.#cache.delete(uid);
-    this.#states.delete(uid);
-  }
-
-  /** Lists what runs (of one pod, if `uid` is given), and where that differs from before inspects it and tells. */
-  relist(uid?: string): Promise<void> {
-    return this.#sim.inStep(22, () => this.#relist(uid));
+  /**
+   * Lists what runs (of one pod, if `uid` is given), and where that differs from before inspects it and tells. Returns
+   * whether the runtime has answered.
+   */
+  async relist(uid?: string): Promise<boolean> {
+    const { sim, emit } = this.#context;
+    return sim.inStep(22, async () => {
+      try {
+        await this.#checking.run(() => this.#relist(uid));
+        return true;
+      } catch (error) {
+        if (!(error instanceof CriError)) throw error;
+        emit('pleg.checked', { changed: 0, error: String(error) });
+        return false;
+      }
+    });
   }
 
   async #relist(uid: string | undefined): Promise<void> {
+    const { cri, emit, updates } = this.#context;
     const request: CriRequest<'ListContainers'> =
       uid === undefined ? {} : { filter: { labelSelector: { [UID]: uid } } };
-    const sandboxes = await this.#cri.poll('ListPodSandbox', request);
-    const containers = await this.#cri.poll('ListContainers', request);
+    const sandboxes = await cri.poll('ListPodSandbox', request);
+    const containers = await cri.poll('ListContainers', request);
     const states = new Map<string, Map<string, PlegState>>();
     const names = new Map<string, string>();
     const see = (id: string, labels: Labels, state: PlegState): void => {
@@ -107,39 +104,38 @@ export class Pleg {
       );
     for (const { id, labels, state } of sandboxes.items)
       see(id, labels, state === 'SANDBOX_READY' ? 'running' : 'exited');
+    for (const pod of uid ? [] : this.#states.keys())
+      if (!states.has(pod)) {
+        this.#states.delete(pod);
+        this.cache.delete(pod);
+      }
     // region: relist
-    const changed = [...states].filter(([pod, seen]) =>
-      [...seen].some(([id, state]) => this.#states.get(pod)?.get(id) !== state),
-    );
-    if (changed.length === 0) return;
-    this.#cri.note('ListPodSandbox', request, sandboxes);
-    this.#cri.note('ListContainers', request, containers);
-    for (const [pod, seen] of changed) {
+    const changed = [...states].filter(([pod, seen]) => {
       const before = this.#states.get(pod);
-      this.#states.set(pod, seen);
+      return before?.size !== seen.size || [...seen].some(([id, state]) => before.get(id) !== state);
+    });
+    emit('pleg.checked', { ...(uid && { pod: names.get(uid) ?? '' }), changed: changed.length });
+    if (changed.length === 0) return;
+    cri.note('ListPodSandbox', request, sandboxes);
+    cri.note('ListContainers', request, containers);
+    for (const [pod, seen] of changed) {
       const ids = (items: readonly { readonly id: string; readonly labels: Labels }[]): string[] =>
         items.filter(({ labels }) => labels[UID] === pod).map(({ id }) => id);
-      try {
-        this.#cache.set(pod, await this.#inspect(ids(sandboxes.items), ids(containers.containers)));
-      } catch (error) {
-        // The container was removed after it was listed. The next check will look again.
-        if (!(error instanceof CriError)) throw error;
-        this.#states.delete(pod);
-        continue;
-      }
+      this.cache.set(pod, await this.#inspect(ids(sandboxes.items), ids(containers.containers)));
       for (const [id, state] of seen) {
-        if (before?.get(id) === state || state === 'unknown') continue;
+        if (this.#states.get(pod)?.get(id) === state || state === 'unknown') continue;
         const type = state === 'running' ? 'ContainerStarted' : 'ContainerDied';
-        this.#emit('pleg.event', { pod: names.get(pod) ?? '', type, container: id });
-        this.#changed(pod);
+        emit('pleg.event', { pod: names.get(pod) ?? '', type, container: id });
+        updates.send({ operation: 'PLEG', uid: pod });
       }
+      this.#states.set(pod, seen);
     }
     // endregion
   }
 
   async #ended(status: DeepReadonly<ContainerStatus>): Promise<DeepReadonly<ContainerStatus>> {
-    const { withTerminationMessage } = await this.#sim.load(() => import('./termination-message.ts'));
-    return withTerminationMessage(this.#sim, this.#name, status);
+    const { withTerminationMessage } = await this.#context.sim.load(() => import('./termination-message.ts'));
+    return withTerminationMessage(this.#context.sim, this.#context.name, status);
   }
 
   /** Asks for the status of each sandbox and container of a pod. */
@@ -147,10 +143,10 @@ export class Pleg {
     const sandboxes: RuntimeStatus['sandboxes'][number][] = [];
     const containers: RuntimeStatus['containers'][number][] = [];
     for (const podSandboxId of sandboxIds) {
-      sandboxes.push((await this.#cri.call('PodSandboxStatus', { podSandboxId })).status);
+      sandboxes.push((await this.#context.cri.call('PodSandboxStatus', { podSandboxId })).status);
     }
     for (const containerId of containerIds) {
-      const { status } = await this.#cri.call('ContainerStatus', { containerId });
+      const { status } = await this.#context.cri.call('ContainerStatus', { containerId });
       containers.push(status.state === 'CONTAINER_EXITED' ? await this.#ended(status) : status);
     }
     return { sandboxes: sandboxes.sort(byCreation), containers: containers.sort(byCreation) };

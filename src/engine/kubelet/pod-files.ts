@@ -5,10 +5,11 @@
 import type { Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { rootCaConfigMap } from '../api/root-ca.ts';
+import { StatusError } from '../api/status.ts';
 import { file, makeDirectories } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { podDirectory, volumePath } from './container-config.ts';
-import { writeAtomically } from './volume-plugins.ts';
+import { isOld, nodeAt, writeAtomically } from './volume-plugins.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export function writePodFiles(context: WorkerContext, pod: DeepReadonly<Pod>, podIP: string): void {
@@ -34,11 +35,12 @@ fe00::2\tip6-allrouters
 `;
 
 function writeApiAccess({ sim, name, volumes }: WorkerContext, pod: DeepReadonly<Pod>): void {
-  const token = volumes.tokens.get(pod.metadata.uid ?? '');
+  const token = volumes.tokens.get(pod.metadata.uid ?? '')?.token;
   const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
   if (!token || !volume) return;
   const target = makeDirectories(diskOf(sim, name.slice('kubelet/'.length)), volumePath(pod, volume.name));
-  if (target.entries.size > 0) return;
+  const written = nodeAt(target, '/token');
+  if (written?.kind === 'file' && written.text === token) return;
   writeAtomically(
     sim,
     target,
@@ -48,4 +50,22 @@ function writeApiAccess({ sim, name, volumes }: WorkerContext, pod: DeepReadonly
       ['token', file(token)],
     ]),
   );
+}
+
+/** Replaces the Pod's token before it expires. */
+export async function rotateToken(context: WorkerContext, pod: DeepReadonly<Pod>): Promise<void> {
+  const { sim, volumes } = context;
+  const { uid = '' } = pod.metadata;
+  const issued = volumes.tokens.get(uid);
+  const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
+  const wanted = volume?.projected?.sources?.[0]?.serviceAccountToken;
+  if (!issued || !wanted || !isOld(sim.now - issued.at, wanted.expirationSeconds)) return;
+  try {
+    const token = await volumes.requestToken(pod, wanted);
+    if (volumes.tokens.has(uid)) volumes.tokens.set(uid, { token, at: sim.now });
+    writeApiAccess(context, pod);
+  } catch (error) {
+    // The old token stays.
+    if (!(error instanceof StatusError)) throw error;
+  }
 }

@@ -1,209 +1,219 @@
 /**
- * What the kubelet keeps an eye on in few pods: by probes, whether containers have started, are ready and alive; how long the
- * pod may run; and ephemeral containers, which join a running pod. Loads for the first such pod.
- * Source: pkg/kubelet/prober/prober_manager.go, pkg/kubelet/active_deadline.go, kuberuntime_manager.go, 1.36.4.
+ * Looks after a pod that needs more than a start: probes, restarts, init containers, resources, a deadline, and its end.
+ * Loads for the first such pod. Source: pkg/kubelet/kubelet.go (`SyncPod`), active_deadline.go, 1.36.4.
  */
-import type {
-  Container,
-  ContainerStatus,
-  EphemeralContainer,
-  PodCondition,
-  PodStatus,
-} from '../api/core-v1.ts';
-import type { LinuxContainerResources } from '../api/cri-v1.ts';
-import { type DeepReadonly, deepCopy } from '../api/object.ts';
-import { EPOCH_SECONDS, micros, parseRfc3339, seconds } from '../sim/time.ts';
-import { resourcesOf } from './container-config.ts';
-import { fullImageName } from './full-image-name.ts';
-import { isSidecar } from './init-containers.ts';
-import { killContainer } from './kill-pod.ts';
-import { type Probed, type ProbeKind, ProbeWorker } from './probe-worker.ts';
-import { asReported, inProgress, outgrown, recordResize, resize } from './resize.ts';
-import { containerStatus, containersNamed, type WaitingReason } from './status.ts';
-import type { PodOfWorker, WorkerContext } from './worker-context.ts';
+import type { Container, Pod, PodCondition, PodStatus } from '../api/core-v1.ts';
+import type { DeepReadonly } from '../api/object.ts';
+import type { Cancel } from '../sim/simulation.ts';
+import { EPOCH_SECONDS, micros, parseRfc3339, rfc3339, seconds } from '../sim/time.ts';
+import { objection } from './admission.ts';
+import {
+  containerStatuses,
+  endedVerdict,
+  isTerminal,
+  isTrue,
+  podConditions,
+  podPhase,
+} from './full-status.ts';
+import { removeContainers } from './garbage.ts';
+import { killContainer, killPod } from './kill-pod.ts';
+import { podActions } from './pod-actions.ts';
+import type { PodWorker } from './pod-worker.ts';
+import { Probes } from './probes.ts';
+import { gatesHaveMoved } from './readiness-gates.ts';
+import { Allocation } from './resize.ts';
+import { containersOf, mayRestartAll, mustRestartAll } from './restart-rules.ts';
+import { StartFailures } from './start-failure.ts';
+import { containersNamed, generateStatus, observed, type RuntimeStatus, withTransition } from './status.ts';
+import { terminatePod } from './terminate-pod.ts';
+import type { WorkerContext } from './worker-context.ts';
 
-const kinds = ['startup', 'readiness', 'liveness'] as const;
-const DEADLINE = {
-  phase: 'Failed',
+/** Why the kubelet itself makes a pod fail. */
+export interface Ending {
+  readonly reason: string;
+  readonly message: string;
+  readonly graceSeconds?: number;
+  /** It isn't the pod's fault, so the pod gets the condition DisruptionTarget. */
+  readonly isDisruption?: boolean;
+}
+
+const DEADLINE: Ending = {
   reason: 'DeadlineExceeded',
   message: 'Pod was active on the node longer than the specified deadline',
-} as const;
+};
 
 export class PodWatch {
-  /** Containers that were stopped to start again, whatever their exit code. */
-  readonly killed: Set<string> = new Set();
+  readonly probes: Probes;
+  readonly failures: StartFailures;
+  readonly allocation: Allocation;
+  /** The restart count of each container's next start. It outlasts the containers. */
+  readonly nextAttempts: Map<string, number> = new Map();
+  readonly gatesHaveMoved: typeof gatesHaveMoved = gatesHaveMoved;
+  ending: Ending | undefined;
   readonly #context: WorkerContext;
-  readonly #worker: PodOfWorker;
-  readonly #results: Probed['results'] = new Map();
-  readonly #reasons: ReadonlyMap<string, WaitingReason>;
-  readonly #probes: ProbeWorker[] = [];
-  #started = false;
-  /** What the pod's cgroup had before the resize that's going on. */
-  #resized: LinuxContainerResources | undefined;
-  #done = false;
-  #late = false;
+  readonly #worker: PodWorker;
+  #cancelDeadline: Cancel | undefined;
 
-  /** @param reasons why a container isn't running, by its name */
-  constructor(context: WorkerContext, worker: PodOfWorker, reasons: ReadonlyMap<string, WaitingReason>) {
+  constructor(context: WorkerContext, worker: PodWorker) {
     this.#context = context;
     this.#worker = worker;
-    this.#reasons = reasons;
-    // The pod has changed while it runs.
-    if (context.pleg.status(worker.pod.metadata.uid ?? '').containers.length > 0) this.start();
+    this.probes = new Probes(context, worker);
+    this.failures = new StartFailures(context, worker);
+    this.allocation = new Allocation(context, worker);
   }
 
-  /** Begins to probe, once the pod's volumes are there. */
-  start(): void {
-    if (this.#started) return;
-    this.#started = true;
-    const worker = this.#worker;
-    const { spec } = worker.pod;
-    const probed: Probed = {
-      pod: () => worker.pod,
-      results: this.#results,
-      over: (kind) =>
-        worker.finished || (kind !== 'readiness' && worker.pod.metadata.deletionTimestamp !== undefined),
-      changed: () => worker.update('sync'),
-    };
-    const containers = [...(spec.initContainers ?? []).filter(isSidecar), ...spec.containers];
-    const probes = containers.flatMap((container) =>
-      kinds.flatMap((kind) => {
-        const probe = container[`${kind}Probe`];
-        return probe ? [new ProbeWorker(this.#context, probed, container, kind, probe)] : [];
-      }),
-    );
-    this.#probes.push(...probes);
-    if (spec.activeDeadlineSeconds !== undefined) this.#awaitDeadline(spec.activeDeadlineSeconds);
+  /** The pod with the resources that the node has granted. */
+  get pod(): DeepReadonly<Pod> {
+    return this.allocation.pod;
+  }
+
+  /** Reports the status. If the pod is rejected or has run its course, its worker is terminating afterward. */
+  async beginSync(isFirst: boolean): Promise<void> {
+    if (isFirst && !this.pod.status.startTime) await this.#admit();
+    this.allocation.update();
+    this.#watchDeadline();
+    if (this.report()) this.#worker.update('kill');
+  }
+
+  /** Stops what can't go on as it is, and returns the containers to start. Rejects with a CriError. */
+  async prepare(
+    runtime: RuntimeStatus,
+  ): Promise<{ start: readonly DeepReadonly<Container>[]; acted: boolean }> {
+    const context = this.#context;
+    const { pod } = this;
+    this.probes.start();
+    for (const { metadata } of runtime.containers)
+      this.nextAttempts.set(metadata.name, (metadata.attempt ?? 0) + 1);
+    if (isTrue(context.statuses.get(pod), 'AllContainersRestarting')) {
+      await this.#removeAll(runtime);
+      return { start: [], acted: true };
+    }
+    const { kill, start } = podActions(pod, runtime, this.probes, this.allocation.needRestart());
+    if (kill !== 'pod') {
+      for (const each of kill) await killContainer(context, pod, { ...each, name: each.container.name });
+      return { start, acted: (await this.allocation.actuate(runtime, start)) || kill.length > 0 };
+    }
+    if (start.length > 0)
+      context.events.record(
+        pod,
+        'Normal',
+        'SandboxChanged',
+        'Pod sandbox changed, it will be killed and re-created.',
+      );
+    await killPod(context, pod);
+    // Init containers run again in the new sandbox.
+    for (const { name } of start.length > 0 ? (pod.spec.initContainers ?? []) : [])
+      await removeContainers(context, containersNamed(runtime, name));
+    return { start, acted: true };
+  }
+
+  terminate(): Promise<void> {
+    this.#cancelDeadline?.();
+    return terminatePod(this.#context, this.#worker, this);
   }
 
   /**
-   * Fills in what only the probes know, and whether the pod's time is up. Returns conditions that few pods have.
+   * Sets the status for what is known now. Returns whether the pod has run its course. Its phase only says so when its
+   * sandbox is stopped, too, and never changes after that.
    */
-  amend(status: PodStatus): readonly PodCondition[] {
-    const sidecars = (status.initContainerStatuses ?? []).filter(({ name }) =>
-      this.#worker.pod.spec.initContainers?.some(
-        (container) => container.name === name && isSidecar(container),
+  report(isStopped = false): boolean {
+    const { sim, statuses, pleg, hostIP, events, workers } = this.#context;
+    const { pod, ending } = this;
+    const previous = statuses.get(pod);
+    if (isTerminal(previous.phase) || !workers.has(this.#worker.uid)) return true;
+    const runtime = pleg.status(this.#worker.uid);
+    const input = { pod, runtime, reasons: this.failures.reasons, previous };
+    const status = {
+      ...generateStatus(pod, runtime, previous, hostIP, sim.now),
+      ...containerStatuses(input),
+    };
+    status.phase = ending ? 'Failed' : podPhase(input, status, isStopped);
+    if (ending === DEADLINE) events.record(pod, 'Normal', ending.reason, ending.message);
+    this.probes.amend(status);
+    this.allocation.amend(status);
+    status.conditions = [
+      ...(isStopped ? this.#disruption(previous) : this.allocation.conditions),
+      ...podConditions(pod, status, previous, sim.now),
+      ...this.#restartingAll(runtime, status, previous),
+    ];
+    const isOver = isTerminal(status.phase);
+    if (isOver && !isStopped) status.phase = previous.phase ?? 'Pending';
+    else if (ending) Object.assign(status, { reason: ending.reason, message: ending.message });
+    statuses.set(pod, status);
+    return isOver;
+  }
+
+  async #admit(): Promise<void> {
+    const { sim, events, statuses } = this.#context;
+    const { pod } = this;
+    const refusal = await objection(this.#context, pod);
+    if (!refusal) return;
+    events.record(pod, 'Warning', refusal.reason, refusal.message);
+    statuses.set(pod, {
+      ...observed(pod),
+      phase: 'Failed',
+      message: `Pod was rejected: ${refusal.message}`,
+      reason: refusal.reason,
+      startTime: rfc3339(sim.now),
+      ...(pod.status.qosClass && { qosClass: pod.status.qosClass }),
+    });
+  }
+
+  #disruption(previous: DeepReadonly<PodStatus>): PodCondition[] {
+    if (!this.ending?.isDisruption) return [];
+    const verdict = { status: 'True', reason: 'TerminationByKubelet', message: this.ending.message };
+    return [
+      withTransition(
+        { type: 'DisruptionTarget', ...observed(this.pod), ...verdict },
+        previous,
+        this.#context.sim.now,
       ),
-    );
-    for (const container of [...sidecars, ...(status.containerStatuses ?? [])]) {
-      if (!container.state?.running) continue;
-      container.started = this.#passes(container, 'startup');
-      container.ready = container.started && this.#passes(container, 'readiness');
-      if (container.started && !container.ready) this.#probeOf(container.name, 'readiness')?.trigger();
-    }
-    if (this.#late) Object.assign(status, DEADLINE);
-    const { ephemeralContainers } = this.#worker.pod.spec;
-    if (ephemeralContainers)
-      status.ephemeralContainerStatuses = ephemeralContainers.map((each) => this.#statusOf(each));
-    return this.#resizing(status);
+    ];
   }
 
-  /** While containers are resized, they're reported with the resources that they still have. */
-  #resizing(status: PodStatus): readonly PodCondition[] {
-    const { pod } = this.#worker;
-    const before = this.#context.statuses.get(pod);
-    const containers = outgrown(pod, before.containerStatuses);
-    const begins = containers.length > 0 && !this.#resized;
-    if (begins) {
-      this.#resized = resourcesOf(asReported(pod, before), undefined);
-      recordResize(this.#context, pod, 'started');
-    } else if (this.#resized && this.#done) {
-      this.#resized = undefined;
-      this.#done = false;
-      recordResize(this.#context, pod, 'completed');
-    }
-    if (!this.#resized) return [];
-    for (const container of status.containerStatuses ?? []) {
-      const old = before.containerStatuses?.find(({ name }) => name === container.name)?.resources;
-      if (old) container.resources = deepCopy<NonNullable<ContainerStatus['resources']>>(old);
-    }
-    if (before.resources) status.resources = deepCopy<NonNullable<PodStatus['resources']>>(before.resources);
-    return [inProgress(this.#context, pod)];
+  /** It's true from the exit that asks for it until all containers are removed. */
+  #restartingAll(
+    runtime: RuntimeStatus,
+    { phase }: PodStatus,
+    previous: DeepReadonly<PodStatus>,
+  ): PodCondition[] {
+    const { pod } = this;
+    if (!mayRestartAll(pod)) return [];
+    const type = 'AllContainersRestarting';
+    const isUnderWay =
+      isTrue(previous, type) &&
+      containersOf(pod).some(({ name }) => containersNamed(runtime, name).length > 0);
+    const verdict =
+      isUnderWay || mustRestartAll(pod, runtime)
+        ? {
+            status: 'True',
+            reason: 'RestartAllContainersStarted',
+            message: 'container exited with restart policy rule',
+          }
+        : { status: 'False' };
+    return [withTransition({ type, ...(endedVerdict(phase) ?? verdict) }, previous, this.#context.sim.now)];
   }
 
-  /** Gives the containers the resources that the pod asks for. */
-  async resize(): Promise<void> {
-    if (!this.#resized || this.#done) return;
-    const { pod } = this.#worker;
-    const containers = outgrown(pod, this.#context.statuses.get(pod).containerStatuses);
-    await resize(this.#context, pod, containers, this.#resized);
-    this.#done = true;
-    this.#worker.update('sync');
-  }
-
-  /** The ephemeral containers that haven't run. They never start again. */
-  newEphemeral(): readonly DeepReadonly<Container>[] {
-    const { metadata, spec } = this.#worker.pod;
-    const runtime = this.#context.pleg.status(metadata.uid ?? '');
-    return (spec.ephemeralContainers ?? []).filter(
-      ({ name }) => containersNamed(runtime, name).length === 0,
-    ) as never;
-  }
-
-  #statusOf(container: DeepReadonly<EphemeralContainer>): ContainerStatus {
-    const { pod } = this.#worker;
-    const runtime = this.#context.pleg.status(pod.metadata.uid ?? '');
-    const { started, allocatedResources, ...status } = containerStatus(
-      container as DeepReadonly<Container>,
-      runtime,
-      this.#reasons,
-      pod,
-    );
-    return { ...status, ready: false };
-  }
-
-  /** Whether a container has passed its startup probe, if it has one. */
-  hasStarted({ name }: DeepReadonly<Container>, id: string): boolean {
-    return this.#passes({ name, containerID: `containerd://${id}` }, 'startup');
-  }
-
-  /** Stops the containers that can't go on as they are: a probe has failed, or they have another image now. */
-  async stopOutdated(): Promise<void> {
-    const { pleg } = this.#context;
-    const { pod } = this.#worker;
-    const uid = pod.metadata.uid ?? '';
-    await this.resize();
-    this.killed.clear();
-    for (const container of [...(pod.spec.initContainers ?? []).filter(isSidecar), ...pod.spec.containers]) {
-      const newest = containersNamed(pleg.status(uid), container.name).at(-1);
-      if (newest?.state !== 'CONTAINER_RUNNING') continue;
-      const failed = (['startup', 'liveness'] as const).find(
-        (kind) => this.#results.get(`containerd://${newest.id} ${kind}`) === false,
-      );
-      const changed =
-        !container.image?.includes('@') && fullImageName(container.image ?? '') !== newest.image.image;
-      if (!failed && !changed) continue;
-      const again = changed || pod.spec.restartPolicy !== 'Never' || isSidecar(container);
-      const why = changed ? 'definition changed' : `failed ${failed} probe`;
-      const grace =
-        (failed && container[`${failed}Probe`]?.terminationGracePeriodSeconds) ??
-        pod.spec.terminationGracePeriodSeconds ??
-        30;
-      const message = `Container ${container.name} ${why}${again ? ', will be restarted' : ''}`;
-      await killContainer(this.#context, pod, newest, message, grace);
-      this.killed.add(newest.id);
-    }
-    if (this.killed.size > 0) await pleg.relist(uid);
-  }
-
-  #passes({ name, containerID }: Pick<ContainerStatus, 'name' | 'containerID'>, kind: ProbeKind): boolean {
-    return !this.#probeOf(name, kind) || this.#results.get(`${containerID} ${kind}`) === true;
-  }
-
-  #probeOf(name: string, kind: ProbeKind): ProbeWorker | undefined {
-    return this.#probes.find((probe) => probe.container.name === name && probe.kind === kind);
+  /** The sandbox and the volumes stay. */
+  async #removeAll(runtime: RuntimeStatus): Promise<void> {
+    for (const { name } of containersOf(this.pod).reverse())
+      for (const { id, state } of containersNamed(runtime, name)) {
+        if (state === 'CONTAINER_RUNNING')
+          await killContainer(this.#context, this.pod, { id, name, message: 'killing', graceSeconds: 0 });
+        await this.#context.cri.call('RemoveContainer', { containerId: id });
+      }
+    this.#worker.update('update');
   }
 
   /** The time counts from the pod's start on the node. */
-  #awaitDeadline(span: number): void {
-    const { sim, statuses, events } = this.#context;
-    const { startTime = '' } = statuses.get(this.#worker.pod);
-    const started = ((parseRfc3339(startTime) ?? EPOCH_SECONDS) - EPOCH_SECONDS) * 1_000_000;
-    sim.after(micros(started + seconds(span) - sim.now), () => {
-      if (this.#worker.finished || this.#worker.pod.metadata.deletionTimestamp) return;
-      this.#late = true;
-      events.record(this.#worker.pod, 'Normal', DEADLINE.reason, DEADLINE.message);
-      this.#worker.update('sync');
-    });
+  #watchDeadline(): void {
+    const { sim, statuses } = this.#context;
+    const span = this.pod.spec.activeDeadlineSeconds;
+    if (span === undefined) return;
+    const { startTime = rfc3339(sim.now) } = statuses.get(this.pod);
+    const left = seconds((parseRfc3339(startTime) ?? 0) - EPOCH_SECONDS + span) - sim.now;
+    this.#cancelDeadline?.();
+    if (left <= 0) this.ending ??= DEADLINE;
+    else this.#cancelDeadline = sim.after(micros(left), () => this.#worker.update('sync'));
   }
 }

@@ -1,45 +1,50 @@
+/** Works on one pod, one sync at a time, until it has ended. Source: pkg/kubelet/pod_workers.go, 1.36.4. */
 import type { Pod, PodStatus } from '../api/core-v1.ts';
-import { CriError } from '../api/cri-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { Channel } from '../sim/channel.ts';
-import { type Micros, micros, millis, rfc3339Micro, seconds } from '../sim/time.ts';
+import type { Cancel } from '../sim/simulation.ts';
+import { millis } from '../sim/time.ts';
+import type { PullBackOff } from './image-failures.ts';
 import { PodRuntime } from './pod-runtime.ts';
-import { StartError } from './start-error.ts';
-import { generateStatus, isTerminal, withTransition } from './status.ts';
-import { TERMINATED_MICROS, type WorkerContext } from './worker-context.ts';
+import type { PodWatch } from './pod-watch.ts';
+import { generateStatus, type RuntimeStatus, withTransition } from './status.ts';
+import type { WorkerContext } from './worker-context.ts';
 
 export type UpdateType = 'create' | 'update' | 'sync' | 'kill';
 
 /** Between SyncLoop ADD and the first look at the pod. */
 const START_MICROS = millis(4);
-/** After a failed sync the pod is tried again after 10 s and up to half as long again. */
-const RETRY_MICROS = seconds(10);
+
+/** Fields of a pod's spec or status that only a PodWatch understands. */
+const unusualFields =
+  /(Probe|Containers|Statuses|DeadlineSeconds|Rules|Gates|requests|Selector|Affinity|hostPort)":/;
 
 export class PodWorker {
+  readonly uid: string;
+  pod: DeepReadonly<Pod>;
+  /** Undefined as long as the pod's containers just start and run. */
+  watch: PodWatch | undefined;
+  /** No container will be started again. */
+  terminating = false;
+  /** Nothing of the pod runs any more. */
+  finished = false;
+  /** By the image's name. */
+  readonly pullBackOffs: Map<string, PullBackOff> = new Map();
   readonly #context: WorkerContext;
   readonly #work: Channel<UpdateType>;
   readonly #runtime: PodRuntime;
-  #pod: DeepReadonly<Pod>;
-  #terminating = false;
-  #finished = false;
   #synced = false;
-  /** When the last sync failed, after which what is known of the containers may be old. */
-  #failedAt: Micros | undefined;
+  /** What PLEG knew before this time is out of date. */
+  #changedAt = -1;
+  #cancelRetry: Cancel | undefined;
 
   constructor(context: WorkerContext, pod: DeepReadonly<Pod>) {
     this.#context = context;
-    this.#pod = pod;
-    this.#runtime = new PodRuntime(context, this, rfc3339Micro(context.sim.now));
+    this.pod = pod;
+    this.uid = pod.metadata.uid ?? '';
+    this.#runtime = new PodRuntime(context, this);
     this.#work = new Channel(context.sim, `work for pod ${objectKey(pod)}`);
     context.sim.spawn(`${context.name} pod ${objectKey(pod)}`, () => this.#run());
-  }
-
-  get pod(): DeepReadonly<Pod> {
-    return this.#pod;
-  }
-
-  get finished(): boolean {
-    return this.#finished;
   }
 
   /**
@@ -47,121 +52,77 @@ export class PodWorker {
    * resourceVersion with which the kubelet first saw it: its Events carry that one for ever, as recorded.
    */
   update(type: UpdateType, pod?: DeepReadonly<Pod>): void {
-    const { resourceVersion = '' } = this.#pod.metadata;
-    if (pod) this.#pod = { ...pod, metadata: { ...pod.metadata, resourceVersion } };
-    if (type === 'kill' || this.#pod.metadata.deletionTimestamp) this.#terminating = true;
+    const { resourceVersion = '' } = this.pod.metadata;
+    if (pod) this.pod = { ...pod, metadata: { ...pod.metadata, resourceVersion } };
+    if (type === 'kill' || this.pod.metadata.deletionTimestamp) this.terminating = true;
     this.#work.send(type);
+  }
+
+  async watched(): Promise<PodWatch> {
+    const { PodWatch } = await this.#context.sim.load(() => import('./pod-watch.ts'));
+    return (this.watch ??= new PodWatch(this.#context, this));
   }
 
   // region: work
   async #run(): Promise<void> {
-    const { sim } = this.#context;
+    const { sim, pleg } = this.#context;
     await sim.sleep(START_MICROS);
-    while (!this.#finished) {
+    for (;;) {
       let type = await this.#work.receive();
       while (this.#work.length > 0) type = await this.#work.receive();
-      if (type === undefined) return;
-      if (this.#terminating) await this.#terminate(type === 'kill');
-      else await this.#sync(type);
+      this.#cancelRetry?.();
+      await pleg.newerThan(this.#changedAt);
+      if (this.terminating || !type) return (await this.watched()).terminate();
+      await this.#sync(type);
     }
   }
   // endregion
 
   async #sync(type: UpdateType): Promise<void> {
-    const { sim, emit, pleg, random, syncAfter } = this.#context;
-    const pod = objectKey(this.#pod);
-    const uid = this.#uid;
-    if (this.#failedAt !== undefined) {
-      await pleg.newerThan(this.#failedAt);
-      this.#failedAt = undefined;
-      if (this.#terminating) return this.#terminate(type === 'kill');
-    }
+    const { sim, emit, pleg, statuses, hostIP } = this.#context;
+    const pod = objectKey(this.pod);
     const step = this.#synced ? 23 : 16;
-    this.#synced = true;
     sim.step = step;
-    emit('sync.started', {
-      pod,
-      updateType: type,
-      phase: this.#context.statuses.get(this.#pod).phase ?? 'Pending',
-    });
-    await this.#runtime.look(this.#pod);
-    if (this.#report()) {
-      emit('sync.finished', { pod });
-      await sim.sleep(TERMINATED_MICROS);
-      return this.#terminate(false);
-    }
+    const previous = statuses.get(this.pod);
+    const runtime = pleg.status(this.uid);
+    emit('sync.started', { pod, updateType: type, phase: previous.phase ?? 'Pending' });
+    if (this.watch || this.#isUnusual(runtime)) await (await this.watched()).beginSync(!this.#synced);
+    else statuses.set(this.pod, generateStatus(this.pod, runtime, previous, hostIP, sim.now));
+    this.#synced = true;
     try {
-      if (type === 'update') await pleg.relist(uid);
-      const acted = await this.#runtime.reconcile(this.#pod, {
-        sandboxStarted: () => this.#reportSandbox(),
-        abandoned: () => this.#terminating,
-      });
+      const acted = !this.terminating && (await this.#runtime.reconcile(runtime));
       // The first sync ends in the step in which the last container started.
       if (step === 23) sim.step = step;
       emit('sync.finished', { pod });
-      if (acted) await pleg.relist(uid);
+      this.#changedAt = acted && (await pleg.relist(this.uid)) ? -1 : sim.now;
     } catch (error) {
-      if (!(error instanceof StartError || error instanceof CriError)) throw error;
-      this.#failedAt = sim.now;
       sim.step = step;
-      emit('sync.finished', {
-        pod,
-        error: error instanceof StartError ? `${error.reason}: ${error.message}` : String(error),
-      });
-      if (error instanceof StartError && error.reason === 'CrashLoopBackOff') return;
-      syncAfter(uid, micros(RETRY_MICROS + random.below(RETRY_MICROS / 2)));
+      this.#changedAt = sim.now;
+      this.#cancelRetry = (await this.watched()).failures.syncFailed(error);
     }
   }
 
-  async #terminate(killed: boolean): Promise<void> {
-    const { terminatePod } = await this.#context.sim.load(() => import('./kill-pod.ts'));
-    this.#runtime.reasons.clear();
-    await terminatePod(this.#context, killed, {
-      pod: () => this.#pod,
-      report: (ended) => this.#report(ended),
-      finished: () => {
-        this.#finished = true;
-      },
-    });
-  }
-
-  /**
-   * Sets the status for what is known now. Returns whether the pod has run its course; its phase says so only when
-   * its sandbox is gone, which `ended` tells.
-   */
-  #report(ended = false): boolean {
-    const { sim, statuses, pleg, hostIP } = this.#context;
-    const runtime = pleg.status(this.#uid);
-    const previous = statuses.get(this.#pod);
-    const status = generateStatus({
-      pod: this.#pod,
-      runtime,
-      reasons: this.#runtime.reasons,
-      previous,
-      hostIP,
-      now: sim.now,
-      terminal: ended,
-      watch: this.#runtime.watch,
-    });
-    const completed = isTerminal(status.phase);
-    if (completed && !ended && previous.phase) status.phase = previous.phase;
-    statuses.set(this.#pod, status);
-    return completed;
+  /** Also a pod that has changed, that no scheduler has looked at, or of which something has ended. */
+  #isUnusual({ sandboxes, containers }: RuntimeStatus): boolean {
+    const { metadata, spec, status } = this.pod;
+    return (
+      this.#context.hasMemoryPressure ||
+      (metadata.generation ?? 1) > 1 ||
+      !status.conditions ||
+      (!this.#synced && unusualFields.test(JSON.stringify([spec, status]))) ||
+      [...sandboxes, ...containers].some(({ state }) => !/_(READY|RUNNING)/.test(state))
+    );
   }
 
   /** The sandbox has its network: of the status only the condition that says so changes at this moment. */
-  #reportSandbox(): void {
+  reportSandbox(): void {
     const { sim, statuses } = this.#context;
-    const previous = statuses.get(this.#pod);
+    const previous = statuses.get(this.pod);
     const conditions = (previous.conditions ?? []).map((condition) =>
       condition.type === 'PodReadyToStartContainers'
         ? withTransition({ ...condition, status: 'True' }, previous, sim.now)
         : condition,
     );
-    statuses.set(this.#pod, { ...previous, conditions } as PodStatus);
-  }
-
-  get #uid(): string {
-    return this.#pod.metadata.uid ?? '';
+    statuses.set(this.pod, { ...previous, conditions } as PodStatus);
   }
 }

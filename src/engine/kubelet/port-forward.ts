@@ -8,10 +8,8 @@ import { connectToPort } from './probe.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 /** It stays with the sandbox that the Pod has at this moment. */
-export function portForwarder(
-  { sim, cri, pleg }: WorkerContext,
-  pod: DeepReadonly<Pod>,
-): PortForwarder<Listener> {
+export function portForwarder(context: WorkerContext, pod: DeepReadonly<Pod>): PortForwarder<Listener> {
+  const { sim, cri, pleg } = context;
   const id = pleg.status(pod.metadata.uid ?? '').sandboxes.at(-1)?.id ?? '';
   return {
     connect: (port) =>
@@ -23,7 +21,7 @@ export function portForwarder(
           const { status } = await cri.poll('PodSandboxStatus', { podSandboxId: id });
           if (status.state !== 'SANDBOX_READY')
             return failure(`network namespace for sandbox "${id}" is closed`);
-          const listener = await connectToPort(sim, cri, id, port);
+          const listener = await connectToPort(context, id, port);
           if (!(listener instanceof ConnectionError)) return { listener };
         } catch (error) {
           if (!(error instanceof CriError)) throw error;

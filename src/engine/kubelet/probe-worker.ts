@@ -5,8 +5,9 @@
 import type { Container, ContainerStatus, Pod, PodStatus, Probe } from '../api/core-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { EPOCH_SECONDS, parseRfc3339, seconds } from '../sim/time.ts';
+import { isTerminal } from './full-status.ts';
 import { type ProbeTarget, runProbe } from './probe.ts';
-import { isTerminal, readySandbox } from './status.ts';
+import { readySandbox } from './status.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
@@ -26,7 +27,7 @@ export interface Probed {
   /** The pod's worker is done, or the pod is being deleted. */
   over(kind: ProbeKind): boolean;
   /** A result that counts has changed. */
-  changed(): void;
+  changed(container: string, kind: ProbeKind, passes: boolean): void;
 }
 
 export class ProbeWorker {
@@ -67,9 +68,10 @@ export class ProbeWorker {
 
   async #run(): Promise<void> {
     const { sim } = this.#context;
+    sim.step = 23;
     const period = seconds(this.#probe.periodSeconds ?? 10);
     for (let next = sim.now; await this.#check(); ) {
-      next = (next + period) as typeof next;
+      next = Math.max(next + period, sim.now) as typeof next;
       if (!this.#triggered && next > sim.now)
         await sim.block<void>('the next probe', (wake) => {
           const cancel = sim.after((next - sim.now) as typeof next, () => wake(undefined));
@@ -98,9 +100,11 @@ export class ProbeWorker {
     const id = container?.containerID;
     if (!container || !id) return true;
     if (id !== this.#containerId) {
+      const { results } = this.#probed;
+      results.delete(`${this.#containerId} ${this.kind}`);
       this.#containerId = id;
       this.#onHold = false;
-      this.#set(initial[this.kind]);
+      if (!results.has(`${id} ${this.kind}`)) this.#set(initial[this.kind]);
     }
     if (this.#onHold || !container.state?.running) return true;
     if (!this.#isDue(container)) return true;
@@ -122,7 +126,6 @@ export class ProbeWorker {
     const { pleg, emit, events } = this.#context;
     const podSandboxId = readySandbox(pleg.status(pod.metadata.uid ?? ''))?.id ?? '';
     const target: ProbeTarget = { container: this.container, containerId, podSandboxId, podIP };
-    this.#context.sim.step = 23;
     const { result, output } = await runProbe(this.#context, this.#probe, target);
     if (result !== 'success' || this.#last !== result)
       emit('probe.finished', {
@@ -155,6 +158,6 @@ export class ProbeWorker {
     const key = `${this.#containerId} ${this.kind}`;
     if (results.has(key) && results.get(key) === result) return;
     results.set(key, result);
-    changed();
+    changed(this.container.name, this.kind, result === true);
   }
 }

@@ -6,9 +6,8 @@ import type { Container, HTTPGetAction, Probe } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { ConnectionError, type Listener } from '../linux/network.ts';
-import type { Simulation } from '../sim/simulation.ts';
 import { type Micros, seconds } from '../sim/time.ts';
-import type { CriClient } from './cri-client.ts';
+import { within } from './within.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export interface ProbeTarget {
@@ -59,7 +58,8 @@ async function execProbe(
     return exitCode ? failure(stdout + stderr) : { ...success, output: stdout + stderr };
   } catch (error) {
     if (!(error instanceof CriError)) throw error;
-    if (error.code === 'DeadlineExceeded') return failure(`command "${command.join(' ')}" timed out`);
+    if (error.code === 'DeadlineExceeded')
+      return failure(`command timed out: "${command.join(' ')}" timed out after ${timeout}s`);
     return { result: 'unknown', output: String(error) };
   }
 }
@@ -74,7 +74,7 @@ async function httpProbe(
   if (number === undefined) return noPort(port);
   const address = `${host ?? target.podIP}:${number}`;
   const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`;
-  const listener = await connectToPort(context.sim, context.cri, target.podSandboxId, number);
+  const listener = await connectToPort(context, target.podSandboxId, number);
   if (listener instanceof ConnectionError || !listener.http)
     return failure(`Get "${url}": ${refused(address)}`);
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name.toLowerCase(), value]));
@@ -86,7 +86,7 @@ async function httpProbe(
     client: target.podIP.replace(/\d+$/, '1'),
   };
   const { http } = listener;
-  const response = await within(context, limit, async () => http(request));
+  const response = await within(context.sim, limit, async () => http(request));
   if (!response)
     return failure(
       `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
@@ -104,7 +104,7 @@ async function tcpProbe(
 ): Promise<ProbeResult> {
   const number = portNumber(port, target.container);
   if (number === undefined) return noPort(port);
-  const listener = await connectToPort(context.sim, context.cri, target.podSandboxId, number);
+  const listener = await connectToPort(context, target.podSandboxId, number);
   return listener instanceof ConnectionError ? failure(refused(`${target.podIP}:${number}`)) : success;
 }
 
@@ -114,7 +114,7 @@ async function grpcProbe(
   target: ProbeTarget,
   limit: Micros,
 ): Promise<ProbeResult> {
-  const listener = await connectToPort(context.sim, context.cri, target.podSandboxId, port);
+  const listener = await connectToPort(context, target.podSandboxId, port);
   const address = `${target.podIP}:${port}`;
   if (listener instanceof ConnectionError) {
     // The client tries to connect until its time is up.
@@ -130,45 +130,25 @@ async function grpcProbe(
   return status === 'SERVING' ? success : failure(`service unhealthy (responded with "${status}")`);
 }
 
-/** In the engine, a node reaches its Pods' ports through the runtime. */
+/** The node's network leads to its Pods' ports, even while the runtime is stopped. In the engine, the runtime knows them. */
 export async function connectToPort(
-  sim: Simulation,
-  cri: CriClient,
+  { sim, options }: WorkerContext,
   podSandboxId: string,
   port: number,
 ): Promise<Listener | ConnectionError> {
-  const { url } = await cri.poll('PortForward', { podSandboxId, port: [port] });
-  const open = sim.shared.get(url) as (port: number) => Promise<Listener>;
-  sim.shared.delete(url);
   try {
+    const { url } = await options.runtime.PortForward({ podSandboxId, port: [port] });
+    const open = sim.shared.get(url) as (port: number) => Promise<Listener>;
+    sim.shared.delete(url);
     return await open(port);
   } catch (error) {
     if (error instanceof ConnectionError) return error;
+    if (error instanceof CriError) return new ConnectionError('refused');
     throw error;
   }
 }
 
 const refused = (address: string): string => `dial tcp ${address}: connect: connection refused`;
-
-/** What `body` returns, or undefined if that takes too long. */
-async function within<T>(
-  { sim }: WorkerContext,
-  limit: Micros,
-  body: () => Promise<T>,
-): Promise<T | undefined> {
-  let value: T | undefined;
-  const asked = sim.spawn('request of a probe', async () => {
-    value = await body();
-  });
-  await sim.block<void>('the answer to a probe, or the end of its time', (wake) => {
-    const cancel = sim.after(limit, () => wake(undefined));
-    asked.whenOver(() => {
-      cancel();
-      wake(undefined);
-    });
-  });
-  return value;
-}
 
 /** A port by its number or its name in the container. */
 export function portNumber(

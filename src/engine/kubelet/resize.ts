@@ -1,104 +1,195 @@
 /**
- * Gives running containers other resources without a restart. Loads for the first Pod that's resized.
- * Source: pkg/kubelet/kuberuntime/kuberuntime_manager.go (`doPodResizeAction`), pkg/kubelet/allocation, 1.36.4;
- * golden/story/scenarios/resize.json.
+ * The resources of a pod's containers, which can change while they run. The spec asks for them, the kubelet grants them if
+ * the node has room, and the runtime applies them.
+ * Source: pkg/kubelet/allocation, kuberuntime_manager.go (`doPodResizeAction`), 1.36.4; golden/story/scenarios/resize.json.
  */
-import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../api/core-v1.ts';
-import type { LinuxContainerResources } from '../api/cri-v1.ts';
-import { type DeepReadonly, deepEqual } from '../api/object.ts';
+import type { Container, Pod, PodCondition, PodStatus } from '../api/core-v1.ts';
+import { type DeepReadonly, deepCopy, deepEqual } from '../api/object.ts';
+import { wholePodTotals } from '../api/pod-totals.ts';
 import { rfc3339 } from '../sim/time.ts';
+import { shortage } from './admission.ts';
 import { resourcesOf } from './container-config.ts';
-import { containersNamed, readySandbox } from './status.ts';
+import { statusOf } from './full-status.ts';
+import type { PodWorker } from './pod-worker.ts';
+import { containersOf, newestOf } from './restart-rules.ts';
+import { observed, type RuntimeStatus, readySandbox } from './status.ts';
 import type { WorkerContext } from './worker-context.ts';
 
+type Spec = DeepReadonly<Container>;
 type Resources = NonNullable<Container['resources']>;
+/** By the container's name. */
+type Shares = Readonly<Record<string, DeepReadonly<Resources>>>;
 
-/** The running containers whose resources differ from what their Pod asks for. */
-export const outgrown = (
-  pod: DeepReadonly<Pod>,
-  reported: readonly DeepReadonly<ContainerStatus>[] = [],
-): DeepReadonly<Container>[] =>
-  pod.spec.containers.filter(({ name, resources }) => {
-    const status = reported.find((each) => each.name === name);
-    return (
-      status?.state?.running && status.resources && !deepEqual(plain(status.resources), plain(resources))
+/** What each resource sets in a cgroup: the limit, then the request. */
+const settings = { memory: ['memoryLimitInBytes'], cpu: ['cpuQuota', 'cpuShares'] } as const;
+
+export class Allocation {
+  readonly #context: WorkerContext;
+  readonly #worker: PodWorker;
+  #granted: Shares;
+  #applied: Shares;
+  #pending: PodCondition | undefined;
+  #inProgress: PodCondition | undefined;
+
+  constructor(context: WorkerContext, worker: PodWorker) {
+    this.#context = context;
+    this.#worker = worker;
+    this.#granted = sharesOf(worker.pod, worker.pod.status);
+    this.#applied = this.#granted;
+  }
+
+  get pod(): DeepReadonly<Pod> {
+    return withShares(this.#worker.pod, this.#granted);
+  }
+
+  get conditions(): PodCondition[] {
+    return [this.#pending ?? [], this.#inProgress ?? []].flat();
+  }
+
+  /** Whether a resize that had to wait fits by now. */
+  get canGoOn(): boolean {
+    return this.#pending !== undefined && !shortage(this.#context, this.#worker.pod);
+  }
+
+  /** Finishes a resize that has been applied, and decides about a new one. */
+  update(): void {
+    const { pod } = this.#worker;
+    if (this.#inProgress && this.#applied === this.#granted) {
+      this.#inProgress = undefined;
+      this.#record(this.pod, 'ResizeCompleted', 'completed');
+    }
+    const asked = sharesOf(pod);
+    const waiting = this.#pending;
+    this.#pending = undefined;
+    if (deepEqual(asked, this.#granted)) return;
+    const time = rfc3339(this.#context.sim.now);
+    const condition = { ...observed(pod), status: 'True', lastProbeTime: time, lastTransitionTime: time };
+    const message = shortage(this.#context, pod)?.message;
+    if (!message) {
+      this.#granted = asked;
+      this.#inProgress = { type: 'PodResizeInProgress', ...condition };
+      this.#record(pod, 'ResizeStarted', 'started');
+    } else if (waiting?.observedGeneration === pod.metadata.generation) {
+      this.#pending = waiting;
+    } else {
+      this.#pending = { type: 'PodResizePending', ...condition, reason: 'Deferred', message };
+      this.#record(pod, 'ResizeDeferred', 'Deferred', message);
+    }
+  }
+
+  /** The containers whose `resizePolicy` asks for a restart. */
+  needRestart(): string[] {
+    return containersOf(this.pod).flatMap(({ name, resizePolicy = [] }) =>
+      resizePolicy.some(
+        ({ resourceName, restartPolicy }) =>
+          restartPolicy === 'RestartContainer' && this.#differs(name, resourceName),
+      )
+        ? name
+        : [],
     );
-  });
+  }
 
-const plain = ({ requests = {}, limits = {} }: DeepReadonly<Resources> = {}): unknown => ({
-  requests,
-  limits,
-});
+  /** What grows, grows from the outside in: the pod's cgroup first. Returns whether there was anything to do. */
+  async actuate(runtime: RuntimeStatus, starting: readonly Spec[]): Promise<boolean> {
+    if (this.#applied === this.#granted) return false;
+    const { cri } = this.#context;
+    const { pod } = this;
+    const podSandboxId = readySandbox(runtime)?.id;
+    const wanted = resourcesOf(pod, undefined);
+    let resources = resourcesOf(withShares(pod, this.#applied), undefined);
+    for (const resource of ['memory', 'cpu'] as const) {
+      const updateSandbox = async (direction: 1 | -1): Promise<void> => {
+        for (const key of settings[resource]) {
+          if (
+            !podSandboxId ||
+            Math.sign(Number(wanted[key] ?? 0) - Number(resources[key] ?? 0)) !== direction
+          )
+            continue;
+          resources = { ...resources, [key]: wanted[key] };
+          await cri.call('UpdatePodSandboxResources', { podSandboxId, overhead: {}, resources });
+        }
+      };
+      await updateSandbox(1);
+      for (const container of containersOf(pod)) {
+        const { id: containerId = '', state } = newestOf(runtime, container) ?? {};
+        const stays = state === 'CONTAINER_RUNNING' && !starting.some(({ name }) => name === container.name);
+        if (stays && this.#differs(container.name, resource))
+          await cri.call('UpdateContainerResources', { containerId, linux: resourcesOf(pod, container) });
+      }
+      await updateSandbox(-1);
+    }
+    this.#applied = this.#granted;
+    this.#worker.update('sync');
+    return true;
+  }
 
-/** The pod with the resources that its containers had when they were reported last. */
-export const asReported = (
-  pod: DeepReadonly<Pod>,
-  { containerStatuses = [] }: DeepReadonly<PodStatus>,
-): DeepReadonly<Pod> => ({
-  ...pod,
-  spec: {
-    ...pod.spec,
-    containers: pod.spec.containers.map((container) => {
-      const resources = containerStatuses.find(({ name }) => name === container.name)?.resources;
-      return { ...container, ...(resources && { resources }) };
-    }),
-  },
-});
+  /** Running containers are reported with the resources that they really have. */
+  amend(status: PodStatus): void {
+    const { pod } = this;
+    for (const { name, resources = {} } of containersOf(pod)) {
+      const container = statusOf(status, name);
+      if (!container?.containerID) continue;
+      if (resources.requests) container.allocatedResources = { ...resources.requests };
+      container.resources = deepCopy<Resources>(
+        (container.state?.running && this.#applied[name]) || resources,
+      );
+    }
+    const { requests } = totals(pod);
+    if (requests) status.allocatedResources = requests;
+    status.resources = totals(withShares(pod, this.#applied));
+  }
 
-export const inProgress = ({ sim }: WorkerContext, { metadata }: DeepReadonly<Pod>): PodCondition => ({
-  type: 'PodResizeInProgress',
-  ...(metadata.generation !== undefined && { observedGeneration: metadata.generation }),
-  status: 'True',
-  lastProbeTime: rfc3339(sim.now),
-  lastTransitionTime: rfc3339(sim.now),
-});
+  #differs(container: string, resource: string): boolean {
+    return (['limits', 'requests'] as const).some(
+      (kind) => this.#applied[container]?.[kind]?.[resource] !== this.#granted[container]?.[kind]?.[resource],
+    );
+  }
 
-/** `ResizeStarted` or `ResizeCompleted`, with what the containers get. */
-export function recordResize(
-  { events }: WorkerContext,
-  pod: DeepReadonly<Pod>,
-  what: 'started' | 'completed',
-): void {
-  const sorted = (map: Readonly<Record<string, string>> = {}): object =>
-    Object.fromEntries(Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1)));
-  const containers = pod.spec.containers.map(({ name, resources }) => ({
-    name,
-    resources: {
-      ...(resources?.limits && { limits: sorted(resources.limits) }),
-      ...(resources?.requests && { requests: sorted(resources.requests) }),
-    },
-  }));
-  const asked = JSON.stringify({ containers, generation: pod.metadata.generation });
-  events.record(
-    pod,
-    'Normal',
-    what === 'started' ? 'ResizeStarted' : 'ResizeCompleted',
-    `Pod resize ${what}: ${asked}`,
-  );
+  #record(pod: DeepReadonly<Pod>, reason: string, what: string, error?: string): void {
+    const [initContainers, containers] = [pod.spec.initContainers, pod.spec.containers].map((list) =>
+      list?.map(({ name, resources = {} }) => ({ name, resources: inOrder(resources) })),
+    );
+    const summary = JSON.stringify({
+      initContainers,
+      containers,
+      generation: pod.metadata.generation,
+      error,
+    });
+    this.#context.events.record(pod, error ? 'Warning' : 'Normal', reason, `Pod resize ${what}: ${summary}`);
+  }
 }
 
-/** What grows, grows from the outside in: the Pod's cgroup first. What shrinks goes the other way. */
-export async function resize(
-  { cri, pleg }: WorkerContext,
-  pod: DeepReadonly<Pod>,
-  containers: readonly DeepReadonly<Container>[],
-  before: LinuxContainerResources,
-): Promise<void> {
-  const runtime = pleg.status(pod.metadata.uid ?? '');
-  const podSandboxId = readySandbox(runtime)?.id ?? '';
-  const whole = resourcesOf(pod, undefined);
-  const updateSandbox = (resources: LinuxContainerResources) =>
-    cri.call('UpdatePodSandboxResources', { podSandboxId, overhead: {}, resources });
-  const updateContainers = async (): Promise<void> => {
-    for (const container of containers) {
-      const containerId = containersNamed(runtime, container.name).at(-1)?.id ?? '';
-      await cri.call('UpdateContainerResources', { containerId, linux: resourcesOf(pod, container) });
-    }
+/** What the status says, or else the spec. */
+const sharesOf = (pod: DeepReadonly<Pod>, status: DeepReadonly<PodStatus> = {}): Shares =>
+  Object.fromEntries(
+    containersOf(pod).map(({ name, resources = {} }) => [
+      name,
+      statusOf(status, name)?.resources ?? resources,
+    ]),
+  );
+
+function withShares(pod: DeepReadonly<Pod>, shares: Shares): DeepReadonly<Pod> {
+  const { initContainers, containers } = pod.spec;
+  const change = (container: Spec): Spec => ({ ...container, resources: shares[container.name] ?? {} });
+  return {
+    ...pod,
+    spec: {
+      ...pod.spec,
+      ...(initContainers && { initContainers: initContainers.map(change) }),
+      containers: containers.map(change),
+    },
   };
-  const grows = Number(whole.cpuShares) >= Number(before.cpuShares);
-  if (!grows) await updateContainers();
-  // Limits first, then requests.
-  await updateSandbox({ ...whole, ...(before.cpuShares && { cpuShares: before.cpuShares }) });
-  await updateSandbox(whole);
-  if (grows) await updateContainers();
+}
+
+const totals = ({ spec }: DeepReadonly<Pod>): Resources =>
+  inOrder({ limits: wholePodTotals(spec, 'limits'), requests: wholePodTotals(spec, 'requests') });
+
+/** As Go writes them: sorted, and without empty lists. */
+function inOrder(resources: DeepReadonly<Resources>): Resources {
+  const result: Resources = {};
+  for (const kind of ['limits', 'requests'] as const) {
+    const entries = Object.entries(resources[kind] ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+    if (entries.length > 0) result[kind] = Object.fromEntries(entries);
+  }
+  return result;
 }

@@ -5,6 +5,13 @@
 import type { Container, Pod } from '../api/core-v1.ts';
 import type { Image } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { StartError } from './start-error.ts';
+
+/** Throws a StartError if the container may not run. */
+export function refuseRoot(...container: Parameters<typeof rootObjection>): void {
+  const objection = rootObjection(...container);
+  if (objection) throw new StartError('CreateContainerConfigError', objection);
+}
 
 /** Why the container may not run, or undefined. */
 export function rootObjection(

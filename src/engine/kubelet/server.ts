@@ -8,8 +8,8 @@ import type { DeepReadonly } from '../api/object.ts';
 import { objectKey } from '../api/object.ts';
 import type { KubeletRequest, KubeletServer } from '../api/pod-streams.ts';
 import { readLog } from './container-logs.ts';
+import { statusOf } from './full-status.ts';
 import { writePodFiles } from './pod-files.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { portForwarder } from './port-forward.ts';
 import { resourceMetrics } from './resource-metrics.ts';
 import type { WorkerContext } from './worker-context.ts';
@@ -17,16 +17,15 @@ import type { WorkerContext } from './worker-context.ts';
 type Answer = ReturnType<KubeletServer>;
 
 /** What programs in containers do for a request belongs to the step in which containers are started. */
-export const serve = (
-  context: WorkerContext,
-  workers: Iterable<PodWorker>,
-  request: KubeletRequest,
-): Answer => context.sim.inStep(21, () => answer(context, workers, request));
+export const serve = (context: WorkerContext, request: KubeletRequest): Answer =>
+  context.sim.inStep(21, () => answer(context, request));
 
-async function answer(context: WorkerContext, workers: Iterable<PodWorker>, request: KubeletRequest): Answer {
+async function answer(context: WorkerContext, request: KubeletRequest): Answer {
+  if (context.cri.refusal && !request.path.startsWith('/containerLogs/'))
+    return { status: 500, body: String(context.cri.refusal) };
   if (request.path === '/metrics/resource') return { status: 200, body: await resourceMetrics(context) };
   const [, action = '', namespace = '', name = '', container = ''] = request.path.split('/');
-  const worker = [...workers].find(({ pod }) => objectKey(pod) === `${namespace}/${name}`);
+  const worker = [...context.workers.values()].find(({ pod }) => objectKey(pod) === `${namespace}/${name}`);
   if (!worker) return { status: 404, body: `pod "${name}" not found` };
   if (action === 'portForward') return { status: 200, body: portForwarder(context, worker.pod) };
   const status = context.statuses.get(worker.pod);
@@ -66,37 +65,30 @@ async function stream(
 }
 
 async function containerLogs(
-  { sim, cri, name: kubelet }: WorkerContext,
+  context: WorkerContext,
   status: DeepReadonly<PodStatus>,
   pod: string,
   container: string,
   { query }: KubeletRequest,
 ): Answer {
+  const { sim, cri, nodeName } = context;
   const found = containerWithLog(statusOf(status, container), pod, container, query.previous === 'true');
   if ('refusal' in found) return { status: 400, body: found.refusal };
   try {
     const { status: ofRuntime } = await cri.call('ContainerStatus', { containerId: found.id });
     const isRunning = async (): Promise<boolean> =>
-      (await cri.poll('ContainerStatus', { containerId: found.id })).status.state === 'CONTAINER_RUNNING';
+      !context.isStopped &&
+      (await context.options.runtime.ListContainers({})).containers.some(
+        ({ id, state }) => id === found.id && state === 'CONTAINER_RUNNING',
+      );
     await cri.poll('ReopenContainerLog', { containerId: found.id });
-    return { status: 200, body: readLog(sim, kubelet.slice(8), ofRuntime.logPath, query, isRunning) };
+    return { status: 200, body: readLog(sim, nodeName, ofRuntime.logPath, query, isRunning) };
   } catch (error) {
     if (!(error instanceof CriError)) throw error;
-    return { status: 500, body: String(error) };
+    const body = `unable to retrieve container logs for containerd://${found.id}`;
+    return { status: query.follow === 'true' ? 400 : 200, body };
   }
 }
-
-const statusOf = (
-  {
-    containerStatuses = [],
-    initContainerStatuses = [],
-    ephemeralContainerStatuses = [],
-  }: DeepReadonly<PodStatus>,
-  name: string,
-): DeepReadonly<ContainerStatus> | undefined =>
-  [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
-    (status) => status.name === name,
-  );
 
 const idOf = (containerID = ''): string => containerID.replace('containerd://', '');
 

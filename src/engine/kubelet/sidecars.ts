@@ -1,21 +1,19 @@
-/** Sidecars end when the containers that they're there for have. Loads for the first Pod with init containers. */
+/** A sidecar is an init container that keeps running. Source: pkg/kubelet/kuberuntime/kuberuntime_termination_order.go. */
 import type { Container, Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
-import { isSidecar } from './init-containers.ts';
-import { killPod } from './kill-pod.ts';
-import { containersNamed, shouldRestart } from './status.ts';
-import type { WorkerContext } from './worker-context.ts';
 
-/** Kills what's left of the pod if its containers have done their work for good. Returns whether it did. */
-export async function stopSidecars(context: WorkerContext, pod: DeepReadonly<Pod>): Promise<boolean> {
-  const runtime = context.pleg.status(pod.metadata.uid ?? '');
-  const newest = (container: DeepReadonly<Container>) => containersNamed(runtime, container.name).at(-1);
-  const over = pod.spec.containers.every((container) => {
-    const { state, exitCode = 0 } = newest(container) ?? {};
-    return state === 'CONTAINER_EXITED' && !shouldRestart(pod, container, exitCode);
-  });
-  const sidecars = (pod.spec.initContainers ?? []).filter(isSidecar);
-  if (!over || !sidecars.some((container) => newest(container)?.state === 'CONTAINER_RUNNING')) return false;
-  await killPod(context, pod, pod.spec.terminationGracePeriodSeconds ?? 30);
-  return true;
+/** Only for init containers. */
+export const isSidecar = ({ restartPolicy }: DeepReadonly<Container>): boolean => restartPolicy === 'Always';
+
+/** The containers that keep running: sidecars, then the others. */
+export const longRunning = ({ spec }: DeepReadonly<Pod>): DeepReadonly<Container>[] => [
+  ...(spec.initContainers ?? []).filter(isSidecar),
+  ...spec.containers,
+];
+
+/** The containers that have to end before this one is stopped. Sidecars were there first and go last. */
+export function stoppedBefore(pod: DeepReadonly<Pod>, name: string): string[] {
+  const names = longRunning(pod).map((container) => container.name);
+  const index = names.indexOf(name);
+  return index >= 0 && index < names.length - pod.spec.containers.length ? names.slice(index + 1) : [];
 }

@@ -1,25 +1,102 @@
-/** What the kubelet says of a container that doesn't start. Loads for the first one. */
-import type { Pod } from '../api/core-v1.ts';
+/** Why a pod's containers don't start, and when the kubelet tries again. Source: pkg/kubelet/{reason_cache,pod_workers}.go. */
+import type { Container } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
-import type { DeepReadonly } from '../api/object.ts';
-import type { EventRecorder } from './events.ts';
+import { type DeepReadonly, objectKey } from '../api/object.ts';
+import type { Cancel } from '../sim/simulation.ts';
+import { micros, seconds } from '../sim/time.ts';
+import { type CrashBackOff, waitAfterCrash } from './crash-back-off.ts';
+import type { PodWorker } from './pod-worker.ts';
 import { StartError } from './start-error.ts';
-import type { WaitingReason } from './status.ts';
+import type { RuntimeStatus } from './status.ts';
+import type { WorkerContext } from './worker-context.ts';
 
-/** Notes why, and tells it by an Event. Faults of the engine pass. */
-export function startFailure(
-  error: unknown,
-  reasons: Map<string, WaitingReason>,
-  events: EventRecorder,
-  pod: DeepReadonly<Pod>,
-  container: string,
-): unknown {
-  if (!(error instanceof StartError || error instanceof CriError)) return error;
-  const failure = error instanceof StartError ? error : new StartError('RunContainerError', error.message);
-  const { reason, message } = failure;
-  reasons.set(container, { reason, message });
-  const told = ['CreateContainerConfigError', 'RunContainerError'].includes(reason) ? message : reason;
-  if (reason !== 'CrashLoopBackOff' && reason !== 'PostStartHookError')
-    events.record(pod, 'Warning', 'Failed', `Error: ${told}`, container);
-  return failure;
+/** A failed sync is repeated after 10 s, or when a back-off ends, but within a minute. Chance adds up to half of that. */
+const RETRY_MICROS = seconds(10);
+const RETRY_MICROS_MAX = seconds(60);
+/** The sync loop looks once a second for pods that are due. */
+const TICK_MICROS = seconds(1);
+
+/** What an error of the runtime is called, by the step that the start had reached. */
+const reasonsByStep: Readonly<Record<number, string>> = {
+  19: 'ImageInspectError',
+  20: 'CreateContainerError',
+};
+
+export class StartFailures {
+  /** The error of each container's last start, by its name. */
+  readonly reasons: Map<string, StartError> = new Map();
+  readonly #context: WorkerContext;
+  readonly #worker: PodWorker;
+  readonly #backOff: CrashBackOff = new Map();
+  readonly #ofThisSync: StartError[] = [];
+
+  constructor(context: WorkerContext, worker: PodWorker) {
+    this.#context = context;
+    this.#worker = worker;
+  }
+
+  /** Throws a StartError if the container has to wait. */
+  beforeStart(container: DeepReadonly<Container>, runtime: RuntimeStatus): void {
+    this.reasons.delete(container.name);
+    waitAfterCrash(this.#context, this.#worker.pod, container, runtime, this.#backOff);
+  }
+
+  /** Notes why, and says it in an Event. Faults of the engine pass. */
+  startFailed({ name }: DeepReadonly<Container>, error: unknown): void {
+    if (!(error instanceof StartError || error instanceof CriError)) throw error;
+    const { sim, events } = this.#context;
+    const failure =
+      error instanceof StartError
+        ? error
+        : new StartError(reasonsByStep[sim.step ?? 0] ?? 'RunContainerError', error.message);
+    const { reason, message } = failure;
+    this.reasons.set(name, failure);
+    this.#ofThisSync.push(failure);
+    if (reason !== 'CrashLoopBackOff' && reason !== 'PostStartHookError')
+      events.record(
+        this.#worker.pod,
+        'Warning',
+        'Failed',
+        `Error: ${reason.includes('Image') ? reason : message}`,
+        name,
+      );
+  }
+
+  sandboxFailed(error: unknown): void {
+    const { pod, terminating } = this.#worker;
+    if (error instanceof CriError && !terminating)
+      this.#context.events.record(
+        pod,
+        'Warning',
+        'FailedCreatePodSandBox',
+        `Failed to create pod sandbox: ${error}`,
+      );
+  }
+
+  /** Of several failures, the back-off that ends first decides when the pod is synced again. */
+  throwIfAny(): void {
+    const end = ({ until }: StartError): number => until ?? Number.MAX_SAFE_INTEGER;
+    const [first] = this.#ofThisSync.splice(0).sort((a, b) => end(a) - end(b));
+    if (first) throw first;
+  }
+
+  /** Plans the next sync. */
+  syncFailed(error: unknown): Cancel {
+    if (!(error instanceof StartError || error instanceof CriError)) throw error;
+    const { sim, emit, random, updates, name } = this.#context;
+    const { pod, uid } = this.#worker;
+    const cause = emit('sync.finished', {
+      pod: objectKey(pod),
+      error: error instanceof StartError ? `${error.reason}: ${error.message}` : String(error),
+    });
+    const until = error instanceof StartError ? error.until : undefined;
+    const wait = until ? Math.min(Math.max(until - sim.now, 0), RETRY_MICROS_MAX) : RETRY_MICROS;
+    const due = sim.now + wait + random.below(Math.floor(wait / 2) + 1);
+    return sim.after(micros(Math.ceil(due / TICK_MICROS) * TICK_MICROS - sim.now), () =>
+      sim.spawn(`${name} retry`, async () => {
+        sim.cause = cause;
+        updates.send({ operation: 'SYNC', uid });
+      }),
+    );
+  }
 }

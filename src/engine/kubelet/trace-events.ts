@@ -1,5 +1,7 @@
 /** The trace events of a kubelet, and of its calls to the container runtime. */
 export interface KubeletEvents {
+  /** It was stopped before, and remembers nothing. */
+  'kubelet.started': { readonly node: string };
   'kubelet.pod': {
     readonly pod: string;
     readonly operation: 'ADD' | 'UPDATE' | 'RECONCILE' | 'DELETE' | 'REMOVE' | 'SYNC';
@@ -16,6 +18,8 @@ export interface KubeletEvents {
     readonly result: 'success' | 'failure' | 'unknown';
     readonly output: string;
   };
+  /** One check, of all containers or only those of `pod`. `changed` is the number of Pods with news. */
+  'pleg.checked': { readonly pod?: string; readonly changed: number; readonly error?: string };
   'pleg.event': { readonly pod: string; readonly type: string; readonly container: string };
   'status.generated': { readonly pod: string; readonly version: number; readonly status: unknown };
   'cri.called': {

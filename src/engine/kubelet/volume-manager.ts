@@ -3,129 +3,87 @@
  * between a pod's arrival and its sandbox is spent here. A projected service account token is asked of the API.
  * Source: pkg/kubelet/volumemanager, pkg/volume/projected, 1.36.4; times from golden/story/timings.json.
  */
-import type { ApiClient } from '../api/client.ts';
-import type { Pod, Volume } from '../api/core-v1.ts';
+import type { Pod, ServiceAccountTokenProjection, Volume } from '../api/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../api/object.ts';
-import { StatusError } from '../api/status.ts';
-import type { Simulation } from '../sim/simulation.ts';
-import { type Micros, micros, millis, seconds } from '../sim/time.ts';
-import type { Emit, Trace } from '../trace/trace.ts';
-import type { EventRecorder } from './events.ts';
+import { millis } from '../sim/time.ts';
+import type { WorkerContext } from './worker-context.ts';
 
 /** p50, uncached: 240 ms from SyncLoop ADD to the token request, 105 ms from there to RunPodSandbox. */
 const RECONCILE_MICROS = millis(236);
 const MOUNT_MICROS = millis(5);
 const NOTICE_MICROS = millis(94);
-/** So often syncPod looks whether it has to wait on (`podAttachAndMountRetryInterval`). */
-const POLL_MICROS = millis(300);
-const RETRY_MICROS = millis(500);
-const RETRY_MICROS_MAX = seconds(122);
 
 interface TokenRequest extends KubeObject {
   readonly status: { readonly token: string };
 }
 
 export class VolumeManager {
-  readonly #sim: Simulation;
-  readonly #client: ApiClient;
-  readonly #events: EventRecorder;
-  readonly #emit: Emit;
-  readonly #nodeName: string;
-  readonly #mounted = new Set<string>();
-  /** The service account token of each pod, by its uid. */
-  readonly tokens: Map<string, string> = new Map();
+  /** The names of each pod's mounted volumes, by its uid. */
+  readonly mounted: Map<string, Set<string>> = new Map();
+  /** The token in each pod's `kube-api-access` volume, and when it was issued. */
+  readonly tokens: Map<string, { readonly token: string; readonly at: number }> = new Map();
+  readonly #context: WorkerContext;
 
-  constructor(sim: Simulation, trace: Trace, client: ApiClient, events: EventRecorder, nodeName: string) {
-    this.#sim = sim;
-    this.#client = client;
-    this.#events = events;
-    this.#nodeName = nodeName;
-    this.#emit = trace.emitter(`kubelet/${nodeName}`);
+  constructor(context: WorkerContext) {
+    this.#context = context;
   }
 
-  /** Returns when every volume is mounted, or when `abandoned` says that nobody wants them any more. */
+  /** Returns when every volume that a container uses is mounted, or when nobody wants them any more. */
   async waitForMounts(pod: DeepReadonly<Pod>, abandoned: () => boolean): Promise<void> {
-    const uid = pod.metadata.uid ?? '';
-    if (this.#mounted.has(uid)) return;
-    const volumes = pod.spec.volumes ?? [];
-    if (volumes.length > 0) await this.#sim.sleep(RECONCILE_MICROS);
-    for (const volume of volumes) {
-      // region: retry
-      for (
-        let wait: Micros = RETRY_MICROS;
-        !abandoned();
-        wait = micros(Math.min(wait * 2, RETRY_MICROS_MAX))
-      ) {
-        const why = await this.#setUp(pod, volume);
-        if (why === undefined) break;
-        this.#events.record(
-          pod,
-          'Warning',
-          'FailedMount',
-          `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`,
-        );
-        for (let left = wait; left > 0 && !abandoned(); left = micros(left - POLL_MICROS))
-          await this.#sim.sleep(micros(Math.min(left, POLL_MICROS)));
-      }
-      // endregion
-    }
-    if (abandoned()) return;
-    if (volumes.length > 0) await this.#sim.sleep(NOTICE_MICROS);
-    this.#mounted.add(uid);
-  }
-
-  unmount(pod: DeepReadonly<Pod>): void {
-    this.#mounted.delete(pod.metadata.uid ?? '');
-    this.tokens.delete(pod.metadata.uid ?? '');
-    this.#emit('volume.unmounted', { pod: objectKey(pod) }, { aside: true });
-  }
-
-  /** Returns why it failed, or undefined. */
-  async #setUp(pod: DeepReadonly<Pod>, volume: DeepReadonly<Volume>): Promise<string | undefined> {
-    const plain = volume.name.startsWith('kube-api-access-');
-    const plugins = plain ? undefined : await this.#sim.load(() => import('./volume-plugins.ts'));
-    if (plugins && !plugins.isUsed(pod, volume)) return undefined;
-    const uid = pod.metadata.uid ?? '';
-    try {
-      for (const { serviceAccountToken } of volume.projected?.sources ?? [])
-        if (serviceAccountToken)
-          this.tokens.set(uid, await this.#requestToken(pod, serviceAccountToken.expirationSeconds ?? 3600));
-    } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      return error.message;
-    }
-    const why = await plugins?.setUpVolume(
-      {
-        sim: this.#sim,
-        client: this.#client,
-        nodeName: this.#nodeName,
-        token: this.tokens.get(uid) ?? '',
-        isMounted: () => this.#mounted.has(uid),
-      },
-      pod,
-      volume,
+    const { sim } = this.#context;
+    const { uid = '' } = pod.metadata;
+    const mounted = this.mounted.get(uid) ?? new Set();
+    this.mounted.set(uid, mounted);
+    const { volumes = [], initContainers = [], containers, ephemeralContainers = [] } = pod.spec;
+    const used = [...initContainers, ...containers, ...ephemeralContainers].flatMap(
+      ({ volumeMounts = [], volumeDevices = [] }) =>
+        [...volumeMounts, ...volumeDevices].map(({ name }) => name),
     );
-    if (why !== undefined) return why;
-    await this.#sim.sleep(MOUNT_MICROS);
-    const plugin = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
-    this.#emit('volume.mounted', {
-      pod: objectKey(pod),
-      volume: volume.name,
-      plugin: `kubernetes.io/${plugin}`,
-    });
-    return undefined;
+    const missing = () => volumes.filter(({ name }) => used.includes(name) && !mounted.has(name));
+    if (missing().length === 0) return;
+    await sim.sleep(RECONCILE_MICROS);
+    const tryAll = async (): Promise<boolean> => {
+      for (const volume of missing()) if (!abandoned()) await this.#mount(pod, volume, mounted);
+      return abandoned() || missing().length === 0;
+    };
+    if (!(await tryAll()))
+      await (await sim.load(() => import('./mount-retries.ts'))).retry(sim, tryAll, abandoned);
+    if (!abandoned()) await sim.sleep(NOTICE_MICROS);
   }
 
-  async #requestToken(pod: DeepReadonly<Pod>, expirationSeconds: number): Promise<string> {
+  async #mount(pod: DeepReadonly<Pod>, volume: DeepReadonly<Volume>, mounted: Set<string>): Promise<void> {
+    const { sim, emit } = this.#context;
+    const plugins = () => sim.load(() => import('./volume-plugins.ts'));
+    // This volume's files are written when a program can read them (pod-files.ts).
+    const token =
+      volume.name.startsWith('kube-api-access-') && volume.projected?.sources?.[0]?.serviceAccountToken;
+    try {
+      if (token)
+        this.tokens.set(pod.metadata.uid ?? '', { token: await this.requestToken(pod, token), at: sim.now });
+      else await (await plugins()).setUpVolume(this.#context, pod, volume);
+    } catch (error) {
+      return (await plugins()).mountFailed(this.#context, pod, volume, error);
+    }
+    await sim.sleep(MOUNT_MICROS);
+    mounted.add(volume.name);
+    const plugin = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
+    emit('volume.mounted', { pod: objectKey(pod), volume: volume.name, plugin: `kubernetes.io/${plugin}` });
+  }
+
+  /** Rejects with a StatusError. */
+  async requestToken(
+    pod: DeepReadonly<Pod>,
+    { audience, expirationSeconds }: DeepReadonly<ServiceAccountTokenProjection>,
+  ): Promise<string> {
     const { namespace, name, uid } = pod.metadata;
-    const { status } = await this.#client.create<TokenRequest>(
+    const { status } = await this.#context.client.create<TokenRequest>(
       `/api/v1/namespaces/${namespace}/serviceaccounts/${pod.spec.serviceAccountName}/token`,
       {
         kind: 'TokenRequest',
         apiVersion: 'authentication.k8s.io/v1',
         metadata: {},
         spec: {
-          audiences: null,
+          audiences: audience ? [audience] : null,
           expirationSeconds,
           boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name, uid },
         },

@@ -3,7 +3,6 @@
  * token. Source: pkg/volume/{configmap,secret,projected,downwardapi,emptydir,hostpath,csi,util/atomic_writer.go}, 1.36.4.
  */
 import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
-import type { ApiClient } from '../api/client.ts';
 import type {
   ConfigMap,
   KeyToPath,
@@ -33,57 +32,48 @@ import type { Simulation } from '../sim/simulation.ts';
 import { micros, rfc3339Micro, seconds } from '../sim/time.ts';
 import { volumePath } from './container-config.ts';
 import { fieldValue, resourceValue } from './field-references.ts';
-
-export interface MountContext {
-  readonly sim: Simulation;
-  readonly client: ApiClient;
-  readonly nodeName: string;
-  /** Whether the Pod still uses its volumes. */
-  isMounted(): boolean;
-  /** The token that the API server has given for the Pod. */
-  readonly token: string;
-}
+import type { WorkerContext } from './worker-context.ts';
 
 /** A volume can't be mounted. The message is the kubelet's. */
 class MountError extends Error {}
 
-/** Whether a container of the Pod uses the volume. The kubelet leaves out the others. */
-export const isUsed = ({ spec }: DeepReadonly<Pod>, { name }: DeepReadonly<Volume>): boolean =>
-  [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])].some(
-    ({ volumeMounts = [], volumeDevices = [] }) =>
-      [...volumeMounts, ...volumeDevices].some((mount) => mount.name === name),
-  );
-
-/** Returns why it failed, or undefined. */
+/** What's in the volume from before a restart of the kubelet stays. Rejects with an error for `mountFailed`. */
 export async function setUpVolume(
-  context: MountContext,
+  context: WorkerContext,
   pod: DeepReadonly<Pod>,
   volume: DeepReadonly<Volume>,
-): Promise<string | undefined> {
+): Promise<void> {
   const disk = diskOf(context.sim, context.nodeName);
   const path = volumePath(pod, volume.name);
-  try {
-    if (volume.hostPath) checkHostPath(disk, volume.hostPath.path, volume.hostPath.type ?? '');
-    else if (volume.persistentVolumeClaim)
-      place(disk, path, await claimed(context, disk, pod, volume.persistentVolumeClaim.claimName));
-    else {
-      const sources = sourcesOf(volume);
-      if (sources) await project(context, pod, makeDirectories(disk, path), sources);
-      else place(disk, path, directory([], 0o777));
-    }
-    const { fsGroup } = pod.spec.securityContext ?? {};
-    if (fsGroup !== undefined && !volume.hostPath) own(find(disk, path).node, fsGroup);
-  } catch (error) {
-    if (error instanceof MountError) return error.message;
-    if (!(error instanceof StatusError)) throw error;
-    // The kubelet's own caches of ConfigMaps and Secrets say it this way.
-    return error.message.replace(/^(configmap|secret)s (".*" not found)$/, '$1 $2');
-  }
-  return undefined;
+  if (volume.hostPath) return checkHostPath(disk, volume.hostPath.path, volume.hostPath.type ?? '');
+  const sources = sourcesOf(volume);
+  if (sources) await project(context, pod, makeDirectories(disk, path), sources);
+  else if (volume.persistentVolumeClaim)
+    place(disk, path, await claimed(context, disk, pod, volume.persistentVolumeClaim.claimName));
+  else if (!nodeAt(disk, path)) place(disk, path, directory([], 0o777));
+  own(find(disk, path).node, pod.spec.securityContext?.fsGroup);
 }
 
+/** Says why in an Event. Faults of the engine pass. */
+export function mountFailed(
+  { events }: WorkerContext,
+  pod: DeepReadonly<Pod>,
+  { name }: DeepReadonly<Volume>,
+  error: unknown,
+): void {
+  if (!(error instanceof MountError || error instanceof StatusError)) throw error;
+  // The kubelet's own caches of ConfigMaps and Secrets say it this way.
+  const why = error.message.replace(/^(configmap|secret)s (".*" not found)$/, '$1 $2');
+  events.record(pod, 'Warning', 'FailedMount', `MountVolume.SetUp failed for volume "${name}" : ${why}`);
+}
+
+/** A token is replaced after 80 percent of its time, or after a day. */
+export const isOld = (age: number, expirationSeconds = 3_600): boolean =>
+  age > seconds(Math.min(expirationSeconds * 0.8, 86_400));
+
 /** Gives a volume's files to the Pod's `fsGroup`. Source: pkg/volume/volume_linux.go, `SetVolumeOwnership`. */
-function own(node: FileNode, group: number): void {
+function own(node: FileNode, group: number | undefined): void {
+  if (group === undefined) return;
   node.gid = group;
   if (node.kind === 'file') node.mode |= 0o440;
   if (node.kind !== 'directory') return;
@@ -94,6 +84,7 @@ function own(node: FileNode, group: number): void {
 interface Source {
   readonly projection: DeepReadonly<VolumeProjection>;
   readonly mode: number;
+  issued?: { readonly token: string; readonly at: number };
 }
 
 /** A ConfigMap, a Secret and the downward API are volumes of their own, or parts of a projected one. */
@@ -117,13 +108,14 @@ function sourcesOf({
 type Files = Map<string, FileNode>;
 
 async function filesOf(
-  context: MountContext,
+  context: WorkerContext,
   pod: DeepReadonly<Pod>,
   sources: readonly Source[],
 ): Promise<Files> {
   const files: Files = new Map();
   const namespace = `/api/v1/namespaces/${pod.metadata.namespace}`;
-  for (const { projection, mode } of sources) {
+  for (const source of sources) {
+    const { projection, mode } = source;
     const { configMap, secret, downwardAPI, serviceAccountToken } = projection;
     const add = (path: string, text: string, own = mode): unknown => files.set(path, file(text, own));
     if (configMap) {
@@ -139,11 +131,16 @@ async function filesOf(
       const found = await read<Secret>(context, `${namespace}/secrets/${secret.name}`, secret.optional);
       choose('secret', decoded(found?.data), secret.items, secret.optional === true, add);
     }
-    if (serviceAccountToken) add(serviceAccountToken.path, context.token);
+    if (serviceAccountToken) {
+      const at = context.sim.now;
+      if (!source.issued || isOld(at - source.issued.at, serviceAccountToken.expirationSeconds))
+        source.issued = { token: await context.volumes.requestToken(pod, serviceAccountToken), at };
+      add(serviceAccountToken.path, source.issued.token);
+    }
     for (const { path, fieldRef, resourceFieldRef, mode: own } of downwardAPI?.items ?? []) {
       const container = pod.spec.containers.find(({ name }) => name === resourceFieldRef?.containerName);
       const text = resourceFieldRef
-        ? resourceValue(container, resourceFieldRef, await nodeOf(context))
+        ? resourceValue(container, resourceFieldRef, context.node as Node)
         : fieldValue(pod, fieldRef?.fieldPath ?? '', { podIP: '', hostIP: '' });
       add(path, text, own);
     }
@@ -151,11 +148,8 @@ async function filesOf(
   return files;
 }
 
-const nodeOf = ({ client, nodeName }: MountContext): Promise<Node> =>
-  client.get<Node>(`/api/v1/nodes/${nodeName}`);
-
 async function read<T extends KubeObject>(
-  { client }: MountContext,
+  { client }: WorkerContext,
   path: string,
   optional: boolean | undefined,
 ): Promise<T | undefined> {
@@ -191,7 +185,11 @@ function choose(
     const text = data[key];
     if (text !== undefined) add(path, text, mode);
     else if (!optional)
-      throw new MountError(`references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${key}`);
+      throw new MountError(
+        kind === 'secret'
+          ? `references non-existent secret key: ${key}`
+          : `configmap references non-existent config key: ${key}`,
+      );
   }
 }
 
@@ -200,7 +198,7 @@ const REFRESH_MICROS = seconds(60);
 
 /** Writes the files, and again whenever they change, as long as the Pod uses them. */
 async function project(
-  context: MountContext,
+  context: WorkerContext,
   pod: DeepReadonly<Pod>,
   target: Directory,
   sources: readonly Source[],
@@ -212,11 +210,13 @@ async function project(
   sim.spawn(`kubelet/${nodeName} volume of ${pod.metadata.name}`, async () => {
     for (;;) {
       await sim.sleep(micros(REFRESH_MICROS + random.below(REFRESH_MICROS / 2)));
-      if (!context.isMounted()) return;
+      const worker = context.workers.get(pod.metadata.uid ?? '');
+      if (context.isStopped || !worker || worker.terminating) return;
       sim.cause = undefined;
       try {
-        const next = await filesOf(context, pod, sources);
+        const next = await filesOf(context, worker.pod, sources);
         if (textsOf(next) !== textsOf(files)) writeAtomically(sim, target, next);
+        own(target, pod.spec.securityContext?.fsGroup);
         files = next;
       } catch (error) {
         // An object that's gone leaves the files as they are.
@@ -263,7 +263,7 @@ function checkHostPath(disk: Directory, path: string, type: string): void {
     );
 }
 
-function nodeAt(disk: Directory, path: string): FileNode | undefined {
+export function nodeAt(disk: Directory, path: string): FileNode | undefined {
   try {
     return find(disk, path).node;
   } catch {
@@ -273,7 +273,7 @@ function nodeAt(disk: Directory, path: string): FileNode | undefined {
 
 /** The files of the volume that a claim is bound to. A volume on a node's own disk is there, any other is elsewhere. */
 async function claimed(
-  { client, sim }: MountContext,
+  { client, sim }: WorkerContext,
   disk: Directory,
   pod: DeepReadonly<Pod>,
   name: string,

@@ -1,4 +1,4 @@
-/** Periodic work that goes on whether or not anything happens: a kubelet renews its Lease every ten seconds. */
+/** Periodic work that goes on whether or not anything happens: a kubelet renews its Lease and checks its containers. */
 import type { TraceEvent } from './events.ts';
 
 export interface IdleWork {
@@ -25,6 +25,7 @@ export function idleWork(events: readonly TraceEvent[]): IdleWork {
   return { stretches, folded };
 }
 
-/** A request that nothing has caused, about the Lease of a node. */
+/** A request that nothing has caused, about the Lease of a node, or a check that finds nothing new. */
 const beginsIdleWork = (event: TraceEvent): boolean =>
-  event.kind === 'request.sent' && event.data.path.includes('/namespaces/kube-node-lease/leases');
+  (event.kind === 'pleg.checked' && event.data.changed === 0) ||
+  (event.kind === 'request.sent' && event.data.path.includes('/namespaces/kube-node-lease/leases'));

@@ -1,0 +1,198 @@
+/**
+ * The status of any pod: with containers that have ended or can't start, init containers, and readiness gates. Pure.
+ * Source: pkg/kubelet/kubelet_pods.go (`convertToAPIContainerStatuses`, `getPhase`) and status/generate.go, 1.36.4.
+ */
+import type {
+  Container,
+  ContainerState,
+  ContainerStatus,
+  Pod,
+  PodCondition,
+  PodStatus,
+} from '../api/core-v1.ts';
+import type * as cri from '../api/cri-v1.ts';
+import { type DeepReadonly, deepCopy } from '../api/object.ts';
+import { type Micros, rfc3339 } from '../sim/time.ts';
+import { closedGates } from './readiness-gates.ts';
+import { containersOf, isDue, mustRestartAll, shouldRestart } from './restart-rules.ts';
+import { isSidecar, longRunning } from './sidecars.ts';
+import type { StartError } from './start-error.ts';
+import {
+  byName,
+  containerStatus,
+  containersNamed,
+  observed,
+  type RuntimeStatus,
+  readiness,
+  timeOf,
+  type Verdict,
+  withTransition,
+} from './status.ts';
+
+type Spec = DeepReadonly<Container>;
+type Lists = 'initContainerStatuses' | 'containerStatuses' | 'ephemeralContainerStatuses';
+
+export interface StatusInput {
+  readonly pod: DeepReadonly<Pod>;
+  readonly runtime: RuntimeStatus;
+  readonly reasons: ReadonlyMap<string, StartError>;
+  readonly previous: DeepReadonly<PodStatus>;
+}
+
+/** Go writes a time that isn't set as null. */
+export const NO_TIMES = { startedAt: null, finishedAt: null } as object;
+
+const RESTARTING_ALL = {
+  reason: 'RestartingAllContainers',
+  message: 'The container is removed because RestartAllContainers in place',
+};
+
+export const isTerminal = (phase: PodStatus['phase']): boolean => phase === 'Succeeded' || phase === 'Failed';
+
+export const isTrue = ({ conditions = [] }: DeepReadonly<PodStatus>, type: string): boolean =>
+  conditions.some((condition) => condition.type === type && condition.status === 'True');
+
+/** The status of a container of any kind. */
+export const statusOf = <S extends { readonly name: string }>(
+  status: { readonly [List in Lists]?: readonly S[] },
+  name: string,
+): S | undefined =>
+  [
+    ...(status.containerStatuses ?? []),
+    ...(status.initContainerStatuses ?? []),
+    ...(status.ephemeralContainerStatuses ?? []),
+  ].find((each) => each.name === name);
+
+export function containerStatuses(input: StatusInput): Pick<PodStatus, Lists> {
+  const { initContainers = [], containers, ephemeralContainers = [] } = input.pod.spec;
+  const init = initContainers.map((container) => {
+    const status = withHistory(container, input);
+    return isSidecar(container) ? status : { ...status, ready: status.state?.terminated?.exitCode === 0 };
+  });
+  const ephemeral = ephemeralContainers.map((container) => {
+    const { started, ...status } = withHistory(container as Spec, input);
+    return { ...status, ready: false };
+  });
+  return {
+    ...(init.length > 0 && { initContainerStatuses: init }),
+    containerStatuses: containers.map((container) => withHistory(container, input)).sort(byName),
+    ...(ephemeral.length > 0 && { ephemeralContainerStatuses: ephemeral.sort(byName) }),
+  };
+}
+
+function withHistory(container: Spec, { pod, runtime, reasons, previous }: StatusInput): ContainerStatus {
+  const [newest, older] = containersNamed(runtime, container.name).reverse();
+  const before = statusOf(previous, container.name);
+  const old = before && deepCopy<ContainerStatus>(before);
+  const status = containerStatus(container, runtime);
+  status.lastState = old?.lastState ?? {};
+  if (newest) {
+    if (newest.state !== 'CONTAINER_RUNNING') status.state = stateOf(newest);
+    if (older) status.lastState = stateOf(older);
+    else if (old?.state?.terminated && old.containerID !== status.containerID) status.lastState = old.state;
+  } else if (old && !old.state?.waiting && isTrue(previous, 'AllContainersRestarting')) {
+    status.state = { waiting: RESTARTING_ALL };
+    status.lastState = { terminated: { exitCode: 137, ...RESTARTING_ALL, ...NO_TIMES } };
+    status.restartCount = old.restartCount + 1;
+  } else if (old?.state?.terminated) {
+    Object.assign(status, old);
+  } else {
+    if (pod.spec.initContainers?.length) status.state = { waiting: { reason: 'PodInitializing' } };
+    status.restartCount = old?.restartCount ?? 0;
+  }
+  const failure = reasons.get(container.name);
+  if (failure && !pod.metadata.deletionTimestamp && isDue(pod, container, runtime)) {
+    if (status.state?.terminated) status.lastState = status.state;
+    status.state = { waiting: { reason: failure.reason, message: failure.message } };
+  }
+  return status;
+}
+
+/** Of a container that isn't running. One that never ran was started at the beginning of 1970. */
+function stateOf({
+  id,
+  exitCode = 0,
+  reason,
+  message,
+  startedAt = '0',
+  finishedAt,
+}: DeepReadonly<cri.ContainerStatus>): ContainerState {
+  if (!finishedAt) return { waiting: {} };
+  return {
+    terminated: {
+      exitCode,
+      ...(reason && { reason }),
+      ...(message && { message }),
+      startedAt: Number(startedAt) ? rfc3339(timeOf(startedAt)) : '1970-01-01T00:00:00Z',
+      finishedAt: rfc3339(timeOf(finishedAt)),
+      containerID: `containerd://${id}`,
+    },
+  };
+}
+
+/** @param isStopped no container will be started again */
+export function podPhase(
+  { pod, runtime }: StatusInput,
+  status: PodStatus,
+  isStopped: boolean,
+): NonNullable<PodStatus['phase']> {
+  const { initContainers = [], containers } = pod.spec;
+  const runs = ({ name }: Spec) => statusOf(status, name)?.state?.running;
+  const endOf = ({ name }: Spec) => {
+    const { state, lastState } = statusOf(status, name) ?? {};
+    return (state?.waiting ? lastState : state)?.terminated;
+  };
+  const comesBack = (container: Spec): boolean => {
+    const { reason, exitCode = 0 } = endOf(container) ?? {};
+    return (
+      reason === RESTARTING_ALL.reason ||
+      shouldRestart(pod, container, exitCode) ||
+      mustRestartAll(pod, runtime)
+    );
+  };
+  const once = initContainers.filter((container) => !isSidecar(container));
+  if (once.some((container) => endOf(container)?.exitCode && !comesBack(container))) return 'Failed';
+  if (once.some(runs) || containersOf(pod).some((container) => !runs(container) && !endOf(container)))
+    return 'Pending';
+  if (longRunning(pod).some(runs) || (!isStopped && containers.some(comesBack))) return 'Running';
+  return containers.every((container) => endOf(container)?.exitCode === 0) ? 'Succeeded' : 'Failed';
+}
+
+/** Why a condition of a pod that has ended is false. */
+export const endedVerdict = (phase: PodStatus['phase']): Verdict | undefined =>
+  isTerminal(phase)
+    ? { status: 'False', reason: phase === 'Succeeded' ? 'PodCompleted' : 'PodFailed' }
+    : undefined;
+
+/** The conditions of the status, with those that follow from its containers worked out again. */
+export function podConditions(
+  pod: DeepReadonly<Pod>,
+  status: PodStatus,
+  previous: DeepReadonly<PodStatus>,
+  now: Micros,
+): PodCondition[] {
+  const unready = longRunning(pod).flatMap(({ name }) => (statusOf(status, name)?.ready ? [] : name));
+  const containersReady = endedVerdict(status.phase) ?? readiness(unready);
+  const message = containersReady.status === 'True' && closedGates(pod);
+  const verdicts: Record<string, Verdict> = {
+    Initialized: initialized(pod, status, previous),
+    Ready: message ? { status: 'False', reason: 'ReadinessGatesNotReady', message } : containersReady,
+    ContainersReady: containersReady,
+  };
+  return (status.conditions ?? []).map((condition) => {
+    const verdict = verdicts[condition.type];
+    return verdict
+      ? withTransition({ type: condition.type, ...observed(pod), ...verdict }, previous, now)
+      : condition;
+  });
+}
+
+function initialized(pod: DeepReadonly<Pod>, status: PodStatus, previous: DeepReadonly<PodStatus>): Verdict {
+  if (status.phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
+  const incomplete = (pod.spec.initContainers ?? []).flatMap((container) =>
+    statusOf(status, container.name)?.[isSidecar(container) ? 'started' : 'ready'] ? [] : container.name,
+  );
+  if (incomplete.length === 0 || isTrue(previous, 'Initialized')) return { status: 'True' };
+  const message = `containers with incomplete status: [${incomplete.join(' ')}]`;
+  return { status: 'False', reason: 'ContainersNotInitialized', message };
+}

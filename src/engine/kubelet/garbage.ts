@@ -1,0 +1,85 @@
+/**
+ * Takes away what nobody needs any more: old containers and sandboxes, and all that's left of deleted pods.
+ * Source: pkg/kubelet/kuberuntime/kuberuntime_gc.go, kubelet_pods.go (`HandlePodCleanups`), 1.36.4.
+ */
+import { type ContainerStatus, CriError } from '../api/cri-v1.ts';
+import type { DeepReadonly } from '../api/object.ts';
+import { baseName, makeDirectories, parentOf } from '../linux/files.ts';
+import { diskOf } from '../linux/machine.ts';
+import { containersNamed } from './status.ts';
+import type { WorkerContext } from './worker-context.ts';
+
+/** So many containers of a name stay: the newest, and the one for `kubectl logs --previous`. */
+const KEPT = 2;
+
+/** If the runtime refuses, the next round of the garbage collector tries again. */
+async function attempt(work: () => Promise<unknown>): Promise<void> {
+  try {
+    await work();
+  } catch (error) {
+    if (!(error instanceof CriError)) throw error;
+  }
+}
+
+export async function removeContainers(
+  context: WorkerContext,
+  containers: readonly DeepReadonly<ContainerStatus>[],
+): Promise<void> {
+  for (const { id, logPath } of containers)
+    await attempt(async () => {
+      await context.sim.inStep(21, () => context.cri.call('RemoveContainer', { containerId: id }));
+      removeFromDisk(context, logPath);
+    });
+}
+
+export function removeFromDisk({ sim, nodeName }: WorkerContext, path: string): void {
+  makeDirectories(diskOf(sim, nodeName), parentOf(path)).entries.delete(baseName(path));
+}
+
+/** The pod is gone from the API server, and no worker is busy with it. */
+const isGone = ({ workers, volumes }: WorkerContext, uid: string): boolean =>
+  !workers.has(uid) && !volumes.mounted.has(uid);
+
+/** Stops what's running for pods that were deleted while no kubelet was there to see it. */
+export async function stopOrphans(context: WorkerContext): Promise<void> {
+  const { sim, cri, pleg } = context;
+  for (const [uid, { sandboxes, containers }] of [...pleg.cache])
+    if (isGone(context, uid))
+      await attempt(async () => {
+        sim.step = 21;
+        for (const { id, state } of containers)
+          if (state === 'CONTAINER_RUNNING')
+            await cri.call('StopContainer', { containerId: id, timeout: '2' });
+        sim.step = 17;
+        for (const { id, state } of sandboxes)
+          if (state === 'SANDBOX_READY') await cri.call('StopPodSandbox', { podSandboxId: id });
+      });
+}
+
+export async function collectGarbage(context: WorkerContext): Promise<void> {
+  const { sim, cri, pleg, events, nodeName } = context;
+  await stopOrphans(context);
+  for (const [uid, runtime] of [...pleg.cache]) {
+    const all = isGone(context, uid);
+    const old = runtime.containers.filter(
+      (container) =>
+        all || containersNamed(runtime, container.metadata.name).slice(0, -KEPT).includes(container),
+    );
+    await removeContainers(context, old);
+    sim.step = 17;
+    for (const { id: podSandboxId } of all ? runtime.sandboxes : runtime.sandboxes.slice(0, -1))
+      await attempt(async () => {
+        const filter = { labelSelector: { 'io.kubernetes.pod.uid': uid } };
+        const { containers } = await cri.poll('ListContainers', { filter });
+        if (containers.some((container) => container.podSandboxId === podSandboxId)) return;
+        await cri.call('StopPodSandbox', { podSandboxId });
+        await cri.call('RemovePodSandbox', { podSandboxId });
+      });
+  }
+  for (const uid of events.histories.keys()) if (uid && isGone(context, uid)) events.histories.delete(uid);
+  for (const path of ['/var/lib/kubelet/pods', '/var/log/pods']) {
+    const { entries } = makeDirectories(diskOf(sim, nodeName), path);
+    for (const name of entries.keys())
+      if (isGone(context, name.split('_').at(-1) ?? '')) entries.delete(name);
+  }
+}

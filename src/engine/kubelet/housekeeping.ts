@@ -1,0 +1,46 @@
+/** What a kubelet does every so often, whether or not anything happens. Loads ten seconds after its start. */
+import { objectKey } from '../api/object.ts';
+import { createStatusPatch } from '../api/strategic-patch.ts';
+import type { Duration } from '../sim/time.ts';
+import { EvictionManager } from './eviction.ts';
+import { isTerminal } from './full-status.ts';
+import { collectGarbage } from './garbage.ts';
+import { heartbeat } from './node-lease.ts';
+import { rotateToken } from './pod-files.ts';
+import { merged } from './status-manager.ts';
+import type { WorkerContext } from './worker-context.ts';
+
+export function keepHouse(context: WorkerContext): void {
+  const { sim, workers } = context;
+  const every = (period: Duration, name: string, work: () => Promise<void>, first: Duration = '0s'): void => {
+    sim.spawn(`${context.name} ${name}`, async () => {
+      for (await sim.sleep(first); !context.isStopped; await sim.sleep(period)) {
+        sim.cause = undefined;
+        sim.step = 16;
+        await work();
+      }
+    });
+  };
+  const evictions = new EvictionManager(context);
+  every('10s', 'heartbeat', heartbeat(context));
+  every('10s', 'eviction manager', () => evictions.check());
+  every('60s', 'garbage collector', () => collectGarbage(context), '50s');
+  every('10s', 'pods', async () => {
+    correctStatuses(context);
+    for (const worker of workers.values()) {
+      if (worker.watch?.allocation.canGoOn) worker.update('sync');
+      await rotateToken(context, worker.pod);
+    }
+  });
+}
+
+/** Writes a status again if someone else has changed it. Source: status_manager.go (`needsReconcile`), 1.36.4. */
+function correctStatuses({ workers, statuses, podInformer }: WorkerContext): void {
+  for (const { pod, uid } of workers.values()) {
+    const stored = podInformer.store.get(objectKey(pod))?.status;
+    if (!stored || isTerminal(stored.phase)) continue;
+    const patch = createStatusPatch(stored, merged(stored, statuses.get(pod)));
+    // The order of the conditions doesn't matter.
+    if (Object.keys(patch).some((key) => !key.startsWith('$'))) statuses.retry(uid);
+  }
+}

@@ -1,0 +1,24 @@
+import type { Simulation } from '../sim/simulation.ts';
+
+/** Lets processes do something one at a time, in the order in which they came. */
+export class Mutex {
+  readonly #sim: Simulation;
+  /** Undefined while it's free. */
+  #waiting: (() => void)[] | undefined;
+
+  constructor(sim: Simulation) {
+    this.#sim = sim;
+  }
+
+  async run<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#waiting) await this.#sim.block<void>('its turn', (wake) => this.#waiting?.push(wake));
+    this.#waiting ??= [];
+    try {
+      return await work();
+    } finally {
+      const next = this.#waiting.shift();
+      if (next) next();
+      else this.#waiting = undefined;
+    }
+  }
+}

@@ -1,0 +1,92 @@
+/** The probes of one pod, and what they've found. Source: pkg/kubelet/prober/prober_manager.go, 1.36.4. */
+import type { Container, PodStatus } from '../api/core-v1.ts';
+import { type DeepReadonly, deepCopy } from '../api/object.ts';
+import { isTrue, podConditions, statusOf } from './full-status.ts';
+import type { PodWorker } from './pod-worker.ts';
+import { type Probed, type ProbeKind, ProbeWorker } from './probe-worker.ts';
+import { longRunning } from './sidecars.ts';
+import type { WorkerContext } from './worker-context.ts';
+
+const kinds = ['startup', 'readiness', 'liveness'] as const;
+
+export class Probes {
+  readonly #context: WorkerContext;
+  readonly #worker: PodWorker;
+  readonly #results: Probed['results'] = new Map();
+  #probes: ProbeWorker[] | undefined;
+  #isOver = false;
+
+  constructor(context: WorkerContext, worker: PodWorker) {
+    this.#context = context;
+    this.#worker = worker;
+    // A kubelet that's started again goes on from what it has reported.
+    const { status } = worker.pod;
+    for (const { name } of longRunning(worker.pod)) {
+      const { containerID, started } = statusOf(status, name) ?? {};
+      if (started) this.#results.set(`${containerID} startup`, true);
+      if (isTrue(status, 'Ready')) this.#results.set(`${containerID} readiness`, true);
+    }
+  }
+
+  /** Begins to probe, once the pod's volumes are there. */
+  start(): void {
+    const worker = this.#worker;
+    const probed: Probed = {
+      pod: () => worker.pod,
+      results: this.#results,
+      over: (kind) => this.#isOver || this.#context.isStopped || (kind !== 'readiness' && worker.terminating),
+      changed: (...change) => this.#changed(...change),
+    };
+    this.#probes ??= longRunning(worker.pod).flatMap((container) =>
+      kinds.flatMap((kind) => {
+        const probe = container[`${kind}Probe`];
+        return probe ? [new ProbeWorker(this.#context, probed, container, kind, probe)] : [];
+      }),
+    );
+  }
+
+  stop(): void {
+    this.#isOver = true;
+  }
+
+  passes(container: DeepReadonly<Container>, containerID: string | undefined, kind: ProbeKind): boolean {
+    return !container[`${kind}Probe`] || this.#results.get(`${containerID} ${kind}`) === true;
+  }
+
+  /** The probe because of which a container has to be stopped. */
+  failed(containerID: string): 'liveness' | 'startup' | undefined {
+    return (['liveness', 'startup'] as const).find(
+      (kind) => this.#results.get(`${containerID} ${kind}`) === false,
+    );
+  }
+
+  /** Fills in `started` and `ready`. A container that isn't ready is probed right away. */
+  amend(podStatus: PodStatus): void {
+    for (const container of longRunning(this.#worker.pod)) {
+      const status = statusOf(podStatus, container.name);
+      if (!status?.state?.running) continue;
+      status.started = this.passes(container, status.containerID, 'startup');
+      status.ready = status.started && this.passes(container, status.containerID, 'readiness');
+      if (status.started && !status.ready)
+        this.#probes
+          ?.find((probe) => probe.container.name === container.name && probe.kind === 'readiness')
+          ?.trigger();
+    }
+  }
+
+  /** The status says so right away, even if the pod's worker is busy. */
+  #changed(name: string, kind: ProbeKind, passes: boolean): void {
+    const { statuses, sim } = this.#context;
+    const { pod } = this.#worker;
+    if (this.#isOver || (kind === 'liveness' && passes)) return;
+    const previous = statuses.get(pod);
+    const status = deepCopy<PodStatus>(previous);
+    const container = statusOf(status, name);
+    if (container?.state?.running && kind !== 'liveness') {
+      container[kind === 'startup' ? 'started' : 'ready'] = passes;
+      if (kind === 'readiness') status.conditions = podConditions(pod, status, previous, sim.now);
+      statuses.set(pod, status);
+    }
+    this.#worker.update('sync');
+  }
+}

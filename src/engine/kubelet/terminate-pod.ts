@@ -1,0 +1,96 @@
+/**
+ * The end of a pod on its node: containers, sandbox, volumes, and the last status.
+ * Source: pkg/kubelet/kubelet.go (`SyncTerminatingPod`, `SyncTerminatedPod`), status_manager.go (`TerminatePod`), 1.36.4.
+ */
+import type { Pod, PodStatus } from '../api/core-v1.ts';
+import { CriError } from '../api/cri-v1.ts';
+import { type DeepReadonly, deepCopy, objectKey } from '../api/object.ts';
+import { podDirectory } from './container-config.ts';
+import { isTerminal, isTrue, NO_TIMES } from './full-status.ts';
+import { removeContainers, removeFromDisk } from './garbage.ts';
+import { killPod } from './kill-pod.ts';
+import type { PodWatch } from './pod-watch.ts';
+import type { PodWorker } from './pod-worker.ts';
+import type { WorkerContext } from './worker-context.ts';
+
+export async function terminatePod(
+  context: WorkerContext,
+  worker: PodWorker,
+  watch: PodWatch,
+): Promise<void> {
+  const { sim, emit, statuses, volumes, pleg, workers } = context;
+  const { uid } = worker;
+  const pod = objectKey(worker.pod);
+  const isRemoved = !workers.has(uid);
+  sim.step = 16;
+  const { phase = 'Pending' } = statuses.get(worker.pod);
+  emit('sync.started', { pod, updateType: isRemoved ? 'kill' : 'terminating', phase });
+  // A kubelet that was started again has yet to find the volumes of running containers.
+  let isStopped = false;
+  const mounting = sim.spawn(`${context.name} volumes of ${pod}`, async () => {
+    if (phase === 'Running' && !volumes.mounted.has(uid))
+      await volumes.waitForMounts(worker.pod, () => isStopped);
+  });
+  watch.report();
+  const { metadata, spec } = worker.pod;
+  const asked = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
+  await stop(context, worker.pod, watch.ending?.graceSeconds ?? Math.max(1, isRemoved ? 0 : asked));
+  watch.probes.stop();
+  sim.step = 23;
+  watch.report(true);
+  sim.step = 16;
+  emit('sync.finished', { pod });
+
+  await pleg.newerThan(sim.now);
+  isStopped = true;
+  await sim.join(mounting);
+  volumes.mounted.delete(uid);
+  volumes.tokens.delete(uid);
+  emit('volume.unmounted', { pod }, { aside: true });
+  removeFromDisk(context, podDirectory(worker.pod));
+  sim.step = 23;
+  worker.finished = true;
+  if (workers.has(uid)) statuses.set(worker.pod, finalStatus(statuses.get(worker.pod)), true);
+  else statuses.forget(uid);
+  // A pod that has ended by itself keeps its containers, and with them their logs.
+  if (worker.pod.metadata.deletionTimestamp || watch.ending?.reason === 'Evicted')
+    await removeContainers(context, pleg.status(uid).containers);
+}
+
+/** Returns when nothing runs any more, however long the runtime is away. */
+async function stop(context: WorkerContext, pod: DeepReadonly<Pod>, graceSeconds: number): Promise<void> {
+  const { sim, pleg, events } = context;
+  for (;;) {
+    try {
+      await killPod(context, pod, graceSeconds);
+      if (await pleg.relist(pod.metadata.uid)) return;
+    } catch (error) {
+      if (!(error instanceof CriError)) throw error;
+      events.record(pod, 'Warning', 'FailedKillPod', `error killing pod: ${error}`);
+    }
+    await pleg.newerThan(sim.now);
+  }
+}
+
+/** What wasn't seen to end has ended all the same, unless its turn had never come. */
+function finalStatus(status: DeepReadonly<PodStatus>): PodStatus {
+  const final = deepCopy<PodStatus>(status);
+  const { initContainerStatuses: init = [], containerStatuses = [] } = final;
+  const reached = init.findLastIndex(({ state, lastState }) => !state?.waiting || lastState?.terminated);
+  const begun = [
+    ...init.slice(0, Math.max(reached, 0) + 1),
+    ...(isTrue(status, 'Initialized') ? containerStatuses : []),
+  ];
+  for (const container of begun)
+    if (!container.state?.terminated)
+      container.state = {
+        terminated: {
+          exitCode: 137,
+          reason: 'ContainerStatusUnknown',
+          message: 'The container could not be located when the pod was terminated',
+          ...NO_TIMES,
+        },
+      };
+  if (!isTerminal(final.phase)) final.phase = 'Failed';
+  return final;
+}

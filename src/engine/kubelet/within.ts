@@ -1,0 +1,22 @@
+import type { Simulation } from '../sim/simulation.ts';
+import type { Micros } from '../sim/time.ts';
+
+/** What `body` returns, or undefined if that takes too long. It goes on by itself then. */
+export async function within<T>(
+  sim: Simulation,
+  limit: Micros,
+  body: () => Promise<T>,
+): Promise<T | undefined> {
+  let value: T | undefined;
+  const asked = sim.spawn(`${sim.running}, with a time limit`, async () => {
+    value = await body();
+  });
+  await sim.block<void>('an answer, or the end of its time', (wake) => {
+    const cancel = sim.after(limit, () => wake(undefined));
+    asked.whenOver(() => {
+      cancel();
+      wake(undefined);
+    });
+  });
+  return value;
+}
