@@ -67,10 +67,13 @@ export class Informer<T extends KubeObject> {
     });
   }
 
-  /** It keeps what it has seen, and can be started again. */
-  stop(): void {
-    this.#stops++;
-    this.#watch?.stop();
+  /** It keeps what it has seen, and can be started again. Returns whether it was watching. */
+  stop(): boolean {
+    const watch = this.#watch;
+    this.#watch = undefined;
+    if (watch) this.#stops++;
+    watch?.stop();
+    return watch !== undefined;
   }
 
   #open(resourceVersion: string): Promise<Watch<T>> {

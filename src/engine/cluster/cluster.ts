@@ -84,7 +84,7 @@ export class Cluster implements Displayable {
   readonly #scheduler: Scheduler;
   /** Why the cluster could not start. */
   #refused: unknown;
-  readonly #kubelets: readonly Kubelet[];
+  readonly #kubelets: Kubelet[];
   readonly #deadline: Duration;
   /** With the reader's hooks and plugins that are in use. */
   #options: ClusterOptions;
@@ -489,7 +489,7 @@ export class Cluster implements Displayable {
   }
 
   get #parts(): ClusterParts {
-    return { sim: this.#sim, trace: this.trace, etcd: this.#etcd, kubelets: this.#kubelets };
+    return { sim: this.#sim, trace: this.trace, etcd: this.#etcd, kubelets: this.#kubelets, network: this.#network };
   }
 
   #dial({ certificate }: { readonly certificate?: ClientCertificate } = kubeconfig): Promise<Transport> {

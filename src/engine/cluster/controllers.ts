@@ -10,7 +10,11 @@ export function runControllers(trace: Trace, first: TraceEvent, options: Control
   const manager = new ControllerManager(options);
   const take = ({ kind, data }: TraceEvent): void => {
     // Nobody writes that a node has gone silent.
-    if (kind === 'fault.began' && 'node' in data) manager.written('minions', undefined);
+    if (
+      kind === 'fault.began' &&
+      ('node' in data || ('component' in data && !/^(kube|etcd)-/.test(data.component)))
+    )
+      manager.written('minions', undefined);
     if (kind !== 'etcd.put' && kind !== 'etcd.deleted') return;
     if (!data.key.startsWith('/registry/')) return;
     const [, , folder = ''] = data.key.split('/');

@@ -5,12 +5,17 @@ import type { Simulation } from '../sim/simulation.ts';
 import type { Step } from '../sim/step.ts';
 import type { Trace } from '../trace/trace.ts';
 import { etcdMemberNames, etcdOperator } from './etcd-members.ts';
+import type { Network } from '../wire/connection.ts';
+import { apiServerSwitch } from './api-server-switch.ts';
+import { nodeSwitches } from './node-switches.ts';
 
 export interface ClusterParts {
   readonly sim: Simulation;
   readonly trace: Trace;
   readonly etcd: Etcd;
-  readonly kubelets: readonly Kubelet[];
+  /** A kubelet that's started again takes the old one's place. */
+  readonly kubelets: Kubelet[];
+  readonly network: Network;
 }
 
 export interface Switch {
@@ -24,7 +29,6 @@ export interface Switch {
 }
 
 export function switchesOf(parts: ClusterParts): Map<string, Switch> {
-  const { kubelets } = parts;
   const switches = new Map<string, Switch>();
   switches.set('kube-scheduler', { step: 13 });
   for (const name of etcdMemberNames(parts.sim))
@@ -34,6 +38,8 @@ export function switchesOf(parts: ClusterParts): Map<string, Switch> {
       start: async () => (await etcdOperator(parts)).start(name),
     });
 
-  for (const { nodeName } of kubelets) switches.set(`kubelet/${nodeName}`, { step: 16 });
+  switches.set('kube-apiserver', apiServerSwitch(parts));
+  switches.set('kube-controller-manager', { step: 12 });
+  for (const [name, each] of nodeSwitches(parts)) switches.set(name, each);
   return switches;
 }

@@ -58,6 +58,11 @@ export function startNodeLifecycleController({ sim, client, events, watch, queue
   async function monitor(key: string): Promise<void> {
     sim.cause = undefined;
     monitorQueue.addAfter(key, MONITOR_SPAN);
+    // Without the API server, the real program exits. The next one gives each node its full time.
+    if (sim.outages.has('kube-apiserver') || sim.outages.has('kube-controller-manager')) {
+      for (const name of nodes.keys()) health.forget(name);
+      return;
+    }
     sayWhoCameAndWent();
     for (const node of [...nodes.values()]) {
       try {

@@ -58,7 +58,8 @@ function check(context: WorkerContext, pod: DeepReadonly<Pod>): Objection | unde
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   if (
     Object.entries(nodeSelector).some(([key, value]) => node.metadata.labels?.[key] !== value) ||
-    (required && !matchesNodeSelector(required, node))
+    (required &&
+      !matchesNodeSelector(required, { name: context.nodeName, labels: node.metadata.labels ?? {} }))
   )
     return failed('NodeAffinity', "didn't match Pod's node affinity/selector");
   if (

@@ -73,7 +73,7 @@ export class Kubelet {
     this.name = `kubelet/${nodeName}`;
     this.random = sim.random(this.name);
     const toTrace = trace.emitter(this.name);
-    this.emit = (...event) => (this.isStopped ? 0 : toTrace(...event));
+    this.emit = (kind, ...said) => (this.isStopped ? 0 : toTrace(kind, ...said));
     this.client = new ApiClient(
       {
         roundTrip: (request) => this.whileRunning(() => client.transport.roundTrip(request)),

@@ -31,7 +31,8 @@ interface Entry {
 
 export class StatusManager {
   readonly #context: WorkerContext;
-  readonly #entries = new Map<string, Entry>();
+  /** By the pod's uid. */
+  readonly entries: Map<string, Entry> = new Map();
   readonly #written = new Map<string, number>();
   /** Pods whose last request, the deletion, is on its way. */
   readonly #deleting = new Set<string>();
@@ -51,17 +52,17 @@ export class StatusManager {
 
   /** The status last set, or the pod's own when none was. */
   get(pod: DeepReadonly<Pod>): DeepReadonly<PodStatus> {
-    return this.#entries.get(pod.metadata.uid ?? '')?.status ?? pod.status;
+    return this.entries.get(pod.metadata.uid ?? '')?.status ?? pod.status;
   }
 
   /** Sets a pod's status; one that says nothing new is not written. */
   set(pod: DeepReadonly<Pod>, status: PodStatus, finished = false): void {
     const { sim, emit } = this.#context;
     const uid = pod.metadata.uid ?? '';
-    const entry = this.#entries.get(uid);
+    const entry = this.entries.get(uid);
     if (entry && entry.finished === finished && deepEqual(entry.status, status)) return;
     const version = (entry?.version ?? 0) + 1;
-    this.#entries.set(uid, { pod, status: deepFreeze(status), version, step: sim.step, finished });
+    this.entries.set(uid, { pod, status: deepFreeze(status), version, step: sim.step, finished });
     emit('status.generated', { pod: objectKey(pod), version, status });
     this.#changed.send(uid);
   }
@@ -74,14 +75,14 @@ export class StatusManager {
   }
 
   forget(uid: string): void {
-    this.#entries.delete(uid);
+    this.entries.delete(uid);
     this.#written.delete(uid);
   }
 
   async #sync(uid: string): Promise<void> {
     const { sim, client } = this.#context;
     const began = sim.now;
-    const entry = this.#entries.get(uid);
+    const entry = this.entries.get(uid);
     if (!entry || entry.version === this.#written.get(uid)) return;
     this.#written.set(uid, entry.version);
     sim.step = entry.step;
@@ -93,7 +94,7 @@ export class StatusManager {
       const stored = await client.get<Pod>(path);
       if (stored.metadata.uid !== uid) return this.forget(uid);
       // After an outage, only the newest status is written.
-      if (sim.now - began > seconds(1) && entry !== this.#entries.get(uid)) return;
+      if (sim.now - began > seconds(1) && entry !== this.entries.get(uid)) return;
       await sim.sleep(THINK_MICROS);
       const patch = createStatusPatch(stored.status, merged(stored.status, entry.status));
       if (Object.keys(patch).length > 0) {

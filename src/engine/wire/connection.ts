@@ -32,6 +32,8 @@ export class Network {
   proxy:
     | ((log: ConnectionLog, connect: (certificate?: ClientCertificate) => Transport) => Transport)
     | undefined;
+  /** What a dial rejects with while the API server is stopped. */
+  refusal: Error | undefined;
   readonly #sim: Simulation;
   readonly #trace: Trace;
   readonly #server: RequestHandler;
@@ -50,6 +52,7 @@ export class Network {
     certificate: ClientCertificate | undefined,
     options?: DialOptions,
   ): Promise<Transport> {
+    if (this.refusal) throw this.refusal;
     // region: dial
     const emit = this.#trace.emitter(client);
     await this.#sim.sleep(DIAL_MICROS);
@@ -84,7 +87,8 @@ export class Network {
     /** What is on its way to or from a client that is cut off arrives when it is back. */
     const arrival = (): Promise<void> | undefined => {
       const { outages } = this.#sim;
-      return outages.has(client) ? outages.over(client) : undefined;
+      const away = outages.has(client) ? client : 'kube-apiserver';
+      return outages.has(away) ? outages.over(away) : undefined;
     };
     // region: send
     const send = async (request: ApiRequest): Promise<ApiRequest & { readonly id: number }> => {

@@ -1,6 +1,6 @@
 /** The folded state in the words of live-state.ts, and the comparison of both. */
 import { expect } from 'vitest';
-import { type Cluster, type DeepReadonly, deepEqual, objectKey, type Pod, type TraceEvent } from '#engine';
+import { type Cluster, deepEqual, objectKey, type TraceEvent } from '#engine';
 import { liveKeys } from '../../../src/engine/history/etcd.ts';
 import { History } from '../../../src/engine/history/history.ts';
 import type { PodWorkerState } from '../../../src/engine/history/kubelet.ts';
@@ -160,16 +160,6 @@ function compareKubelet({ name, pods }: NodeState, { workers, managers }: Sample
     if (!held) continue; // No status yet, or it was forgotten with the object.
     const { statusVersion, volumes } = pods.get(objectKey(pod)) as PodWorkerState;
     same(statusVersion, held.version, where);
-    const used = usedVolumes(pod);
-    // The volume manager takes note when all volumes are mounted.
-    if (held.mounted) same(volumes, used, where);
-    else if (used.length === 0) same(volumes, [], where);
+    same(volumes, held.mounted, where);
   }
-}
-
-/** A kubelet doesn't mount the others. */
-function usedVolumes({ spec }: DeepReadonly<Pod>): readonly string[] {
-  const containers = [...(spec.initContainers ?? []), ...spec.containers];
-  const names = containers.flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name));
-  return (spec.volumes ?? []).map(({ name }) => name).filter((name) => names.includes(name));
 }

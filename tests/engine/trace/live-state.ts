@@ -36,14 +36,13 @@ interface QueueParts {
 
 interface TappedNode {
   name: string;
-  workers: ReadonlyMap<string, PodWorker>;
+  /** After a restart, it's another one. */
+  kubelet(): Kubelet;
   sandboxes: ReadonlyMap<string, { state: string; network?: { result?: { ips?: { address: string }[] } } }>;
   tasks: ReadonlyMap<string, { state: string; exitCode?: number }>;
   images: ReadonlyMap<string, RegistryImage>;
   processes: ReadonlyMap<string, unknown>;
   leases: ReadonlyMap<string, string>;
-  mounted(): ReadonlySet<string>;
-  statuses: ReadonlyMap<string, { version: number }>;
 }
 
 export function tap(cluster: Cluster): Tapped {
@@ -64,26 +63,16 @@ export function tap(cluster: Cluster): Tapped {
   };
 }
 
-function tapNode(kubelet: Kubelet): TappedNode {
-  const cri = privateField<object>(kubelet, '#cri');
-  const containerd = privateField<Containerd>(cri, '#runtime');
-  const workers = privateField<ReadonlyMap<string, PodWorker>>(kubelet, '#workers');
-  let mounted: ReadonlySet<string> | undefined;
+function tapNode({ nodeName, options }: Kubelet, index: number, kubelets: readonly Kubelet[]): TappedNode {
+  const containerd = options.runtime as Containerd;
   return {
-    name: kubelet.nodeName,
-    workers,
+    name: nodeName,
+    kubelet: () => kubelets[index] as Kubelet,
     sandboxes: privateField(containerd, '#sandboxes'),
     tasks: privateField(containerd, '#tasks'),
     images: privateField<ImageStore>(containerd, '#images').images,
     processes: privateField<Runc>(containerd, '#runc').containers,
     leases: privateField<Cni>(containerd, '#cni').leases,
-    statuses: privateField(privateField<object>(kubelet, '#statuses'), '#entries'),
-    mounted: () => {
-      const [worker] = workers.values();
-      if (worker)
-        mounted ??= privateField(privateField<{ volumes: object }>(worker, '#context').volumes, '#mounted');
-      return mounted ?? new Set();
-    },
   };
 }
 
@@ -132,13 +121,16 @@ export const addressesOf = ({ leases }: TappedNode): string[] =>
   sorted([...leases].filter(([address]) => /^\d/.test(address)).map(([address, id]) => `${address} ${id}`));
 
 /** What the status manager and the volume manager hold, by the pod's uid: told of right after it has changed. */
-export function managersOf(node: TappedNode): ReadonlyMap<string, { version: number; mounted: boolean }> {
-  const mounted = node.mounted();
+export function managersOf(node: TappedNode): ReadonlyMap<string, { version: number; mounted: string[] }> {
+  const { volumes, statuses } = node.kubelet();
   return new Map(
-    [...node.statuses].map(([uid, { version }]) => [uid, { version, mounted: mounted.has(uid) }]),
+    [...statuses.entries].map(([uid, { version }]) => [
+      uid,
+      { version, mounted: [...(volumes.mounted.get(uid) ?? [])] },
+    ]),
   );
 }
 
 /** A kubelet's pods, by uid: changed right after the event that tells of it. */
-export const workersOf = ({ workers }: TappedNode): ReadonlyMap<string, PodWorker['pod']> =>
-  new Map([...workers].map(([uid, { pod }]) => [uid, pod]));
+export const workersOf = ({ kubelet }: TappedNode): ReadonlyMap<string, PodWorker['pod']> =>
+  new Map([...kubelet().workers].map(([uid, { pod }]) => [uid, pod]));

@@ -12,11 +12,7 @@ import { raftLogs } from '../../../src/engine/history/raft-log.ts';
 import { needsNode } from '../../../src/programs/needs-node.ts';
 import { cells, runCell } from '../../content/run-cell.ts';
 import { play } from '../../golden/adapters/story/playback.ts';
-import {
-  beyondTheEngine,
-  isRecording,
-  withoutReadBackLimits,
-} from '../../golden/adapters/story/recording.ts';
+import { isRecording, withoutReadBackLimits } from '../../golden/adapters/story/recording.ts';
 import { shareOfTheDay } from '../../share-of-the-day.ts';
 import { sampleStates } from './folded-state.ts';
 
@@ -54,7 +50,7 @@ describe('the fold equals the live state at 200 random positions', () => {
     .filter((name) => name.endsWith('.json'))
     .flatMap((name) => {
       const content: unknown = JSON.parse(readFileSync(join(recordings, name), 'utf8'));
-      return isRecording(content) && beyondTheEngine(content) === undefined ? [{ name, content }] : [];
+      return isRecording(content) ? [{ name, content }] : [];
     });
 
   test.each(files)('of the story $name', async ({ content }) => {

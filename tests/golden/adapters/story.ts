@@ -1,13 +1,13 @@
 /**
  * golden/story: whole runs as timelines. The engine plays what was typed again, at the same times, and what does not
  * vary from run to run is compared, each as a case of its own. What a recording does not have (a log level that shows
- * no scores) is no case, and a recording of what the engine does not know yet is left out (`beyondTheEngine`).
+ * no scores) is no case. If the engine can't play a recording, all its cases differ.
  */
-import type { Adapter, Comparison, GoldenCase } from '../adapter.ts';
+import type { Adapter, Comparison } from '../adapter.ts';
+import { firstDifference } from '../difference.ts';
 import {
   apiWriteOrder,
   apiWrites,
-  commands,
   etcdWrites,
   events,
   podStates,
@@ -15,6 +15,7 @@ import {
   statusPatchesOf,
   watchEvents,
 } from './story/api-cases.ts';
+import { commands, watchLines } from './story/kubectl-cases.ts';
 import {
   cniCalls,
   criCalls,
@@ -25,7 +26,6 @@ import {
 } from './story/node-cases.ts';
 import { type Played, play } from './story/playback.ts';
 import {
-  beyondTheEngine,
   commandsOf,
   entriesOf,
   isRecording,
@@ -34,38 +34,71 @@ import {
 } from './story/recording.ts';
 import { bindings, logged, scores } from './story/scheduler-cases.ts';
 
+type Aspect = (played: Played) => Comparison;
+
+/**
+ * A real kubelet waits for random times, so a recording is one of many possible runs. The engine has to have that run, too:
+ * one of this many seeds has to match it in every aspect at once.
+ */
+const SEEDS = 3;
+
 export const story: Adapter = {
   set: 'story',
-  reads: (content) => isRecording(content) && beyondTheEngine(content) === undefined,
+  reads: isRecording,
   *cases(content) {
     const recording = withoutReadBackLimits(content as Recording);
-    const has = (kind: string): boolean => entriesOf(recording, kind).length > 0;
+    const aspects = aspectsOf(recording);
     let played: Promise<Played> | undefined;
-    const golden = (name: string, compare: (played: Played) => Comparison): GoldenCase => ({
-      topic: recording.name,
-      name,
-      compare: async () => compare(await (played ??= play(recording))),
-    });
-    yield golden('commands', commands);
-    yield golden('api-writes', apiWrites);
-    if (!commandsOf(recording).slice(1).some(isChange)) yield golden('api-write-order', apiWriteOrder);
-    yield golden('pod-states', podStates);
-    yield golden('watch-events', watchEvents);
-    if (statusPatchesOf(recording).length > 0) yield golden('status-patches', statusPatches);
-    yield golden('events', events);
-    yield golden('etcd-writes', etcdWrites);
-    if (has('cri-call')) {
-      yield golden('cri-calls', criCalls);
-      yield golden('cni-calls', cniCalls);
-      yield golden('runc-calls', runcCalls);
-      yield golden('kubelet-updates', kubeletUpdates);
-      yield golden('pleg-events', plegEvents);
-    }
-    if (has('registry-request')) yield golden('registry-requests', registryRequests);
-    if (logged(recording, 'Successfully bound pod to node').length > 0) yield golden('bindings', bindings);
-    if (logged(recording, 'Plugin scored node for pod').length > 0) yield golden('scores', scores);
+    for (const [name, compare] of Object.entries(aspects))
+      yield {
+        topic: recording.name,
+        name,
+        compare: async () => compare(await (played ??= closestRun(recording, Object.values(aspects)))),
+      };
   },
 };
+
+function aspectsOf(recording: Recording): Record<string, Aspect> {
+  const has = (kind: string): boolean => entriesOf(recording, kind).length > 0;
+  const isOneChange = !has('action') && !commandsOf(recording).slice(1).some(isChange);
+  return {
+    commands,
+    ...(recording.kubectlWatch?.length && { 'watch-lines': watchLines }),
+    'api-writes': apiWrites,
+    ...(isOneChange && { 'api-write-order': apiWriteOrder }),
+    'pod-states': podStates,
+    'watch-events': watchEvents,
+    ...(statusPatchesOf(recording).length > 0 && { 'status-patches': statusPatches }),
+    events,
+    'etcd-writes': etcdWrites,
+    ...(has('cri-call') && {
+      'cri-calls': criCalls,
+      'cni-calls': cniCalls,
+      'runc-calls': runcCalls,
+      'kubelet-updates': kubeletUpdates,
+      'pleg-events': plegEvents,
+    }),
+    ...(has('registry-request') && { 'registry-requests': registryRequests }),
+    ...(logged(recording, 'Successfully bound pod to node').length > 0 && { bindings }),
+    ...(logged(recording, 'Plugin scored node for pod').length > 0 && { scores }),
+  };
+}
+
+async function closestRun(recording: Recording, aspects: readonly Aspect[]): Promise<Played> {
+  const judged = async (seed: number) => {
+    const played = await play(recording, seed);
+    const differing = aspects
+      .map((compare) => compare(played))
+      .filter(({ expected, actual }) => firstDifference(expected, actual));
+    return { played, differences: differing.length };
+  };
+  let best = await judged(1);
+  for (let seed = 2; seed <= SEEDS && best.differences > 0; seed++) {
+    const next = await judged(seed);
+    if (next.differences < best.differences) best = next;
+  }
+  return best.played;
+}
 
 /** A command that changes something, as far as kubectl's verbs tell. */
 const isChange = ({ argv }: { argv: readonly string[] }): boolean =>

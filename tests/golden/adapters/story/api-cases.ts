@@ -13,19 +13,7 @@ import {
   writeVerbs,
 } from './recording.ts';
 import { steadyMessage, steadyObject, steadyPatch, steadyWaiting } from './steady.ts';
-
-/** What kubectl printed and how it ended, without the lines of its log. */
-export function commands({ results }: Played): Comparison {
-  return {
-    expected: results.map(({ command: { stdout, stderr, exit } }) => ({
-      stdout,
-      stderr: stderr.replace(/^[IWE]\d{4} .*\n(?:(?![a-z]).*\n)*/gm, ''),
-      exitCode: exit,
-    })),
-    actual: results.map(({ result: { stdout, stderr, exitCode } }) => ({ stdout, stderr, exitCode })),
-    confirms: results.length > 0 ? ['command.finished'] : [],
-  };
-}
+import { steadyName } from './steady-output.ts';
 
 interface Write {
   readonly at: number;
@@ -38,11 +26,11 @@ interface Write {
 }
 
 /**
- * The writes of the components that the engine has. Left out: heartbeats; Events that count up, of which the
+ * The writes of all clients. Left out: heartbeats; Events that count up, of which the
  * recordings have only some; and a component's write to an object that is just gone, which is a race.
  */
 const isCompared = ({ user, verb, resource, status }: Omit<Write, 'at'>): boolean =>
-  /^(kubernetes-admin|system:kube-scheduler|system:node:.*)$/.test(user) &&
+  user !== 'system:apiserver' &&
   writeVerbs.includes(verb) &&
   resource !== 'leases' &&
   resource !== 'nodes/status' &&
@@ -212,16 +200,14 @@ interface Told {
 
 /** Events as they are watched, counting up when they repeat; in lanes of who tells them about which Pod. */
 export function events({ recording, cluster }: Played): Comparison {
-  const expected = entriesOf(recording, 'event')
-    .filter(({ about, source }) => String(about).startsWith('Pod/') && tellers.includes(source))
-    .map(
-      ({ at, source, about, fieldPath, type, reason, message, watch }): Told => ({
-        at,
-        by: String(source),
-        about: String(about),
-        what: { fieldPath, type, reason, message: steadyMessage(String(message)), watch },
-      }),
-    );
+  const expected = entriesOf(recording, 'event').map(
+    ({ at, source, about, fieldPath, type, reason, message, watch }): Told => ({
+      at,
+      by: String(source),
+      about: String(about),
+      what: { fieldPath, type, reason, message: steadyMessage(String(message)), watch },
+    }),
+  );
   const actual = cluster.trace
     .ofKind('etcd.put')
     .filter(({ data }) => data.key.startsWith('/registry/events/'))
@@ -251,25 +237,23 @@ export function events({ recording, cluster }: Played): Comparison {
   return compareLanes(recording, expected.map(inLane), actual.map(inLane), ['etcd.put']);
 }
 
-const tellers: readonly unknown[] = ['default-scheduler', 'kubelet', 'taint-eviction-controller'];
-
 /** Keys and versions of what was written, without heartbeats; in lanes, a key each. */
 export function etcdWrites({ recording, cluster }: Played): Comparison {
   const write = (at: number, key: string, version: unknown) => ({
     at,
-    lane: key.replace(/\.[0-9a-f]{16}$/, ''),
-    what: version,
+    lane: steadyName(key),
+    what: version === undefined ? 'deleted' : version === 1 ? 'created' : 'changed',
   });
-  const own = /^\/registry\/pods\//;
+  const own = /^\/registry\/(?!leases|masterleases|events)/;
   return compareLanes(
     recording,
     entriesOf(recording, 'etcd-write')
-      .filter(({ key, type }) => own.test(String(key)) && type === 'PUT')
-      .map(({ at, key, version }) => write(at, String(key), version)),
+      .filter(({ key }) => own.test(String(key)))
+      .map(({ at, key, type, version }) => write(at, String(key), type === 'PUT' ? version : undefined)),
     cluster.trace
-      .ofKind('etcd.put')
+      .ofKind('etcd.put', 'etcd.deleted')
       .filter(({ data }) => own.test(data.key))
-      .map(({ at, data: { key, version } }) => write(at / 1_000, key, version)),
+      .map(({ at, data }) => write(at / 1_000, data.key, 'version' in data ? data.version : undefined)),
     ['etcd.put'],
   );
 }

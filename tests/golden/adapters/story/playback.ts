@@ -1,106 +1,86 @@
-/**
- * Plays a recording again: a cluster like the recorded one, and its commands at their times. What the engine's kubectl
- * cannot do is sent as the requests that the real one made of it. Commands that only look are left out.
- */
-import { Cluster, type Fault } from '#engine';
+/** Plays a recording again: a cluster like the recorded one, with its commands and its operator's actions at their times. */
+import { Cluster, type CommandResult } from '#engine';
 import type { NodeOptions } from '../../../../src/engine/cluster/node-options.ts';
 import { PAUSE_IMAGE } from '../../../../src/engine/containerd/containerd.ts';
-import {
-  entriesOf,
-  type Json,
-  type RecordedCommand,
-  type RecordedRequest,
-  type Recording,
-  requestsOf,
-  writeVerbs,
-} from './recording.ts';
+import { RandomStream } from '../../../../src/engine/sim/random.ts';
+import { act } from './actions.ts';
+import { entriesOf, type Json, type RecordedCommand, type Recording } from './recording.ts';
 
 export interface Played {
+  /** With its times on the cluster's clock. */
   readonly recording: Recording;
   readonly cluster: Cluster;
-  /** What each command printed that the engine's kubectl ran itself. */
-  readonly results: readonly { readonly command: RecordedCommand; readonly result: CommandOutput }[];
+  readonly results: readonly { readonly command: RecordedCommand; readonly result: CommandResult }[];
+  /** What each `kubectl get -w` has printed. */
+  readonly watched: ReadonlyMap<string, string>;
 }
 
-interface CommandOutput {
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly exitCode: number;
-}
+/** The cluster has run for a while, so its loops are at any point of their rounds. */
+const LEAD_MS = 1_000;
+const LEAD_SPREAD_MS = 10_000;
 
-export async function play(recording: Recording): Promise<Played> {
-  const cluster = new Cluster({ nodes: nodesOf(recording), images: { 'node-1': imagesAtHand(recording) } });
+/** Rejects if the recording has something that the engine can't do. */
+export async function play(original: Recording, seed = 1): Promise<Played> {
+  const recording = delayed(
+    original,
+    LEAD_MS + (seed > 1 ? new RandomStream(seed, 'lead').below(LEAD_SPREAD_MS) : 0),
+  );
+  const cluster = new Cluster({
+    seed,
+    nodes: nodesOf(recording),
+    images: { 'node-1': imagesAtHand(recording) },
+  });
+  let isOver = false;
+  const pace = async () => (isOver ? ('interrupt' as const) : ('go on' as const));
+  const watches = [...new Set(recording.kubectlWatch?.map(({ command }) => command))].map(async (command) => {
+    let printed = '';
+    await cluster.kubectl(command, {
+      terminal: {
+        pace: ({ stdout }) => {
+          printed += stdout;
+          return pace();
+        },
+      },
+    });
+    return [command, printed] as const;
+  });
+  const ended = Promise.allSettled(watches);
   const results: Played['results'][number][] = [];
-  const typedOrDone = recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action');
-  for (const entry of typedOrDone) {
-    if (entry.kind === 'action') {
+  try {
+    for (const entry of recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action')) {
       await sleepUntil(cluster, entry.at);
-      await cluster.setFaults(faultsAfter(String(entry['action'])));
-      continue;
+      const command = entry as RecordedCommand;
+      if (entry.kind === 'action') await act(cluster, String(entry['action']));
+      else results.push({ command, result: await run(cluster, command) });
     }
-    const command = entry as RecordedCommand;
-    const { at, argv } = command;
-    const writes = requestsOf(recording).filter(
-      ({ cause, actor, verb }) => cause === command.id && actor === 'kubectl' && writeVerbs.includes(verb),
-    );
-    const verb = argv.find((word, index) => index > 0 && !word.startsWith('-')) ?? '';
-    if (ownVerbs.includes(verb)) {
-      await sleepUntil(cluster, at);
-      const line = argv
-        .slice(1)
-        .filter((word) => !/^-v=\d+$/.test(word))
-        .map(quoted)
-        .join(' ');
-      results.push({ command, result: await cluster.kubectl(line) });
-    } else {
-      for (const write of writes) {
-        await sleepUntil(cluster, write.at);
-        await send(cluster, write, command);
-      }
-    }
+    await sleepUntil(cluster, Math.max(recording.durationMs, ...recording.timeline.map(({ at }) => at)));
+  } finally {
+    isOver = true;
+    await ended;
   }
-  await sleepUntil(cluster, Math.max(recording.durationMs, ...recording.timeline.map(({ at }) => at)));
-  return { recording, cluster, results };
+  return { recording, cluster, results, watched: new Map(await Promise.all(watches)) };
 }
 
-/** An operator stops the scheduler, or starts it again: beyondTheEngine lets no other action through. */
-const faultsAfter = (action: string): readonly Fault[] =>
-  action.startsWith('stop') ? [{ component: 'kube-scheduler' }] : [];
+const delayed = (recording: Recording, ms: number): Recording => ({
+  ...recording,
+  durationMs: recording.durationMs + ms,
+  timeline: recording.timeline.map((entry) => ({ ...entry, at: entry.at + ms })),
+});
 
-/** What the engine's kubectl does itself when it changes something. */
-const ownVerbs: readonly string[] = ['run', 'delete', 'exec'];
+function run(
+  cluster: Cluster,
+  { argv: [program, ...words], stdin }: RecordedCommand,
+): Promise<CommandResult> {
+  if (program !== 'kubectl') throw new Error(`can't play the command ${program}`);
+  const line = words.filter((word) => !/^-v=\d+$/.test(word)).map(quoted);
+  return cluster.kubectl(line.join(' '), { ...(stdin && { stdin }), interruptAfter: '10m' });
+}
 
 const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
 async function sleepUntil(cluster: Cluster, atMs: number): Promise<void> {
   const left = Math.round(atMs * 1_000) - cluster.now;
   if (left > 0) await cluster.sleep(`${left}us`);
-}
-
-const methods: Readonly<Record<string, 'POST' | 'PUT' | 'PATCH' | 'DELETE'>> = {
-  create: 'POST',
-  update: 'PUT',
-  patch: 'PATCH',
-  delete: 'DELETE',
-};
-
-/** The audit log has bodies as the server decoded them; what was typed into `create -f -` is still as it was sent. */
-async function send(
-  cluster: Cluster,
-  { verb, uri, request }: RecordedRequest,
-  { argv, stdin }: RecordedCommand,
-): Promise<void> {
-  const [path = '', query = ''] = uri.split('?');
-  const typed = argv.includes('-') && stdin ? (JSON.parse(stdin) as Json) : undefined;
-  await cluster.request({
-    method: methods[verb] ?? 'POST',
-    path,
-    query: Object.fromEntries(new URLSearchParams(query)),
-    headers: {
-      'content-type': verb === 'patch' ? 'application/strategic-merge-patch+json' : 'application/json',
-    },
-    ...(verb !== 'delete' && { body: typed ?? request }),
-  });
 }
 
 /** The README: one real node, and a control-plane that is a Node object with the usual taint. */

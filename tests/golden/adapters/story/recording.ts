@@ -36,6 +36,7 @@ export interface Recording {
   readonly durationMs: number;
   readonly pods: readonly { readonly name: string; readonly namespace: string }[];
   readonly timeline: readonly Entry[];
+  readonly kubectlWatch?: readonly { readonly at: number; readonly command: string; readonly line: string }[];
   /** Only where the cluster was made for this recording; elsewhere it is one worker and a control-plane. */
   readonly setup?: { readonly nodes?: readonly Json[] };
 }
@@ -101,11 +102,3 @@ export const requestsOf = (recording: Recording): RecordedRequest[] =>
   entriesOf(recording, 'api-request') as RecordedRequest[];
 
 export const writeVerbs: readonly unknown[] = ['create', 'update', 'patch', 'delete', 'deletecollection'];
-
-/** Why the engine cannot play a recording, or undefined: an operator has stopped what it can't stop. */
-export function beyondTheEngine(recording: Recording): string | undefined {
-  const stopped = entriesOf(recording, 'action').find(
-    ({ action }) => !/ kube-scheduler$/.test(String(action)),
-  );
-  return stopped && `an operator's ${stopped['action']}`;
-}

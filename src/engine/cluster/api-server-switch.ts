@@ -1,0 +1,40 @@
+/**
+ * Stops and starts the API server. New connections are refused, and the components' requests wait. The kubelets lose their
+ * watches, and take a while to come back. Source: client-go tools/cache/reflector.go.
+ */
+import { apiServerAddress } from '../api/client.ts';
+import { TransportError } from '../api/transport-error.ts';
+import type { Kubelet } from '../kubelet/kubelet.ts';
+import { succeeds } from '../kubelet/restart.ts';
+import { micros, millis, seconds } from '../sim/time.ts';
+import type { ClusterParts, Switch } from './switches.ts';
+
+/** The wait doubles with each try, and chance adds up to as much again. */
+const BACKOFF_MICROS = millis(800);
+const BACKOFF_MICROS_MAX = seconds(30);
+
+export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Switch => ({
+  step: 3,
+  stop() {
+    network.refusal = new TransportError(`dial tcp ${apiServerAddress}: connect: connection refused`);
+    for (const kubelet of kubelets)
+      if (kubelet.podInformer.stop()) sim.spawn(`${kubelet.name} reflector`, () => reconnect(kubelet));
+  },
+  start() {
+    network.refusal = undefined;
+  },
+});
+
+async function reconnect(kubelet: Kubelet): Promise<void> {
+  const { sim, random, podInformer } = kubelet;
+  sim.step = 16;
+  let wait: number = BACKOFF_MICROS;
+  const backOff = async (): Promise<void> => {
+    await sim.sleep(micros(wait + random.below(wait)));
+    wait = Math.min(wait * 2, BACKOFF_MICROS_MAX);
+  };
+  while (sim.outages.has('kube-apiserver')) await backOff();
+  // The new server can't continue the old watch, so the kubelet waits once more, and lists its Pods.
+  do await backOff();
+  while (!(await succeeds(podInformer.start())));
+}

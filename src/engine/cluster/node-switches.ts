@@ -1,0 +1,40 @@
+/** Stops and starts a node's kubelet, its containerd, or the whole machine. */
+import { CriError } from '../api/cri-v1.ts';
+import { powerOff } from '../containerd/accidents.ts';
+import type { Node } from '../containerd/task.ts';
+import type { Kubelet } from '../kubelet/kubelet.ts';
+import { stopKubelet, successorOf } from '../kubelet/restart.ts';
+import type { ClusterParts, Switch } from './switches.ts';
+
+const NO_SOCKET =
+  'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
+
+/** In `sim.outages`, a program's plain name means that it has no network. */
+export const stopped = (name: string): string => `${name} stopped`;
+
+export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string, Switch]> {
+  for (const [index, { nodeName, name }] of kubelets.entries()) {
+    const runtime = `containerd/${nodeName}`;
+    const follow = (hasRebooted = false): void => {
+      let kubelet = kubelets[index] as Kubelet;
+      if (sim.outages.has(stopped(name))) stopKubelet(kubelet);
+      else if (kubelet.isStopped) kubelet = kubelets[index] = successorOf(kubelet, hasRebooted);
+      // Containers don't need containerd: each Pod has a shim.
+      kubelet.cri.refusal = sim.outages.has(stopped(runtime))
+        ? new CriError('Unavailable', NO_SOCKET)
+        : undefined;
+    };
+    // Also before the start, for a container that was starting when the power went off.
+    const power = (): Promise<void> =>
+      sim.inStep(21, async () => {
+        powerOff(sim.shared.get(runtime) as Node);
+        follow(true);
+      });
+    yield [
+      nodeName,
+      { step: 16, outages: [name, runtime, stopped(name), stopped(runtime)], stop: power, start: power },
+    ];
+    yield [name, { step: 16, outages: [stopped(name)], stop: follow, start: follow }];
+    yield [runtime, { step: 17, outages: [stopped(runtime)], stop: follow, start: follow }];
+  }
+}

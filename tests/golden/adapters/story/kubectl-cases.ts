@@ -1,0 +1,37 @@
+/** What of a recording kubectl printed. */
+import type { Comparison } from '../../adapter.ts';
+import { compareLanes, type Happened } from './lanes.ts';
+import type { Played } from './playback.ts';
+import { steadyOutput } from './steady-output.ts';
+
+/** What each command printed and how it ended, without the lines of its log. */
+export function commands({ results }: Played): Comparison {
+  const shown = (stdout: string, stderr: string, exitCode: number) => ({
+    stdout: steadyOutput(stdout),
+    stderr: steadyOutput(stderr.replace(/^[IWE]\d{4} .*\n(?:(?![a-z]|Error|The ).*\n)*/gm, '')),
+    exitCode,
+  });
+  return {
+    expected: results.map(({ command: { stdout, stderr, exit } }) => shown(stdout, stderr, exit)),
+    actual: results.map(({ result: { stdout, stderr, exitCode } }) => shown(stdout, stderr, exitCode)),
+    confirms: results.length > 0 ? ['command.finished'] : [],
+  };
+}
+
+/** The lines of `kubectl get -w`, in a lane for each object. Writes that change no column are left to `podStates`. */
+export function watchLines({ recording, watched }: Played): Comparison {
+  const inLanes = (lines: readonly { readonly command: string; readonly line: string }[]): Happened[] => {
+    const last = new Map<string, string>();
+    return lines.flatMap(({ command, line }) => {
+      const [what = ''] = steadyOutput(line);
+      const lane = `${command}: ${what.split(' ')[0]}`;
+      if (!what || last.get(lane) === what) return [];
+      last.set(lane, what);
+      return { at: 0, lane, what };
+    });
+  };
+  const printed = [...watched].flatMap(([command, text]) =>
+    text.split('\n').map((line) => ({ command, line })),
+  );
+  return compareLanes(recording, inLanes(recording.kubectlWatch ?? []), inLanes(printed));
+}
