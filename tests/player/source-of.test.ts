@@ -223,6 +223,11 @@ async function running(): Promise<void> {
   await cluster.kubectl('delete pod nginx');
   await cluster.kubectl('delete pod crash missing --force --grace-period 0');
   await cluster.sleep('10s');
+  await cluster.stop('containerd/node-1');
+  await cluster.sleep('2s');
+  await cluster.stop('kubelet/node-1');
+  await cluster.setFaults([]);
+  await cluster.sleep('2s');
 }
 
 async function etcdAlone(): Promise<void> {

@@ -21,9 +21,6 @@ const named =
   (user) =>
     names.includes(user.name);
 const leases: Matches = (_user, { resource }) => resource === 'leases';
-const updates: Matches = (_user, { verb }) => ['update', 'patch'].includes(verb);
-const nodeStatus: Matches = (user, info) =>
-  info.resource === 'nodes' && info.subresource === 'status' && updates(user, info);
 
 const flowSchemas: readonly [name: string, priorityLevel: string, matches: Matches][] = [
   ['exempt', 'exempt', inGroup('system:masters')],
@@ -41,7 +38,7 @@ const flowSchemas: readonly [name: string, priorityLevel: string, matches: Match
     'node-high',
     (user, info) =>
       inGroup('system:nodes')(user, info) &&
-      (nodeStatus(user, info) || (leases(user, info) && info.namespace === 'kube-node-lease')),
+      (info.resource === 'nodes' || (leases(user, info) && info.namespace === 'kube-node-lease')),
   ],
   ['system-nodes', 'system', inGroup('system:nodes')],
   ['kube-controller-manager', 'workload-high', named('system:kube-controller-manager')],

@@ -5,7 +5,7 @@
 import { apiServerAddress } from '../api/client.ts';
 import { TransportError } from '../api/transport-error.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
-import { succeeds } from '../kubelet/restart.ts';
+import { succeeds } from '../kubelet/succeeds.ts';
 import { micros, millis, seconds } from '../sim/time.ts';
 import type { ClusterParts, Switch } from './switches.ts';
 

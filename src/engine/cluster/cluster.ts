@@ -489,7 +489,13 @@ export class Cluster implements Displayable {
   }
 
   get #parts(): ClusterParts {
-    return { sim: this.#sim, trace: this.trace, etcd: this.#etcd, kubelets: this.#kubelets, network: this.#network };
+    return {
+      sim: this.#sim,
+      trace: this.trace,
+      etcd: this.#etcd,
+      kubelets: this.#kubelets,
+      network: this.#network,
+    };
   }
 
   #dial({ certificate }: { readonly certificate?: ClientCertificate } = kubeconfig): Promise<Transport> {

@@ -80,7 +80,7 @@ function imagesOf(names: readonly string[], registry: Registry): NonNullable<Nod
 }
 
 /** The range of Pod addresses of the node at this place. */
-export const podCidrOf = (index: number): string => `10.244.${index}.0/24`;
+export const podCidrOf = (index: number): string => `10.${(244 + (index >> 8)) & 255}.${index & 255}.0/24`;
 
 /** A Node object as a kubelet has registered it and the node lifecycle controller has seen it Ready. */
 export function nodeObject(options: NodeOptions, index: number, registry: Registry = new Registry()): Node {
@@ -106,7 +106,10 @@ export function nodeObject(options: NodeOptions, index: number, registry: Regist
         'kubernetes.io/os': 'linux',
         ...options.labels,
       },
-      annotations: { 'node.alpha.kubernetes.io/ttl': '0' },
+      annotations: {
+        'node.alpha.kubernetes.io/ttl': '0',
+        'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
+      },
     },
     spec: {
       podCIDR,
@@ -119,7 +122,7 @@ export function nodeObject(options: NodeOptions, index: number, registry: Regist
       allocatable,
       conditions: nodeConditions,
       addresses: [
-        { type: 'InternalIP', address: `172.18.0.${index + 2}` },
+        { type: 'InternalIP', address: `172.18.${(index + 2) >> 8}.${(index + 2) & 255}` },
         { type: 'Hostname', address: options.name },
       ],
       nodeInfo: {

@@ -4,9 +4,9 @@ import type { Kubelet } from '../kubelet/kubelet.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Step } from '../sim/step.ts';
 import type { Trace } from '../trace/trace.ts';
-import { etcdMemberNames, etcdOperator } from './etcd-members.ts';
 import type { Network } from '../wire/connection.ts';
 import { apiServerSwitch } from './api-server-switch.ts';
+import { etcdMemberNames, etcdOperator } from './etcd-members.ts';
 import { nodeSwitches } from './node-switches.ts';
 
 export interface ClusterParts {

@@ -169,10 +169,8 @@ export class Kubelet {
       started.update('create', pod);
     } else if (worker.finished) {
       if (operation === 'DELETE') this.statuses.retry(uid);
-    } else if (operation !== 'RECONCILE') {
+    } else if (operation !== 'RECONCILE' || worker.watch?.gatesHaveMoved(pod)) {
       worker.update('update', pod);
-    } else if (worker.watch?.gatesHaveMoved(pod)) {
-      worker.update('sync', pod);
     }
   }
 }

@@ -36,6 +36,8 @@ export class PodWorker {
   #synced = false;
   /** What PLEG knew before this time is out of date. */
   #changedAt = -1;
+  /** The last sync found nothing to do. */
+  #wasIdle = false;
   #cancelRetry: Cancel | undefined;
 
   constructor(context: WorkerContext, pod: DeepReadonly<Pod>) {
@@ -71,7 +73,7 @@ export class PodWorker {
       let type = await this.#work.receive();
       while (this.#work.length > 0) type = await this.#work.receive();
       this.#cancelRetry?.();
-      await pleg.newerThan(this.#changedAt);
+      if (type !== 'update' || !this.#wasIdle) await pleg.newerThan(this.#changedAt);
       if (this.terminating || !type) return (await this.watched()).terminate();
       await this.#sync(type);
     }
@@ -89,8 +91,10 @@ export class PodWorker {
     if (this.watch || this.#isUnusual(runtime)) await (await this.watched()).beginSync(!this.#synced);
     else statuses.set(this.pod, generateStatus(this.pod, runtime, previous, hostIP, sim.now));
     this.#synced = true;
+    this.#wasIdle = false;
     try {
       const acted = !this.terminating && (await this.#runtime.reconcile(runtime));
+      this.#wasIdle = !acted;
       // The first sync ends in the step in which the last container started.
       if (step === 23) sim.step = step;
       emit('sync.finished', { pod });

@@ -2,11 +2,11 @@
  * Stops a kubelet, and starts a new one that finds out what's running on its node.
  * Source: pkg/kubelet/kubelet.go (`Run`), 1.36.4; order and times as in golden/story/scenarios/kubelet-down.json.
  */
-import { StatusError } from '../api/status.ts';
 import { stopOrphans } from './garbage.ts';
 import { Kubelet } from './kubelet.ts';
 import { LeaseRenewal } from './lease-renewal.ts';
 import { announce, conditionsOf, reportNode } from './node-status.ts';
+import { succeeds } from './succeeds.ts';
 
 /** Its containers keep running. */
 export function stopKubelet(kubelet: Kubelet): void {
@@ -74,14 +74,4 @@ async function register(kubelet: Kubelet): Promise<void> {
       status,
     }),
   );
-}
-
-export async function succeeds(request: Promise<unknown>): Promise<boolean> {
-  try {
-    await request;
-    return true;
-  } catch (error) {
-    if (!(error instanceof StatusError)) throw error;
-    return false;
-  }
 }

@@ -11,6 +11,7 @@ import { removeContainers, removeFromDisk } from './garbage.ts';
 import { killPod } from './kill-pod.ts';
 import type { PodWatch } from './pod-watch.ts';
 import type { PodWorker } from './pod-worker.ts';
+import { succeeds } from './succeeds.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export async function terminatePod(
@@ -25,12 +26,7 @@ export async function terminatePod(
   sim.step = 16;
   const { phase = 'Pending' } = statuses.get(worker.pod);
   emit('sync.started', { pod, updateType: isRemoved ? 'kill' : 'terminating', phase });
-  // A kubelet that was started again has yet to find the volumes of running containers.
-  let isStopped = false;
-  const mounting = sim.spawn(`${context.name} volumes of ${pod}`, async () => {
-    if (phase === 'Running' && !volumes.mounted.has(uid))
-      await volumes.waitForMounts(worker.pod, () => isStopped);
-  });
+  if (phase === 'Running' && !volumes.mounted.has(uid)) remount(context, worker.pod);
   watch.report();
   const { metadata, spec } = worker.pod;
   const asked = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
@@ -42,8 +38,6 @@ export async function terminatePod(
   emit('sync.finished', { pod });
 
   await pleg.newerThan(sim.now);
-  isStopped = true;
-  await sim.join(mounting);
   volumes.mounted.delete(uid);
   volumes.tokens.delete(uid);
   emit('volume.unmounted', { pod }, { aside: true });
@@ -55,6 +49,32 @@ export async function terminatePod(
   // A pod that has ended by itself keeps its containers, and with them their logs.
   if (worker.pod.metadata.deletionTimestamp || watch.ending?.reason === 'Evicted')
     await removeContainers(context, pleg.status(uid).containers);
+}
+
+/**
+ * A kubelet that was started again sets up the volumes of running containers once more. But it only watches the ConfigMaps
+ * of pods that stay, so the volume with the token may fail. That doesn't hold up the pod's end.
+ */
+function remount({ sim, name, volumes, workers, events }: WorkerContext, pod: DeepReadonly<Pod>): void {
+  const { namespace, uid = '' } = pod.metadata;
+  volumes.mounted.set(uid, new Set());
+  const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
+  const token = volume?.projected?.sources?.[0]?.serviceAccountToken;
+  if (!token) return;
+  sim.spawn(`${name} volumes of ${objectKey(pod)}`, async () => {
+    await succeeds(volumes.requestToken(pod, token));
+    if (
+      [...workers.values()].some((other) => !other.terminating && other.pod.metadata.namespace === namespace)
+    )
+      return;
+    const why = `object "${namespace}"/"kube-root-ca.crt" not registered`;
+    events.record(
+      pod,
+      'Warning',
+      'FailedMount',
+      `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`,
+    );
+  });
 }
 
 /** Returns when nothing runs any more, however long the runtime is away. */

@@ -122,10 +122,10 @@ describe('kubectl run nginx --image nginx, on the node', () => {
     expect(micros('StartContainer') / 1_000).toBeCloseTo(90.6, -1);
   });
 
-  test('keeps the trace small and says nothing while nothing happens', async () => {
+  test('keeps the trace small and has only PLEG’s checks while nothing happens', async () => {
     await ran;
     expect(node.trace.length).toBeLessThan(190);
-    const last = node.trace.events.at(-1)?.at ?? 0;
+    const last = node.trace.events.findLast(({ kind }) => kind !== 'pleg.checked')?.at ?? 0;
     expect(last).toBeLessThan(1_300_000);
   });
 

@@ -105,7 +105,11 @@ test.each([
     false,
     /probe failed: Get "http:\/\/10[.\d]+:81\/": dial tcp 10[.\d]+:81: connect: connection refused/,
   ],
-  [{ exec: { command: ['sleep', '5'] } }, false, /probe failed: command "sleep 5" timed out/],
+  [
+    { exec: { command: ['sleep', '5'] } },
+    false,
+    /probe failed: command timed out: "sleep 5" timed out after 1s/,
+  ],
   [{ exec: { command: ['sh', '-c', 'echo no; exit 1'] } }, false, /probe failed: no\n$/],
   [
     { grpc: { port: 9 } },

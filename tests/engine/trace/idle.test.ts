@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { idleWork } from '../../../src/engine/trace/idle.ts';
 
-test('the renewals of Leases are folded into stretches, and nothing else is', async () => {
+test('the renewals of Leases and checks without news are folded into stretches, and nothing else is', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
@@ -12,7 +12,9 @@ test('the renewals of Leases are folded into stretches, and nothing else is', as
   const { stretches, folded } = idleWork(events);
   const idle = events.filter(({ id }) => folded.has(id) || stretches.has(id));
   expect(idle.length).toBeGreaterThan(20);
-  expect(idle.filter((event) => event.id <= busy)).toEqual([]);
+  expect(idle.filter((event) => event.id <= busy)).toMatchObject([
+    { kind: 'pleg.checked', data: { changed: 0 } },
+  ]);
   expect([...stretches.values()].reduce((sum, count) => sum + count, 0)).toBe(idle.length);
   const written = (about: typeof events) =>
     about.flatMap((event) => (event.kind === 'etcd.put' ? [event.data.key] : []));

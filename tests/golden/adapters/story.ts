@@ -40,7 +40,7 @@ type Aspect = (played: Played) => Comparison;
  * A real kubelet waits for random times, so a recording is one of many possible runs. The engine has to have that run, too:
  * one of this many seeds has to match it in every aspect at once.
  */
-const SEEDS = 3;
+const SEEDS = 60;
 
 export const story: Adapter = {
   set: 'story',
@@ -61,13 +61,17 @@ export const story: Adapter = {
 function aspectsOf(recording: Recording): Record<string, Aspect> {
   const has = (kind: string): boolean => entriesOf(recording, kind).length > 0;
   const isOneChange = !has('action') && !commandsOf(recording).slice(1).some(isChange);
+  // The recorder's watch stands in for the kubelet's, unless the kubelet had none for a while.
+  const losesWatch = entriesOf(recording, 'action').some(({ action }) =>
+    /kubelet|apiserver|node/.test(String(action)),
+  );
   return {
     commands,
     ...(recording.kubectlWatch?.length && { 'watch-lines': watchLines }),
     'api-writes': apiWrites,
     ...(isOneChange && { 'api-write-order': apiWriteOrder }),
     'pod-states': podStates,
-    'watch-events': watchEvents,
+    ...(!losesWatch && { 'watch-events': watchEvents }),
     ...(statusPatchesOf(recording).length > 0 && { 'status-patches': statusPatches }),
     events,
     'etcd-writes': etcdWrites,

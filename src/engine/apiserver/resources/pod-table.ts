@@ -30,7 +30,7 @@ function podCells(pod: DeepReadonly<Pod>, now: Micros): readonly string[] {
     metadata.name ?? '',
     `${summary.ready}/${summary.total}`,
     summary.reason,
-    summary.lastRestart
+    summary.restarts && summary.lastRestart
       ? `${summary.restarts} (${age(summary.lastRestart, now)} ago)`
       : String(summary.restarts),
     age(metadata.creationTimestamp, now),

@@ -13,7 +13,6 @@ import {
   writeVerbs,
 } from './recording.ts';
 import { steadyMessage, steadyObject, steadyPatch, steadyWaiting } from './steady.ts';
-import { steadyName } from './steady-output.ts';
 
 interface Write {
   readonly at: number;
@@ -26,19 +25,21 @@ interface Write {
 }
 
 /**
- * The writes of all clients. Left out: heartbeats; Events that count up, of which the
- * recordings have only some; and a component's write to an object that is just gone, which is a race.
+ * Left out: heartbeats; a component's write to an object that is just gone, which is a race; and what the recordings have
+ * only some of, which is Events that count up and what controllers write besides Pods and Nodes.
  */
 const isCompared = ({ user, verb, resource, status }: Omit<Write, 'at'>): boolean =>
-  user !== 'system:apiserver' &&
+  (/^(kubernetes-admin|system:kube-scheduler|system:node:.*)$/.test(user) ||
+    (/^(pods|nodes)/.test(resource) && verb !== 'deletecollection' && status !== 409)) &&
   writeVerbs.includes(verb) &&
   resource !== 'leases' &&
-  resource !== 'nodes/status' &&
+  !(resource === 'nodes/status' && verb === 'patch') &&
   !(resource === 'events' && verb === 'patch') &&
   !(status === 404 && user.startsWith('system:'));
 
 const recordedWrites = (recording: Recording): Write[] =>
   requestsOf(recording)
+    .filter(({ request }) => request?.['reason'] !== 'CgroupV1')
     .map(({ at, user, verb, resource, status, apf }) => ({
       at,
       user,
@@ -72,10 +73,10 @@ function engineWrites({ cluster: { trace } }: Played): Write[] {
 
 /** User, verb, resource, status code and flow of every write; in lanes, a writing goroutine each. */
 export function apiWrites(played: Played): Comparison {
-  // Events have a goroutine of their own, and a token is asked for while a volume is mounted.
+  // Events and Nodes have goroutines of their own, and a token is asked for while a volume is mounted.
   const inLane = ({ at, ...write }: Write) => ({
     at,
-    lane: /^(events|serviceaccounts\/token)$/.test(write.resource)
+    lane: /^(events|nodes|serviceaccounts\/token)$/.test(write.resource)
       ? `${write.user} ${write.resource}`
       : write.user,
     what: write,
@@ -234,17 +235,39 @@ export function events({ recording, cluster }: Played): Comparison {
     lane: `${by} ${about}`,
     what: triedAgain && by === 'default-scheduler' ? { ...what, watch: undefined } : what,
   });
-  return compareLanes(recording, expected.map(inLane), actual.map(inLane), ['etcd.put']);
+  return compareLanes(recording, compared(expected).map(inLane), compared(actual).map(inLane), ['etcd.put']);
+}
+
+/**
+ * Events about Pods, and the kubelet's about its Node. A kubelet that starts says those from several goroutines, so each
+ * counts once, in any order. The one about cgroup v1 belongs to the recorded machine.
+ */
+function compared(told: readonly Told[]): Told[] {
+  const aboutNode = told.filter(
+    ({ by, about, what }) =>
+      by === 'kubelet' &&
+      about.startsWith('Node/') &&
+      what['watch'] === 'ADDED' &&
+      what['reason'] !== 'CgroupV1',
+  );
+  return [
+    ...told.filter(({ about }) => about.startsWith('Pod/')),
+    ...aboutNode.map((each) => ({ ...each, about: `${each.about} ${each.what['reason']}` })),
+  ];
 }
 
 /** Keys and versions of what was written, without heartbeats; in lanes, a key each. */
 export function etcdWrites({ recording, cluster }: Played): Comparison {
   const write = (at: number, key: string, version: unknown) => ({
     at,
-    lane: steadyName(key),
-    what: version === undefined ? 'deleted' : version === 1 ? 'created' : 'changed',
+    lane: key.replace(/\.[0-9a-f]{16}$/, ''),
+    what: version ?? 'deleted',
   });
-  const own = /^\/registry\/(?!leases|masterleases|events)/;
+  // Only the long recordings have the keys of Events.
+  const hasEvents = entriesOf(recording, 'etcd-write').some(({ key }) =>
+    String(key).startsWith('/registry/events/'),
+  );
+  const own = hasEvents ? /^\/registry\/(pods|events)\// : /^\/registry\/pods\//;
   return compareLanes(
     recording,
     entriesOf(recording, 'etcd-write')

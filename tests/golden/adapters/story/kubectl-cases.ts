@@ -24,7 +24,7 @@ export function watchLines({ recording, watched }: Played): Comparison {
     const last = new Map<string, string>();
     return lines.flatMap(({ command, line }) => {
       const [what = ''] = steadyOutput(line);
-      const lane = `${command}: ${what.split(' ')[0]}`;
+      const lane = `${command}: ${line.split(' ')[0]}`;
       if (!what || last.get(lane) === what) return [];
       last.set(lane, what);
       return { at: 0, lane, what };

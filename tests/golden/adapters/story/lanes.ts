@@ -4,7 +4,7 @@
  */
 import type { EventKind } from '../../../../src/engine/trace/events.ts';
 import type { Comparison } from '../../adapter.ts';
-import { hasRetries, type Recording } from './recording.ts';
+import { endOf, hasRetries, type Recording } from './recording.ts';
 
 export interface Happened {
   /** Milliseconds since the first command. */
@@ -23,7 +23,7 @@ export function compareLanes(
   confirms: readonly EventKind[] = [],
 ): Comparison {
   const once = hasRetries(recording);
-  const end = Math.max(recording.durationMs, ...recording.timeline.map(({ at }) => at)) - CUT_OFF_MS;
+  const end = endOf(recording) - CUT_OFF_MS;
   const recorded = inLanes(expected, once);
   const made = inLanes(actual, once);
   for (const [lane, items] of Object.entries(made)) {

@@ -16,21 +16,38 @@ interface CriCall {
   readonly response: Json | null | undefined;
 }
 
-/** The calls to the runtime in their order, in lanes, a Pod each; containers that are stopped together, one each. */
-export function criCalls({ recording, cluster }: Played): Comparison {
-  const answers = cluster.trace.ofKind('cri.answered');
-  const actual = cluster.trace.ofKind('cri.called').map(({ id, at, data: { method, request } }) => ({
+/** Those of the recording, and those of the engine. */
+function callsOf({ recording, cluster: { trace } }: Played): [CriCall[], CriCall[]] {
+  const answers = new Map(trace.ofKind('cri.answered').map(({ cause, data }) => [cause, data.response]));
+  const actual = trace.ofKind('cri.called').map(({ id, at, data: { method, request } }) => ({
     at: at / 1_000,
     method,
     request: request as Json,
-    response: answers.find(({ cause }) => cause === id)?.data.response as Json | undefined,
+    response: answers.get(id) as Json | undefined,
   }));
-  return compareLanes(
-    recording,
-    criLanes(entriesOf(recording, 'cri-call') as unknown as CriCall[]),
-    criLanes(actual),
-    ['cri.called', 'cri.answered'],
-  );
+  return [entriesOf(recording, 'cri-call') as unknown as CriCall[], actual];
+}
+
+/** For both, what each id stands for: `web 0` is a Pod's first sandbox, and `web 0 nginx 1` a restarted container in it. */
+function containerNames(played: Played): [Map<unknown, string>, Map<unknown, string>] {
+  const namesIn = (calls: readonly CriCall[]): Map<unknown, string> => {
+    const names = new Map<unknown, string>();
+    for (const { request, response } of calls) {
+      const id = response?.['podSandboxId'] ?? response?.['containerId'];
+      if (!id) continue;
+      const { name, attempt = 0 } = (request['config'] as Json)['metadata'] as Json;
+      names.set(id, `${names.get(request['podSandboxId']) ?? ''} ${name} ${attempt}`.trim());
+    }
+    return names;
+  };
+  const [expected, actual] = callsOf(played);
+  return [namesIn(expected), namesIn(actual)];
+}
+
+/** The calls to the runtime in their order, in lanes, a Pod each; containers that are stopped together, one each. */
+export function criCalls(played: Played): Comparison {
+  const [expected, actual] = callsOf(played);
+  return compareLanes(played.recording, criLanes(expected), criLanes(actual), ['cri.called', 'cri.answered']);
 }
 
 function criLanes(calls: readonly CriCall[]): Happened[] {
@@ -114,9 +131,10 @@ interface RuncCall {
 }
 
 /** The calls to runc: operation, flags and signal; in lanes, a container each. */
-export function runcCalls({ recording, cluster }: Played): Comparison {
-  const inLanes = (calls: readonly RuncCall[]): Happened[] => {
-    const containers = numbered(calls.map(containerOf));
+export function runcCalls(played: Played): Comparison {
+  const { recording, cluster } = played;
+  const [recordedNames, names] = containerNames(played);
+  const inLanes = (calls: readonly RuncCall[], containers: ReadonlyMap<unknown, string>): Happened[] => {
     return calls.map(({ at, operation, argv }) => ({
       at,
       lane: `container ${containers.get(containerOf({ argv }))}`,
@@ -125,8 +143,11 @@ export function runcCalls({ recording, cluster }: Played): Comparison {
   };
   return compareLanes(
     recording,
-    inLanes(recordedRunc(recording)),
-    inLanes(cluster.trace.ofKind('runc.called').map(({ at, data }) => ({ ...data, at: at / 1_000 }))),
+    inLanes(recordedRunc(recording), recordedNames),
+    inLanes(
+      cluster.trace.ofKind('runc.called').map(({ at, data }) => ({ ...data, at: at / 1_000 })),
+      names,
+    ),
     ['runc.called'],
   );
 }
@@ -138,21 +159,21 @@ const containerOf = ({ argv }: Pick<RuncCall, 'argv'>): string =>
   argv.find((word) => /^[0-9a-f]{64}$/.test(word)) ?? '';
 
 /** What the PLEG saw start and die, in lanes, a container each. */
-export function plegEvents({ recording, cluster }: Played): Comparison {
-  const recordedNumbers = numbered(recordedRunc(recording).map(containerOf));
-  const numbers = numbered(cluster.trace.ofKind('runc.called').map(({ data }) => containerOf(data)));
+export function plegEvents(played: Played): Comparison {
+  const { recording, cluster } = played;
+  const [recordedNames, names] = containerNames(played);
   const expected = entriesOf(recording, 'kubelet-log').flatMap(({ at, message, fields }) => {
     const { event } = (fields ?? {}) as { event?: { Type: string; Data: string } };
     const seen = /^SyncLoop \(PLEG\): (event for pod|pod does not exist, ignore irrelevant event)$/.test(
       String(message),
     );
-    return seen && event && recordedNumbers.has(event.Data)
-      ? [{ at, lane: `container ${recordedNumbers.get(event.Data)}`, what: event.Type }]
+    return seen && event && recordedNames.has(event.Data)
+      ? [{ at, lane: `container ${recordedNames.get(event.Data)}`, what: event.Type }]
       : [];
   });
   const actual = cluster.trace.ofKind('pleg.event').map(({ at, data: { container, type } }) => ({
     at: at / 1_000,
-    lane: `container ${numbers.get(container)}`,
+    lane: `container ${names.get(container)}`,
     what: type,
   }));
   return compareLanes(recording, expected, actual, ['pleg.event']);

@@ -1,10 +1,11 @@
 /** Plays a recording again: a cluster like the recorded one, with its commands and its operator's actions at their times. */
 import { Cluster, type CommandResult } from '#engine';
+import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { NodeOptions } from '../../../../src/engine/cluster/node-options.ts';
 import { PAUSE_IMAGE } from '../../../../src/engine/containerd/containerd.ts';
 import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import { act } from './actions.ts';
-import { entriesOf, type Json, type RecordedCommand, type Recording } from './recording.ts';
+import { endOf, entriesOf, type Json, type RecordedCommand, type Recording } from './recording.ts';
 
 export interface Played {
   /** With its times on the cluster's clock. */
@@ -31,14 +32,13 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
     images: { 'node-1': imagesAtHand(recording) },
   });
   let isOver = false;
-  const pace = async () => (isOver ? ('interrupt' as const) : ('go on' as const));
   const watches = [...new Set(recording.kubectlWatch?.map(({ command }) => command))].map(async (command) => {
     let printed = '';
     await cluster.kubectl(command, {
       terminal: {
-        pace: ({ stdout }) => {
+        pace: async ({ stdout }) => {
           printed += stdout;
-          return pace();
+          return isOver ? 'interrupt' : 'go on';
         },
       },
     });
@@ -49,21 +49,45 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
   try {
     for (const entry of recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action')) {
       await sleepUntil(cluster, entry.at);
-      const command = entry as RecordedCommand;
+      const command = withEngineNames(entry as RecordedCommand, recording, cluster);
       if (entry.kind === 'action') await act(cluster, String(entry['action']));
       else results.push({ command, result: await run(cluster, command) });
     }
-    await sleepUntil(cluster, Math.max(recording.durationMs, ...recording.timeline.map(({ at }) => at)));
+    await sleepUntil(cluster, endOf(recording));
   } finally {
     isOver = true;
     await ended;
   }
-  return { recording, cluster, results, watched: new Map(await Promise.all(watches)) };
+  return {
+    recording: withEngineNames(recording, recording, cluster),
+    cluster,
+    results,
+    watched: new Map(await Promise.all(watches)),
+  };
+}
+
+/** Pods with generated names are matched in the order in which they were created. */
+function withEngineNames<T>(part: T, recording: Recording, { trace }: Cluster): T {
+  const generated = (objects: readonly unknown[]): string[] => [
+    ...new Set(
+      (objects as (KubeObject | undefined)[]).flatMap((object) =>
+        object?.kind === 'Pod' && object.metadata.generateName ? (object.metadata.name ?? []) : [],
+      ),
+    ),
+  ];
+  const own = generated(trace.ofKind('etcd.put').map(({ data }) => data.value));
+  const recorded = generated(entriesOf(recording, 'watch-event').map(({ object }) => object));
+  if (recorded.length === 0) return part;
+  return JSON.parse(
+    recorded.reduce((text, name, index) => text.replaceAll(name, own[index] ?? name), JSON.stringify(part)),
+  );
 }
 
 const delayed = (recording: Recording, ms: number): Recording => ({
   ...recording,
   durationMs: recording.durationMs + ms,
+  // A watch may have gone on after the recording.
+  kubectlWatch: (recording.kubectlWatch ?? []).filter(({ at }) => at <= endOf(recording)),
   timeline: recording.timeline.map((entry) => ({ ...entry, at: entry.at + ms })),
 });
 
@@ -91,7 +115,12 @@ const usualNodes: readonly NodeOptions[] = [
     memory: '4Gi',
     taints: [{ effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' }],
   },
-  { name: 'node-1', cpu: '2', memory: '24581684Ki' },
+  {
+    name: 'node-1',
+    cpu: '2',
+    memory: '24581684Ki',
+    resources: { 'ephemeral-storage': '243497856212', 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' },
+  },
 ];
 
 function nodesOf({ setup }: Recording): readonly NodeOptions[] {

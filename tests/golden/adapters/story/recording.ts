@@ -61,8 +61,9 @@ export function withoutReadBackLimits(recording: Recording): Recording {
   }
   for (let known = -1; known < gone.size; ) {
     known = gone.size;
-    for (const { id, cause, at } of recording.timeline) {
-      const before = gone.has(cause) && recording.timeline.find((entry) => entry.id === cause);
+    for (const { id, kind, cause, at } of recording.timeline) {
+      const before =
+        kind !== 'api-request' && gone.has(cause) && recording.timeline.find((entry) => entry.id === cause);
       // What came much later has a reason of its own, such as a probe.
       if (before && at - before.at < CONSEQUENCE_MS_MAX) gone.add(id);
     }
@@ -86,9 +87,9 @@ export function withoutReadBackLimits(recording: Recording): Recording {
  * run, since waits are random.
  */
 export function hasRetries(recording: Recording): boolean {
-  const told = entriesOf(recording, 'event').map(
-    ({ about, fieldPath, reason, message }) => `${about} ${fieldPath} ${reason} ${message}`,
-  );
+  const told = entriesOf(recording, 'event')
+    .filter(({ about }) => String(about).startsWith('Pod/'))
+    .map(({ about, fieldPath, reason, message }) => `${about} ${fieldPath} ${reason} ${message}`);
   return new Set(told).size < told.length;
 }
 
@@ -102,3 +103,6 @@ export const requestsOf = (recording: Recording): RecordedRequest[] =>
   entriesOf(recording, 'api-request') as RecordedRequest[];
 
 export const writeVerbs: readonly unknown[] = ['create', 'update', 'patch', 'delete', 'deletecollection'];
+
+export const endOf = ({ durationMs, timeline }: Recording): number =>
+  Math.max(durationMs, ...timeline.map(({ at }) => at));

@@ -8,20 +8,29 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}-[0-9a-f-]{27}/g, '(uid)'],
   [/[0-9a-f]{64}/g, '(id)'],
   [/\b10\.(244|96)\.\d+\.\d+\b(?!\/)/g, '(address)'],
-  [/\b(\d+m)?\d+(\.\d+)?(ms|s)\b/g, '(span)'],
+  [/\b(\d+m)?\d+(\.\d+)?(ms|s)\b|(?<= {2}|\(|over )[1-9]\d?m(?= {2,}[a-z<\d]| ago| \(x|\)|$)/gm, '(span)'],
   [/ \(x\d+ over \S+\)/g, ''],
   [/Image size: \d+/g, 'Image size: (bytes)'],
   [/resourceVersion: "\d+"/g, 'resourceVersion: (number)'],
+  // What the API server adds to a `generateName`.
+  [/-[bcdfghj-np-tv-xz24-9]{5}\b/g, '-(suffix)'],
+  // The recorded machine, and what had happened to it before.
+  [/^( +(Machine ID|System UUID|Boot ID|Kernel Version):).*/gm, '$1'],
+  [/^Capacity:\n( .*\n)+|\+unknown$|^.* RegisteredNode .*\n/gm, ''],
+  // The recorded images were stand-ins. Their nginx has a home page with nothing but the heading.
+  [/<!DOCTYPE html>.*?(<h1>.*?<\/h1>).*?<\/html>/gs, '$1'],
   [/[ \t]+/g, ' '],
 ];
 
-/** What the API server adds to a `generateName`. */
-export const steadyName = (text: string): string =>
-  text.replace(/-[bcdfghj-np-tv-xz24-9]{5}\b/g, '-(suffix)');
-
 export function steadyOutput(text: string): string[] {
   const lines = volatile
-    .reduce((steady, [pattern, name]) => steady.replace(pattern, name), steadyName(text))
-    .split('\n');
-  return lines.map((line) => line.trimEnd());
+    .reduce((steady, [pattern, name]) => steady.replace(pattern, name), text)
+    .split('\n')
+    .map((line) => line.trimEnd());
+  // Their `ps` has other columns, and their nginx another user and number of workers. That leaves the commands.
+  if (lines[0]?.startsWith('PID USER'))
+    return [...new Set(lines.slice(1).map((line) => line.replace(/^ ?\d+ \S+ (\d+:\d\d )?/, '')))].sort();
+  // Events are sorted by their times, and how often something was tried is left to chance.
+  const events = lines.indexOf('Events:');
+  return events < 0 ? lines : [...lines.slice(0, events), ...[...new Set(lines.slice(events))].sort()];
 }

@@ -21,8 +21,7 @@ const volatileKeys = new Set([
 export function steadyObject(value: unknown, key = ''): unknown {
   if (value === null || value === undefined) return value;
   if (volatileKeys.has(key)) return `(${key})`;
-  if (typeof value === 'string')
-    return steadyMessage(value.replace(/^kube-api-access-\w{5}$/, 'kube-api-access-(suffix)'));
+  if (typeof value === 'string') return steadyMessage(value);
   if (Array.isArray(value)) return value.map((item) => steadyObject(item));
   if (typeof value !== 'object') return value;
   const copy: Record<string, unknown> = {};
@@ -48,6 +47,8 @@ export function steadyPatch(patch: unknown): unknown {
 /** Durations and ids in the text of an Event or a status. */
 export const steadyMessage = (message: string): string =>
   message
+    .replace(/kube-api-access-\w{5}/g, 'kube-api-access-(suffix)')
+    .replace(/\b10\.244\.\d+\.\d+:/g, '(address):')
     .replace(/\b(\d+m)?\d+(\.\d+)?(ms|s)\b/g, '(span)')
     .replace(/Image size: \d+/, 'Image size: (bytes)')
     .replace(/\([0-9a-f]{8}-[0-9a-f-]{27}\)/g, '((uid))')
