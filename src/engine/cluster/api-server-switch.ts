@@ -7,7 +7,7 @@ import { TransportError } from '../api/transport-error.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { succeeds } from '../kubelet/succeeds.ts';
 import { micros, millis, seconds } from '../sim/time.ts';
-import type { ClusterParts, Switch } from './switches.ts';
+import type { ClusterParts, Switch } from './parts.ts';
 
 /** The wait doubles with each try, and chance adds up to as much again. */
 const BACKOFF_MICROS = millis(800);

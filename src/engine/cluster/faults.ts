@@ -3,7 +3,8 @@
  * takes something away that others count on, and what they make of it is theirs: nothing else here changes anything.
  */
 import type { Step } from '../sim/step.ts';
-import { type ClusterParts, type Switch, switchesOf } from './switches.ts';
+import type { ClusterParts, Switch } from './parts.ts';
+import { switchesOf } from './switches.ts';
 
 /** A part of the cluster that's broken or can't be reached. */
 export type Fault =

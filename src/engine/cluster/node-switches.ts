@@ -4,7 +4,7 @@ import { powerOff } from '../containerd/accidents.ts';
 import type { Node } from '../containerd/task.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { stopKubelet, successorOf } from '../kubelet/restart.ts';
-import type { ClusterParts, Switch } from './switches.ts';
+import type { ClusterParts, Switch } from './parts.ts';
 
 const NO_SOCKET =
   'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';

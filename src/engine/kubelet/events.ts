@@ -9,25 +9,8 @@ import { StatusError } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Step } from '../sim/step.ts';
 import { EPOCH_SECONDS, rfc3339 } from '../sim/time.ts';
+import type { EventHistory, Told } from './repeated-event.ts';
 import type { WorkerContext } from './worker-context.ts';
-
-/** As much of an Event as it takes to tell whether it repeats. */
-export interface Told {
-  readonly metadata: { readonly name: string };
-  readonly involvedObject: { readonly uid?: string | undefined; readonly fieldPath?: string };
-  readonly type: string;
-  readonly reason: string;
-  readonly message: string;
-  readonly lastTimestamp: string;
-  readonly count: number;
-}
-
-/** What has been posted about one object. */
-export interface EventHistory {
-  readonly events: Told[];
-  /** For each type, how many more Events were allowed at that time. */
-  budgets?: Map<string, { readonly left: number; readonly at: number }>;
-}
 
 export class EventRecorder {
   /** By the pod's uid. The Node has none. */

@@ -12,10 +12,9 @@ import { diskOf } from '../linux/machine.ts';
 import { seconds } from '../sim/time.ts';
 import { isCritical } from './admission.ts';
 import { volumePath } from './container-config.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { containersOf } from './restart-rules.ts';
 import { nodeAt } from './volume-plugins.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Worker, WorkerContext } from './worker-context.ts';
 
 const THRESHOLD = '100Mi';
 /** The node keeps its condition for this long after the shortage (`evictionPressureTransitionPeriod`). */
@@ -51,7 +50,7 @@ export class EvictionManager {
     if (victim) await this.#evict(victim, lowOnMemory(victim, stats, available), true);
   }
 
-  async #checkVolumes(worker: PodWorker): Promise<void> {
+  async #checkVolumes(worker: Worker): Promise<void> {
     const { sim, nodeName } = this.#context;
     const full = worker.pod.spec.volumes?.find(({ name, emptyDir }) => {
       const limit = quantityValue(emptyDir?.sizeLimit ?? 0);
@@ -65,7 +64,7 @@ export class EvictionManager {
       );
   }
 
-  async #evict(worker: PodWorker, message: string, isDisruption: boolean): Promise<void> {
+  async #evict(worker: Worker, message: string, isDisruption: boolean): Promise<void> {
     this.#context.events.record(worker.pod, 'Warning', 'Evicted', message);
     (await worker.watched()).ending = { reason: 'Evicted', message, graceSeconds: 1, isDisruption };
     worker.update('kill');
@@ -75,11 +74,11 @@ export class EvictionManager {
 const usage = (stats: Stats): number =>
   stats.reduce((sum, { memory }) => sum + Number(memory.workingSetBytes.value), 0);
 
-const statsOf = ({ uid }: PodWorker, stats: Stats): Stats =>
+const statsOf = ({ uid }: Worker, stats: Stats): Stats =>
   stats.filter(({ attributes }) => attributes.labels['io.kubernetes.pod.uid'] === uid);
 
 /** First the pods that use more than they requested. Then the priority decides, and then how much more they use. */
-const ranked = (workers: readonly PodWorker[], stats: Stats): PodWorker[] =>
+const ranked = (workers: readonly Worker[], stats: Stats): Worker[] =>
   workers
     .map((worker) => ({
       worker,
@@ -93,7 +92,7 @@ const ranked = (workers: readonly PodWorker[], stats: Stats): PodWorker[] =>
     )
     .map(({ worker }) => worker);
 
-function lowOnMemory(worker: PodWorker, stats: Stats, available: number): string {
+function lowOnMemory(worker: Worker, stats: Stats, available: number): string {
   const shown = (bytes: number): string => canonicalQuantity(`${Math.floor(bytes / 1_024)}Ki`);
   const offenders = containersOf(worker.pod).map(({ name, resources }) => {
     const used = usage(statsOf(worker, stats).filter(({ attributes }) => attributes.metadata.name === name));

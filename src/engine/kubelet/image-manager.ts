@@ -8,8 +8,7 @@ import { imageReference } from '../api/image-reference.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { formatDuration, micros } from '../sim/time.ts';
 import { Mutex } from './mutex.ts';
-import type { PodWorker } from './pod-worker.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Worker, WorkerContext } from './worker-context.ts';
 
 export class ImageManager {
   /** The credentials that each private image was pulled with, by its id. A real kubelet keeps them on its disk. */
@@ -25,7 +24,7 @@ export class ImageManager {
 
   /** Returns the image's id. Rejects with a StartError: ErrImagePull, ImagePullBackOff or ErrImageNeverPull. */
   async ensure(
-    { pod, pullBackOffs }: PodWorker,
+    { pod, pullBackOffs }: Worker,
     container: DeepReadonly<Container>,
     sandboxConfig: PodSandboxConfig,
   ): Promise<string> {

@@ -5,14 +5,13 @@
  */
 import { ApiClient } from '../api/client.ts';
 import type { Node, Pod, Service } from '../api/core-v1.ts';
-import type { CriRuntime } from '../api/cri-v1.ts';
 import { Informer } from '../api/informer.ts';
 import { type DeepReadonly, deepEqual, objectKey } from '../api/object.ts';
 import type { KubeletRequest } from '../api/pod-streams.ts';
 import { Channel } from '../sim/channel.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import type { Emit, Trace } from '../trace/trace.ts';
+import type { Emit } from '../trace/trace.ts';
 import { CriClient } from './cri-client.ts';
 import { EventRecorder } from './events.ts';
 import { ImageManager } from './image-manager.ts';
@@ -20,30 +19,13 @@ import { Pleg } from './pleg.ts';
 import { PodWorker } from './pod-worker.ts';
 import { StatusManager } from './status-manager.ts';
 import { VolumeManager } from './volume-manager.ts';
-
-/** What reaches the sync loop: a change of a pod from the API, or a pod to look at again. */
-type Update =
-  | {
-      readonly operation: 'ADD' | 'UPDATE' | 'RECONCILE' | 'DELETE' | 'REMOVE';
-      readonly pod: DeepReadonly<Pod>;
-    }
-  | { readonly operation: 'PLEG' | 'SYNC'; readonly uid: string };
-
-export interface KubeletOptions {
-  readonly sim: Simulation;
-  readonly trace: Trace;
-  /** Acts as `system:node:<nodeName>`. */
-  readonly client: ApiClient;
-  readonly nodeName: string;
-  readonly runtime: CriRuntime;
-}
+import type { KubeletOptions, Update, WorkerContext } from './worker-context.ts';
 
 /** One run of the program. A kubelet that's started again is a new one, and remembers nothing. */
-export class Kubelet {
+export class Kubelet implements WorkerContext {
   readonly options: KubeletOptions;
   readonly sim: Simulation;
   readonly nodeName: string;
-  /** `kubelet/node-1` */
   readonly name: string;
   readonly random: RandomStream;
   readonly client: ApiClient;
@@ -56,10 +38,8 @@ export class Kubelet {
   readonly podInformer: Informer<Pod>;
   readonly serviceInformer: Informer<Service>;
   readonly updates: Channel<Update>;
-  /** By their pod's uid. */
   readonly workers: Map<string, PodWorker> = new Map();
   readonly emit: Emit;
-  /** As the kubelet has read it last. */
   node!: DeepReadonly<Node>;
   hostIP = '';
   hasMemoryPressure = false;

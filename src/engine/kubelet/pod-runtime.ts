@@ -8,19 +8,19 @@ import type { DeepReadonly } from '../api/object.ts';
 import { millis, rfc3339Micro } from '../sim/time.ts';
 import { containerConfig, sandboxConfig } from './container-config.ts';
 import type { Wishes } from './container-wishes.ts';
-import type { PodWorker } from './pod-worker.ts';
+import type { PodWatch } from './pod-watch.ts';
 import { containersNamed, type RuntimeStatus, readySandbox } from './status.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Worker, WorkerContext } from './worker-context.ts';
 
 const CREATE_CONTAINER_MICROS = millis(4);
 
 export class PodRuntime {
   readonly #context: WorkerContext;
-  readonly #worker: PodWorker;
+  readonly #worker: Worker<PodWatch>;
   /** When the kubelet first saw the pod, in RFC 3339. */
   readonly #seen: string;
 
-  constructor(context: WorkerContext, worker: PodWorker) {
+  constructor(context: WorkerContext, worker: Worker<PodWatch>) {
     this.#context = context;
     this.#worker = worker;
     this.#seen = rfc3339Micro(context.sim.now);

@@ -18,7 +18,6 @@ import {
 import { removeContainers } from './garbage.ts';
 import { killContainer, killPod } from './kill-pod.ts';
 import { podActions } from './pod-actions.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { Probes } from './probes.ts';
 import { gatesHaveMoved } from './readiness-gates.ts';
 import { Allocation } from './resize.ts';
@@ -26,23 +25,14 @@ import { containersOf, mayRestartAll, mustRestartAll } from './restart-rules.ts'
 import { StartFailures } from './start-failure.ts';
 import { containersNamed, generateStatus, observed, type RuntimeStatus, withTransition } from './status.ts';
 import { terminatePod } from './terminate-pod.ts';
-import type { WorkerContext } from './worker-context.ts';
-
-/** Why the kubelet itself makes a pod fail. */
-export interface Ending {
-  readonly reason: string;
-  readonly message: string;
-  readonly graceSeconds?: number;
-  /** It isn't the pod's fault, so the pod gets the condition DisruptionTarget. */
-  readonly isDisruption?: boolean;
-}
+import type { Ending, Watch, Worker, WorkerContext } from './worker-context.ts';
 
 const DEADLINE: Ending = {
   reason: 'DeadlineExceeded',
   message: 'Pod was active on the node longer than the specified deadline',
 };
 
-export class PodWatch {
+export class PodWatch implements Watch {
   readonly probes: Probes;
   readonly failures: StartFailures;
   readonly allocation: Allocation;
@@ -51,10 +41,10 @@ export class PodWatch {
   readonly gatesHaveMoved: typeof gatesHaveMoved = gatesHaveMoved;
   ending: Ending | undefined;
   readonly #context: WorkerContext;
-  readonly #worker: PodWorker;
+  readonly #worker: Worker;
   #cancelDeadline: Cancel | undefined;
 
-  constructor(context: WorkerContext, worker: PodWorker) {
+  constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
     this.#worker = worker;
     this.probes = new Probes(context, worker);

@@ -8,9 +8,7 @@ import type { PullBackOff } from './image-failures.ts';
 import { PodRuntime } from './pod-runtime.ts';
 import type { PodWatch } from './pod-watch.ts';
 import { generateStatus, type RuntimeStatus, withTransition } from './status.ts';
-import type { WorkerContext } from './worker-context.ts';
-
-export type UpdateType = 'create' | 'update' | 'sync' | 'kill';
+import type { UpdateType, Worker, WorkerContext } from './worker-context.ts';
 
 /** Between SyncLoop ADD and the first look at the pod. */
 const START_MICROS = millis(4);
@@ -19,7 +17,7 @@ const START_MICROS = millis(4);
 const unusualFields =
   /(Probe|Containers|Statuses|DeadlineSeconds|Rules|Gates|requests|Selector|Affinity|hostPort)":/;
 
-export class PodWorker {
+export class PodWorker implements Worker<PodWatch> {
   readonly uid: string;
   pod: DeepReadonly<Pod>;
   /** Undefined as long as the pod's containers just start and run. */

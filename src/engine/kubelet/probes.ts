@@ -2,21 +2,20 @@
 import type { Container, PodStatus } from '../api/core-v1.ts';
 import { type DeepReadonly, deepCopy } from '../api/object.ts';
 import { isTrue, podConditions, statusOf } from './full-status.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { type Probed, type ProbeKind, ProbeWorker } from './probe-worker.ts';
 import { longRunning } from './sidecars.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Worker, WorkerContext } from './worker-context.ts';
 
 const kinds = ['startup', 'readiness', 'liveness'] as const;
 
 export class Probes {
   readonly #context: WorkerContext;
-  readonly #worker: PodWorker;
+  readonly #worker: Worker;
   readonly #results: Probed['results'] = new Map();
   #probes: ProbeWorker[] | undefined;
   #isOver = false;
 
-  constructor(context: WorkerContext, worker: PodWorker) {
+  constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
     this.#worker = worker;
     // A kubelet that's started again goes on from what it has reported.

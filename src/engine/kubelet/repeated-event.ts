@@ -4,8 +4,25 @@
  */
 import { StatusError } from '../api/status.ts';
 import { parseRfc3339, seconds } from '../sim/time.ts';
-import type { EventHistory, Told } from './events.ts';
 import type { WorkerContext } from './worker-context.ts';
+
+/** As much of an Event as it takes to tell whether it repeats. */
+export interface Told {
+  readonly metadata: { readonly name: string };
+  readonly involvedObject: { readonly uid?: string | undefined; readonly fieldPath?: string };
+  readonly type: string;
+  readonly reason: string;
+  readonly message: string;
+  readonly lastTimestamp: string;
+  readonly count: number;
+}
+
+/** What has been posted about one object. */
+export interface EventHistory {
+  readonly events: Told[];
+  /** For each type, how many more Events were allowed at that time. */
+  budgets?: Map<string, { readonly left: number; readonly at: number }>;
+}
 
 /** An object gets 25 Events of a type, and then one every five minutes. */
 const BURST = 25;

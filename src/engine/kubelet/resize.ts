@@ -10,10 +10,9 @@ import { rfc3339 } from '../sim/time.ts';
 import { shortage } from './admission.ts';
 import { resourcesOf } from './container-config.ts';
 import { statusOf } from './full-status.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { containersOf, newestOf } from './restart-rules.ts';
 import { observed, type RuntimeStatus, readySandbox } from './status.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Worker, WorkerContext } from './worker-context.ts';
 
 type Spec = DeepReadonly<Container>;
 type Resources = NonNullable<Container['resources']>;
@@ -25,13 +24,13 @@ const settings = { memory: ['memoryLimitInBytes'], cpu: ['cpuQuota', 'cpuShares'
 
 export class Allocation {
   readonly #context: WorkerContext;
-  readonly #worker: PodWorker;
+  readonly #worker: Worker;
   #granted: Shares;
   #applied: Shares;
   #pending: PodCondition | undefined;
   #inProgress: PodCondition | undefined;
 
-  constructor(context: WorkerContext, worker: PodWorker) {
+  constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
     this.#worker = worker;
     this.#granted = sharesOf(worker.pod, worker.pod.status);

@@ -5,10 +5,9 @@ import { type DeepReadonly, objectKey } from '../api/object.ts';
 import type { Cancel } from '../sim/simulation.ts';
 import { micros, seconds } from '../sim/time.ts';
 import { type CrashBackOff, waitAfterCrash } from './crash-back-off.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { StartError } from './start-error.ts';
 import type { RuntimeStatus } from './status.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Worker, WorkerContext } from './worker-context.ts';
 
 /** A failed sync is repeated after 10 s, or when a back-off ends, but within a minute. Chance adds up to half of that. */
 const RETRY_MICROS = seconds(10);
@@ -26,11 +25,11 @@ export class StartFailures {
   /** The error of each container's last start, by its name. */
   readonly reasons: Map<string, StartError> = new Map();
   readonly #context: WorkerContext;
-  readonly #worker: PodWorker;
+  readonly #worker: Worker;
   readonly #backOff: CrashBackOff = new Map();
   readonly #ofThisSync: StartError[] = [];
 
-  constructor(context: WorkerContext, worker: PodWorker) {
+  constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
     this.#worker = worker;
   }

@@ -9,16 +9,10 @@ import { podDirectory } from './container-config.ts';
 import { isTerminal, isTrue, NO_TIMES } from './full-status.ts';
 import { removeContainers, removeFromDisk } from './garbage.ts';
 import { killPod } from './kill-pod.ts';
-import type { PodWatch } from './pod-watch.ts';
-import type { PodWorker } from './pod-worker.ts';
 import { succeeds } from './succeeds.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { Watch, Worker, WorkerContext } from './worker-context.ts';
 
-export async function terminatePod(
-  context: WorkerContext,
-  worker: PodWorker,
-  watch: PodWatch,
-): Promise<void> {
+export async function terminatePod(context: WorkerContext, worker: Worker, watch: Watch): Promise<void> {
   const { sim, emit, statuses, volumes, pleg, workers } = context;
   const { uid } = worker;
   const pod = objectKey(worker.pod);

@@ -1,4 +1,139 @@
-import type { Kubelet } from './kubelet.ts';
+/** The parts of a kubelet, as they see each other. The classes that implement them explain their methods. */
+import type { ApiClient } from '../api/client.ts';
+import type {
+  Container,
+  Node,
+  Pod,
+  PodStatus,
+  Service,
+  ServiceAccountTokenProjection,
+} from '../api/core-v1.ts';
+import type {
+  CriError,
+  CriMethod,
+  CriRequest,
+  CriResponse,
+  CriRuntime,
+  PodSandboxConfig,
+} from '../api/cri-v1.ts';
+import type { Informer } from '../api/informer.ts';
+import type { DeepReadonly } from '../api/object.ts';
+import type { Channel } from '../sim/channel.ts';
+import type { RandomStream } from '../sim/random.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Emit, Trace } from '../trace/trace.ts';
+import type { PullBackOff } from './image-failures.ts';
+import type { RuntimeStatus } from './status.ts';
 
-/** What the parts of a kubelet share. */
-export type WorkerContext = Omit<Kubelet, 'start'>;
+/** What reaches the sync loop: a change of a pod from the API, or a pod to look at again. */
+export type Update =
+  | {
+      readonly operation: 'ADD' | 'UPDATE' | 'RECONCILE' | 'DELETE' | 'REMOVE';
+      readonly pod: DeepReadonly<Pod>;
+    }
+  | { readonly operation: 'PLEG' | 'SYNC'; readonly uid: string };
+
+export interface KubeletOptions {
+  readonly sim: Simulation;
+  readonly trace: Trace;
+  /** Acts as `system:node:<nodeName>`. */
+  readonly client: ApiClient;
+  readonly nodeName: string;
+  readonly runtime: CriRuntime;
+}
+
+export interface WorkerContext {
+  readonly options: KubeletOptions;
+  readonly sim: Simulation;
+  readonly emit: Emit;
+  readonly nodeName: string;
+  /** `kubelet/node-1` */
+  readonly name: string;
+  readonly random: RandomStream;
+  readonly hostIP: string;
+  readonly isStopped: boolean;
+  /** As the kubelet has read it last. */
+  node: DeepReadonly<Node>;
+  hasMemoryPressure: boolean;
+  /** Why the runtime can't give Pods a network. */
+  networkError?: string | undefined;
+  readonly client: ApiClient;
+  readonly podInformer: Informer<Pod>;
+  /** By `namespace/name`. */
+  readonly services: ReadonlyMap<string, DeepReadonly<Service>>;
+  readonly updates: Channel<Update>;
+  /** By their pod's uid. */
+  readonly workers: ReadonlyMap<string, Worker>;
+  readonly cri: {
+    readonly refusal: CriError | undefined;
+    call<M extends CriMethod>(method: M, request: CriRequest<M>): Promise<CriResponse<M>>;
+    poll<M extends CriMethod>(method: M, request: CriRequest<M>): Promise<CriResponse<M>>;
+    note<M extends CriMethod>(method: M, request: CriRequest<M>, response: CriResponse<M>): void;
+  };
+  readonly events: {
+    readonly histories: Map<string | undefined, unknown>;
+    record(
+      about: DeepReadonly<Pod | Node>,
+      type: 'Normal' | 'Warning',
+      reason: string,
+      message: string,
+      container?: string,
+    ): void;
+  };
+  readonly images: {
+    readonly pulledWith: Map<string, Set<string>>;
+    ensure(worker: Worker, container: DeepReadonly<Container>, sandbox: PodSandboxConfig): Promise<string>;
+  };
+  readonly pleg: {
+    readonly cache: Map<string, RuntimeStatus>;
+    readonly relistedAt: number;
+    status(uid: string): RuntimeStatus;
+    newerThan(time: number): Promise<void>;
+    relist(uid?: string): Promise<boolean>;
+  };
+  readonly statuses: {
+    get(pod: DeepReadonly<Pod>): DeepReadonly<PodStatus>;
+    set(pod: DeepReadonly<Pod>, status: PodStatus, finished?: boolean): void;
+    retry(uid: string): void;
+    forget(uid: string): void;
+  };
+  readonly volumes: {
+    readonly mounted: Map<string, Set<string>>;
+    readonly tokens: Map<string, { readonly token: string; readonly at: number }>;
+    waitForMounts(pod: DeepReadonly<Pod>, abandoned: () => boolean): Promise<void>;
+    requestToken(pod: DeepReadonly<Pod>, token: DeepReadonly<ServiceAccountTokenProjection>): Promise<string>;
+  };
+  whileRunning<T>(ask: () => Promise<T>): Promise<T>;
+}
+
+export type UpdateType = 'create' | 'update' | 'sync' | 'kill';
+
+/** A pod's worker. `W` is as much of its PodWatch as the caller needs. */
+export interface Worker<W = Watch> {
+  readonly uid: string;
+  readonly pod: DeepReadonly<Pod>;
+  readonly terminating: boolean;
+  finished: boolean;
+  readonly pullBackOffs: Map<string, PullBackOff>;
+  readonly watch: W | undefined;
+  watched(): Promise<W>;
+  update(type: UpdateType): void;
+  reportSandbox(): void;
+}
+
+export interface Watch {
+  readonly pod: DeepReadonly<Pod>;
+  readonly allocation: { readonly canGoOn: boolean };
+  readonly probes: { stop(): void };
+  ending: Ending | undefined;
+  report(isStopped?: boolean): boolean;
+}
+
+/** Why the kubelet itself makes a pod fail. */
+export interface Ending {
+  readonly reason: string;
+  readonly message: string;
+  readonly graceSeconds?: number;
+  /** It isn't the pod's fault, so the pod gets the condition DisruptionTarget. */
+  readonly isDisruption?: boolean;
+}

@@ -1,0 +1,26 @@
+/** The parts of a cluster, for what stops and starts them. */
+import type { Etcd } from '../etcd/etcd.ts';
+import type { Kubelet } from '../kubelet/kubelet.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Step } from '../sim/step.ts';
+import type { Trace } from '../trace/trace.ts';
+import type { Network } from '../wire/connection.ts';
+
+export interface ClusterParts {
+  readonly sim: Simulation;
+  readonly trace: Trace;
+  readonly etcd: Etcd;
+  /** A kubelet that's started again takes the old one's place. */
+  readonly kubelets: Kubelet[];
+  readonly network: Network;
+}
+
+export interface Switch {
+  /** The step that can't be done without it. */
+  readonly step: Step;
+  /** What's in `sim.outages` while it's stopped. By default, that's its name. */
+  readonly outages?: readonly string[];
+  /** Both are called in a process, after `sim.outages` has changed. */
+  stop?(): void | Promise<void>;
+  start?(): void | Promise<void>;
+}
