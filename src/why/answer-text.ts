@@ -34,7 +34,7 @@ export function answerText(answer: Answer, book: string): string {
       'How long each step took',
       aligned(timings.map(({ from, to, text, duration }) => [stepRange(from, to), text, duration])),
     ),
-    section("What we can't be sure of", doubts.flatMap(noteLines)),
+    section("What's still uncertain", doubts.flatMap(noteLines)),
     [`Step ${step} explains ${stepTopics[step]}: ${book}${stepPaths[step]}`],
   ];
   return printable(

@@ -21,7 +21,7 @@ export function gapsOf(run: DryRun, pod: ReadonlyPod): Note[] {
   if (cluster.lacks('nodes'))
     return [
       {
-        text: "Without the nodes and their Pods, we can't name the nodes or test what would help. Run this, or ask someone who's allowed to:",
+        text: 'To see what each node is missing and what would help, you need an export with the nodes and their Pods. Run this, or ask an administrator to:',
         command: exportCommand(),
       },
     ];
@@ -36,7 +36,7 @@ function* objectGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<Note> {
     };
   if (cluster.sources.has(objectKey(pod)))
     yield {
-      text: "We can't check affinity rules, spread constraints or scheduling gates with the output of `kubectl describe`. Add the whole Pod:",
+      text: "The output of `kubectl describe` isn't enough to check affinity rules, spread constraints or scheduling gates. Add the whole Pod:",
       command: `${kubectl('get pod', pod)} -o yaml > pod.yaml`,
     };
   const others = cluster.list('pods').filter(({ spec }) => spec.nodeName);
@@ -119,16 +119,18 @@ function* schedulerGaps(run: DryRun, pod: ReadonlyPod): Iterable<Note> {
   const profile = run.profileOf(pod);
   const scheduler = code(schedulerNameOf(pod));
   if (configuration && !profile)
-    yield { text: `Your configuration has no profile called ${scheduler}, so we used the default rules.` };
+    yield {
+      text: `Your configuration has no profile called ${scheduler}, so this answer uses the default rules.`,
+    };
   else if (hasUnknownScheduler(run, pod))
     yield {
-      text: `We used the default rules, but ${scheduler} may have others. If it has a KubeSchedulerConfiguration, add that file.`,
+      text: `This answer uses the default rules, but ${scheduler} may have others. If it has a KubeSchedulerConfiguration, add that file.`,
     };
   if (profile && configuration?.hasExtenders)
-    yield { text: "Your scheduler also asks an extender, which can rule out more nodes. We didn't call it." };
+    yield { text: 'Your scheduler also asks an extender, which may rule out more nodes.' };
   if (profile && configuration?.unknownPlugins.length)
     yield {
-      text: `We can't run ${named('plugin', configuration.unknownPlugins)}, which could rule out more nodes.`,
+      text: `This answer leaves out ${named('plugin', configuration.unknownPlugins)}, which could rule out more nodes.`,
     };
   const spread = profile?.pluginConfig.find(({ name }) => name === 'PodTopologySpread')?.args;
   if (spread?.['defaultingType'] === 'List' && run.cluster.lacks('services'))
@@ -138,7 +140,7 @@ function* schedulerGaps(run: DryRun, pod: ReadonlyPod): Iterable<Note> {
     };
   if (pod.spec.resourceClaims?.length)
     yield {
-      text: "The Pod also claims devices, which we don't check. See whether they're allocated:",
+      text: "The Pod also claims devices, which this answer leaves out. See whether they're allocated:",
       command: `kubectl get resourceclaims -n ${argument(pod.metadata.namespace)}`,
     };
 }

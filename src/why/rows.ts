@@ -47,7 +47,7 @@ type ByCause = Partial<Record<Cause, (obstacle: Obstacle) => string | undefined>
 const specifics: ByCause = {
   taint(obstacle) {
     const taints = untoleratedTaints(obstacle);
-    if (taints.some(isControlPlaneTaint)) return 'are reserved for the control plane by a taint';
+    if (taints.some(isControlPlaneTaint)) return 'are reserved for the control plane';
     const problem = taints.map(({ key }) => problemTaints.get(key)).find(Boolean);
     return problem ?? `have ${named('taint', taints.map(taintText))}, which the Pod doesn't tolerate`;
   },

@@ -123,7 +123,7 @@ async function unfit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<A
   if (suggestions.length === 0)
     notes.push(
       distantVolumes(pod, run.cluster) ?? {
-        text: 'None of the changes that we tried would get the Pod scheduled.',
+        text: 'None of the usual fixes would get the Pod scheduled.',
         quote: attempt.isRejected ? attempt.message : undefined,
       },
     );

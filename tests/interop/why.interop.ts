@@ -77,7 +77,8 @@ const withStorage = (object: KubeObject): KubeObject =>
 for (const recorded of cases)
   test(recorded.name, async ({ skip }) => {
     const { message = '', suggestions = [] } = await explain(exportOf(recorded), recorded.pod);
-    const objects = recorded.objects.map(keptWaiting);
+    // The recorded Services have no ports, so they aren't valid. They only affect scores.
+    const objects = recorded.objects.filter(({ kind }) => kind !== 'Service').map(keptWaiting);
     // Without preemption, only the suggestion can get the Pod a node.
     const schedule = (pending: Pod) =>
       cluster.schedule({

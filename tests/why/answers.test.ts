@@ -174,7 +174,7 @@ describe('limits', () => {
       extenders: [{ urlPrefix: 'http://extender.invalid', filterVerb: 'filter' }],
     };
     const text = await textOf(tainted('a', 'gpu'), pod('web', { schedulerName: 'batch' }), configuration);
-    expect(text).toMatch(/web fits on a.*asks an extender.*can't run the plugin Coscheduling/);
+    expect(text).toMatch(/web fits on a.*asks an extender.*leaves out the plugin Coscheduling/);
   });
 });
 

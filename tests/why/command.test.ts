@@ -26,7 +26,7 @@ describe.skipIf(process.platform === 'win32')('one-pod why', () => {
     const { stdout, exitCode } = await why('cat all.json', 'pod/web-1 -n shop --context staging');
     expect(exitCode).toBe(0);
     expect(stdout).toContain('Ask for 4 CPUs instead of 5  → runs on a');
-    expect(stdout).not.toContain("can't be sure");
+    expect(stdout).not.toContain('uncertain');
     expect(calls()).toEqual([
       expect.stringMatching(/^get nodes,pods,\S+ --all-namespaces --context=staging -o json$/),
     ]);

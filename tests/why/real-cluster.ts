@@ -14,7 +14,7 @@ import type { RunningApiServer } from '../interop/real-api-server.ts';
 
 /** These would change the objects, or wait for controllers that aren't running. */
 export const WITHOUT_ADMISSION =
-  '--disable-admission-plugins=Priority,ServiceAccount,TaintNodesByCondition,RuntimeClass,StorageObjectInUseProtection,DefaultStorageClass,NamespaceLifecycle';
+  '--disable-admission-plugins=Priority,ServiceAccount,TaintNodesByCondition,RuntimeClass,StorageObjectInUseProtection,DefaultStorageClass,NamespaceLifecycle,PodSecurity';
 
 /** The scheduler has one watch for each kind, and they all have to catch up before the Pod arrives. */
 const SETTLE_MILLIS = 200;

@@ -11,8 +11,12 @@ const BOXES_MAX = 15;
 export const sentenceHtml = (text: string): string =>
   escapeHtml(text.replace(/(?<=\w)'(?=\w)/g, '’')).replace(/`([^`]*)`/g, '<code>$1</code>');
 
+/** A command may wrap after a comma, but not inside a flag. */
+const withBreaks = (html: string): string =>
+  html.replaceAll(',', ',<wbr>').replace(/(?<= )(?:-\S+|&gt; \S+)/g, '<span class="unbroken">$&</span>');
+
 export const commandHtml = (command: string): string =>
-  `<div class="command"><code>${escapeHtml(command).replaceAll(',', ',<wbr>')}</code><button type="button" data-action="copy-command">Copy</button></div>`;
+  `<div class="command"><code>${withBreaks(escapeHtml(command))}</code><button type="button" data-action="copy-command">Copy</button></div>`;
 
 /** @param book the address of the book's title page */
 export function answerHtml(answer: Answer, book: string): string {
@@ -20,8 +24,8 @@ export function answerHtml(answer: Answer, book: string): string {
   const nodesPerBox = Math.max(1, ...rows.map((row) => row.count / BOXES_MAX));
   const tested =
     suggestions.length > 1
-      ? 'You only need one of these, and the smallest is first. We tested each one by running the scheduler again.'
-      : 'We tested this by running the scheduler again.';
+      ? 'You only need one of these. Each was tested with this page’s scheduler, and the smallest is first.'
+      : 'This was tested with this page’s scheduler.';
   return [
     `<h3>${sentenceHtml(headline)}</h3>`,
     list(
@@ -38,7 +42,7 @@ export function answerHtml(answer: Answer, book: string): string {
         timings.map((timing) => timingHtml(timing, book)),
       ),
     ),
-    section('What we can’t be sure of', doubts.map(noteHtml).join('')),
+    section('What’s still uncertain', doubts.map(noteHtml).join('')),
     `<p class="step"><a href="${escapeHtml(book + stepPaths[step])}" target="_blank">Step ${step} explains ${sentenceHtml(stepTopics[step])}.</a></p>`,
   ].join('');
 }

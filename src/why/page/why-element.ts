@@ -191,7 +191,7 @@ function sourceOf({ isCutOff, files, nodes, pods, hasConfiguration }: Overview):
     count(pods, 'Pod'),
     ...(hasConfiguration ? ['your scheduler’s configuration'] : []),
   ];
-  return `Read ${series(found)} from ${series(files) || 'the example'}.${isCutOff ? ' The file seems to be cut off.' : ''}`;
+  return `Found ${series(found)} in ${series(files) || 'the example'}.${isCutOff ? ' The file seems to be cut off.' : ''}`;
 }
 
 /** Over plain HTTP, a page can't write to the clipboard, so the text is selected instead. */
