@@ -27,6 +27,8 @@ const moved: Readonly<Record<string, string>> = {
   'faults.ts': 'cluster/faults.ts',
   'host.ts': 'sim/host.ts',
   'initial-objects.ts': 'cluster/initial-objects.ts',
+  'kubectl/args-before-dash.ts': 'kubectl/flags.ts',
+  'kubectl/flag-checks.ts': 'kubectl/invocation.ts',
   'kubectl/config-map-data.ts': 'kubectl/data-sources.ts',
   'kubectl/prompt.ts': 'cluster/prompt.ts',
   'language-errors.ts': 'sim/language-errors.ts',

@@ -8,15 +8,18 @@ import { randomInt } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import type { ApiRequest } from '../engine/api/client.ts';
 import { CommandError } from '../engine/kubectl/errors.ts';
-import { Flags, parseFlags, verbIndex } from '../engine/kubectl/flags.ts';
+import { Flags } from '../engine/kubectl/flags.ts';
 import { globalFlags } from '../engine/kubectl/global-flags.ts';
+import { invocationOf } from '../engine/kubectl/invocation.ts';
 import { kubeconfig as administrator, type Kubeconfig } from '../engine/kubectl/kubeconfig.ts';
 import { kubectl } from '../engine/kubectl/kubectl.ts';
-import { runFlags } from '../engine/kubectl/run.ts';
+import { accept } from '../engine/kubectl/rest/media-types.ts';
+import { parseServer } from '../engine/kubectl/rest/request-text.ts';
 import type { KubectlEnvironment } from '../engine/kubectl/session.ts';
+import { shellQuoted } from '../engine/kubectl/shell-words.ts';
 import type { CommandOptions, Terminal } from '../engine/kubectl/terminal.ts';
-import { loadVerb, verbAt } from '../engine/kubectl/verbs.ts';
 import { Simulation } from '../engine/sim/simulation.ts';
 import { micros } from '../engine/sim/time.ts';
 import { Trace } from '../engine/trace/trace.ts';
@@ -30,13 +33,7 @@ const DEFAULT_SERVER = 'http://localhost:8080';
 /** The flags as the command itself reads them. A line that's wrong has none, and the command says why. */
 async function flagsOf(words: readonly string[]): Promise<Flags> {
   try {
-    const at = verbIndex(words, globalFlags);
-    const name = words[at] === 'run' ? 'run' : await verbAt(words, at);
-    if (typeof name === 'string') {
-      const { flags } = name === 'run' ? { flags: runFlags } : await loadVerb(name);
-      const rest = words.slice(0, at).concat(words.slice(at + name.split(' ').length));
-      return parseFlags(rest, { ...globalFlags, ...flags }, name);
-    }
+    return (await invocationOf(words, {})).flags;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
   }
@@ -45,7 +42,7 @@ async function flagsOf(words: readonly string[]): Promise<Flags> {
 
 /** The values of the flags that name files. */
 const filenames = (flags: Flags): string[] => [
-  ...['filename', 'from-env-file', 'patch-file'].flatMap((name) =>
+  ...['filename', 'kustomize', 'from-env-file', 'patch-file'].flatMap((name) =>
     flags.all(name).flatMap((value) => value.split(',')),
   ),
   ...flags.all('from-file').map((value) => value.slice(value.indexOf('=') + 1)),
@@ -71,8 +68,13 @@ async function read(names: readonly string[]): Promise<CommandOptions> {
 const editors = (): Record<string, string> =>
   Object.fromEntries(['KUBE_EDITOR', 'EDITOR'].map((name) => [name, process.env[name] ?? '']));
 
-/** A word as the engine's kubectl reads it off a line. */
-const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
+/** The HTTP transport speaks JSON and doesn't upgrade connections. The server takes JSON wherever it takes protobuf. */
+function inJson({ bodyBytes, headers: all = {}, ...request }: ApiRequest): ApiRequest {
+  const { upgrade: _upgrade, connection: _connection, ...headers } = all;
+  if (headers.accept === accept.protobuf) headers.accept = accept.json;
+  if (bodyBytes) headers['content-type'] = accept.json;
+  return { ...request, headers };
+}
 
 /** Prints, and answers with the exit code. */
 async function main(words: readonly string[]): Promise<number> {
@@ -123,9 +125,15 @@ async function main(words: readonly string[]): Promise<number> {
         trace: new Trace(sim),
         kubeconfig,
         shell: (line) => runInShell(line, environment),
-        connect: async () => (transport = new HttpTransport(sim, server)),
+        connect: async () => {
+          const http = (transport = new HttpTransport(sim, parseServer(server).origin));
+          return {
+            roundTrip: (request) => http.roundTrip(inJson(request)),
+            watch: (request) => http.watch(inJson(request)),
+          };
+        },
       };
-      return kubectl(`kubectl ${words.map(quoted).join(' ')}`, environment);
+      return kubectl(`kubectl ${words.map(shellQuoted).join(' ')}`, environment);
     });
     show(stdout.slice(shown.stdout), stderr.slice(shown.stderr));
     // What `kubectl edit` couldn't send.

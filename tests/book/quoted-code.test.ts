@@ -19,7 +19,7 @@ const otherCases: Readonly<Record<string, string>> = {
   'src/engine/apiserver/managed-fields/updater.ts#changed':
     'managedFields are worked out when somebody looks at them (docs/decisions/003)',
   'src/engine/apiserver/validation/pod-update.ts#frozen': "nobody changes the Pod's spec",
-  'src/engine/kubectl/clientcmd/client-config.ts#in-cluster': 'kubectl runs outside of the cluster',
+  'src/engine/kubectl/clientcmd/in-cluster.ts#in-cluster': 'kubectl runs outside of the cluster',
   'src/engine/kubelet/mount-retries.ts#retry': 'every volume can be mounted',
   'src/engine/kubelet/crash-back-off.ts#back-off': 'no container crashes',
   'src/engine/wire/certificate.ts#refusal': 'the TLS handshake takes its time, but sends no certificates',

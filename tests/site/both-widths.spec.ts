@@ -148,12 +148,9 @@ for (const [name, options] of oneOfTheDay(widths, 1))
       await expect(promptOf(page).locator('select, one-pod-runtime')).toHaveCount(0);
       await kubectl(page, 'run web --image nginx');
       await expect(lastOf(page)).toHaveText('pod/web created');
-      await kubectl(page, 'port-forward web 8080:80');
-      await expect(lastOf(page)).toContainText('kubectl port-forward opens a port on your own machine');
-      await lastOf(page)
-        .getByRole('link', { name: /^Step 18: .+ →$/ })
-        .click();
-      await expect(page).toHaveURL(/\/4-node\/cni-add\/$/);
+      await kubectl(page, 'plugin list');
+      await expect(lastOf(page)).toContainText('kubectl plugin looks for programs on your own machine');
+      await page.goto('4-node/cni-add/');
 
       await openKubectl(page);
       const line = promptOf(page).getByRole('textbox');

@@ -168,8 +168,8 @@ test('what is no command of this prompt gets words; clear clears', async ({ page
   await page.goto(handoff);
   await type(page, 'docker ps');
   await expect(answerOf(page)).toContainText("There's no docker on this page.");
-  await type(page, 'auth reconcile -f roles.yaml');
-  await expect(answerOf(page)).toContainText('kubectl auth reconcile adds missing rules');
+  await type(page, 'plugin list');
+  await expect(answerOf(page)).toContainText('kubectl plugin looks for programs');
   await type(page, 'rum nginx');
   await expect(answerOf(page)).toContainText('Did you mean this?');
   await type(page, 'ls');

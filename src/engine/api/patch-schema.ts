@@ -9,6 +9,7 @@ export const patchSchema = (group: string, kind: string, version = 'v1'): PatchS
 function schemaOf(type: GoType | undefined): PatchSchema {
   const field = (name: string) => (type?.kind === 'struct' ? type.fields.get(name) : undefined);
   return {
+    isTyped: type !== undefined,
     mergeKey: (name) => field(name)?.mergeKey,
     below: (name) => schemaOf(type?.kind === 'map' ? type.value : itemOf(field(name)?.type)),
   };

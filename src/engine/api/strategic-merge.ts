@@ -9,6 +9,8 @@ type JsonMap = Record<string, unknown>;
 
 /** What a patch has to know of the type of a map. */
 export interface PatchSchema {
+  /** Whether there's a Go type behind it. Custom resources have none. */
+  readonly isTyped?: boolean;
   /** For a list that merges, the key of its items, or '' for a set of scalars. All other lists are replaced. */
   mergeKey(field: string): string | undefined;
   /** The type of a field, or of the items of one. */

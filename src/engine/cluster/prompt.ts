@@ -88,10 +88,13 @@ export async function answerPrompt(
           ...options,
           terminal: { pace: asked, edits: true, types: true },
         });
-  const notes = request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : [];
+  const notes = (request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : [])
+    .map((note) => `${note}\n`)
+    .join('');
   return {
     ...result,
-    stderr: result.stderr + notes.map((note) => `${note}\n`).join(''),
+    stderr: result.stderr + notes,
+    ...(result.screen && { screen: result.screen + notes }),
     startedAt,
     endedAt: cluster.now,
     ...(interruptedAt !== undefined && { interruptedAfter: (interruptedAt - startedAt) as Micros }),

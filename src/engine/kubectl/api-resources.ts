@@ -1,7 +1,10 @@
 /** `kubectl api-resources` and `api-versions`. Source: k8s.io/kubectl/pkg/cmd/apiresources. */
-import { discoverGroups, servedTypes } from './discovery.ts';
+
+import { cachedGroups, refreshedGroups, type ServedType, servedTypes } from './discovery.ts';
 import { CommandError, usageError } from './errors.ts';
-import type { FlagSpecs } from './flags.ts';
+import { type FlagSpecs, quote } from './flags.ts';
+import { printerFor } from './output.ts';
+import { wrapped } from './printed-error.ts';
 import type { Session } from './session.ts';
 import { alignColumns } from './table.ts';
 
@@ -22,12 +25,14 @@ export async function apiResources(session: Session): Promise<void> {
   refuseArguments(session);
   const [output, sortBy] = [flags.get('output'), flags.get('sort-by')];
   if (!['', 'name', 'kind'].includes(sortBy)) throw new CommandError('--sort-by accepts only name or kind');
-  if (!['', 'wide', 'name'].includes(output))
-    throw new CommandError(`--output ${output} is not available in kubectl api-resources`);
+  if (!['', 'json', 'kyaml', 'name', 'wide', 'yaml'].includes(output))
+    throw new CommandError(
+      `unable to match a printer suitable for the output format ${quote(output)}, allowed formats are: json,kyaml,name,wide,yaml`,
+    );
   const list = (name: string): string[] => flags.all(name).flatMap((text) => text.split(','));
   const hasAll = (wanted: readonly string[], there: readonly string[]): boolean =>
     wanted.every((one) => there.includes(one));
-  const groups = await discoverGroups(session);
+  const groups = (flags.on('cached') && cachedGroups(session)) || (await refreshedGroups(session));
   // Of each resource, the first version is the preferred one.
   const preferred = servedTypes(groups).filter(
     (type, at, all) =>
@@ -52,6 +57,16 @@ export async function apiResources(session: Session): Promise<void> {
     for (const { plural, group } of shown) session.stdout += `${plural}${group && `.${group}`}\n`;
     return;
   }
+  const printer = await printerFor(session, { forGet: true });
+  if (printer) {
+    session.stdout += printer({
+      kind: 'APIResourceList',
+      apiVersion: 'v1',
+      groupVersion: '',
+      resources: shown.map(apiResource),
+    });
+    return;
+  }
   const wide = output === 'wide';
   const header = [
     'NAME',
@@ -72,9 +87,30 @@ export async function apiResources(session: Session): Promise<void> {
   session.stdout += alignColumns(flags.on('no-headers') ? rows : [header, ...rows]);
 }
 
+const apiResource = ({
+  plural,
+  short,
+  group,
+  version,
+  namespaced,
+  kind,
+  verbs,
+  categories,
+}: ServedType): object => ({
+  name: plural,
+  singularName: kind.toLowerCase(),
+  namespaced,
+  ...(group && { group }),
+  version,
+  kind,
+  verbs,
+  ...(short.length > 0 && { shortNames: short }),
+  ...(categories.length > 0 && { categories }),
+});
+
 export async function apiVersions(session: Session): Promise<void> {
   refuseArguments(session);
-  const groups = await discoverGroups(session);
+  const groups = await wrapped("couldn't get available api versions from server: ", refreshedGroups(session));
   const names = groups.flatMap(({ metadata, versions = [] }) =>
     versions.map(({ version }) => (metadata?.name ? `${metadata.name}/${version}` : version)),
   );

@@ -1,40 +1,55 @@
 /** `kubectl apply -f`, on the client's side and on the server's. Source: k8s.io/kubectl/pkg/cmd/apply. */
+
+import { goJson } from '../api/go-values.ts';
+import { applyMergePatch } from '../api/json-patch.ts';
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { mergePatchType } from './changes.ts';
+import { infoOf } from './builder.ts';
+import { recorded } from './change-cause.ts';
+import { patchObject } from './changes.ts';
+import { deleteOptions } from './delete-options.ts';
 import type { DryRun } from './dry-run.ts';
-import { dryRunNote } from './dry-run.ts';
-import { aggregate, CommandError } from './errors.ts';
-import { type FlagSpecs, quote } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
+import { CommandError, usageError } from './errors.ts';
+import { type FlagSpecs, type Flags, quote } from './flags.ts';
 import { LAST_APPLIED, lastApplied, withLastApplied } from './last-applied.ts';
-import { fieldValidation, type Manifest, manifestFlags, manifestsOf, withSource } from './manifests.ts';
-import { printerFor } from './output.ts';
-import { nameOf, type Printable } from './printable.ts';
-import { resourcePath } from './resources.ts';
-import { dryRunOf } from './run.ts';
+import {
+  fieldValidation,
+  type Manifest,
+  manifestFlags,
+  manifestsOf,
+  pathOf,
+  withoutVersion,
+  withSource,
+} from './manifests.ts';
+import { getNamed } from './named-object.ts';
+import { cacheOpenApi } from './open-api-client.ts';
+import { outputFlags } from './output.ts';
+import { ifFound } from './printed-error.ts';
+import { forEach, reportingOf, writeQuery } from './reporting.ts';
+import { apiVersionOf, resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 import { threeWayPatch } from './three-way-patch.ts';
 
 export const applyFlags: FlagSpecs = {
   ...outputFlags,
   ...manifestFlags,
-  all: { kind: 'bool', refused: 'later' },
+  all: { kind: 'bool' },
   cascade: { kind: 'string', initial: 'background', bare: 'background' },
   'dry-run': { kind: 'string', initial: 'none', bare: 'unchanged' },
   'field-manager': { kind: 'string', initial: 'kubectl-client-side-apply' },
-  force: { kind: 'bool', refused: 'later' },
+  force: { kind: 'bool' },
   'force-conflicts': { kind: 'bool' },
   'grace-period': { kind: 'int', initial: '-1' },
   'openapi-patch': { kind: 'bool', initial: 'true' },
   overwrite: { kind: 'bool', initial: 'true' },
-  prune: { kind: 'bool', refused: 'later' },
-  'prune-allowlist': { kind: 'strings', refused: 'later' },
-  selector: { kind: 'string', short: 'l', refused: 'later' },
+  prune: { kind: 'bool' },
+  'prune-allowlist': { kind: 'strings' },
+  selector: { kind: 'string', short: 'l' },
   'server-side': { kind: 'bool' },
   subresource: { kind: 'string' },
   timeout: { kind: 'duration' },
-  wait: { kind: 'bool', refused: 'later' },
+  wait: { kind: 'bool' },
 };
 
 interface Applied {
@@ -43,67 +58,117 @@ interface Applied {
 }
 
 export async function apply(session: Session): Promise<void> {
-  const { flags } = session;
-  if (flags.args.length > 0) {
-    throw new CommandError(
-      `Unexpected args: [${flags.args.join(' ')}]\nSee '${session.command} -h' for help and examples`,
+  const { flags, command, environment } = session;
+  if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
+  const { dryRun, report } = await reportingOf(session);
+  checkFlags(flags, dryRun);
+  const { manifests, errors } = await manifestsOf(session, 'apply');
+  // Whole objects are printed at the end, as one list.
+  const printsObjects = !['', 'name'].includes(flags.get('output'));
+  const items: KubeObject[] = [];
+  await forEach(manifests, [...errors], async (manifest) => {
+    const { object, outcome } = await applyOne(
+      session,
+      { ...manifest, object: recorded(session, manifest.object) },
+      dryRun,
     );
-  }
-  if (flags.on('force-conflicts') && !flags.on('server-side'))
-    throw new CommandError('--force-conflicts only works with --server-side');
-  const dryRun = await dryRunOf(session);
-  if (dryRun === 'client' && flags.on('server-side'))
-    throw new CommandError(
-      "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
+    const { name, deletionTimestamp } = object.metadata;
+    if (deletionTimestamp)
+      session.stderr += `Warning: Detected changes to resource ${name} which is currently being deleted.\n`;
+    items.push(object);
+    if (!printsObjects) report(object, outcome);
+  });
+  const list = { kind: 'List', apiVersion: 'v1', metadata: {}, items };
+  if (printsObjects)
+    (await reportingOf(session, true)).report(
+      items.length > 1 ? { ...list, ...(sorted({ items }) as object) } : (sorted(items[0]) as KubeObject),
+      '',
     );
-  const printer = await printerFor(session, {});
-  const { manifests, errors: faults } = await manifestsOf(session, 'apply');
-  const errors = [...faults];
-  for (const manifest of manifests) {
-    try {
-      const { object, outcome } = flags.on('server-side')
-        ? await applyOnServer(session, manifest, dryRun)
-        : await applyOne(session, manifest, dryRun);
-      const printable = object as unknown as Printable;
-      session.stdout += printer
-        ? printer(printable)
-        : `${nameOf(printable)} ${outcome}${dryRunNote[dryRun]}\n`;
-    } catch (error) {
-      if (!(error instanceof StatusError || error instanceof CommandError)) throw error;
-      errors.push(error);
-    }
+  if (!flags.on('prune')) return;
+  const { prunable } = await environment.sim.load(() => import('./prune.ts'));
+  for await (const info of prunable(session, items)) {
+    const body = { kind: 'DeleteOptions', apiVersion: 'v1', ...deleteOptions(session, dryRun) };
+    if (dryRun !== 'client')
+      await session.request({ method: 'DELETE', path: resourcePath(info, info.namespace), body });
+    report(info.object, 'pruned');
   }
-  const failure = aggregate(errors);
-  if (failure) throw failure;
 }
 
+function checkFlags(flags: Flags, dryRun: DryRun): void {
+  const [onServer, forces, prunes, all] = ['server-side', 'force', 'prune', 'all'].map((name) =>
+    flags.on(name),
+  );
+  const rules: readonly (readonly [broken: unknown, message: string])[] = [
+    [flags.on('force-conflicts') && !onServer, '--force-conflicts only works with --server-side'],
+    [
+      dryRun === 'client' && onServer,
+      "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
+    ],
+    [forces && onServer, '--force cannot be used with --server-side'],
+    [forces && dryRun === 'server', '--dry-run=server cannot be used with --force'],
+    [all && flags.get('selector'), 'cannot set --all and --selector at the same time'],
+    [prunes && forces, '--force cannot be used with --prune'],
+    [
+      prunes && !all && !flags.get('selector'),
+      'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+    ],
+    [
+      prunes && onServer,
+      "--prune is in alpha and doesn't currently work on objects created by server-side apply",
+    ],
+    [flags.get('subresource') && !onServer, '--subresource can only be specified for --server-side'],
+  ];
+  for (const [broken, message] of rules) if (broken) throw new CommandError(message);
+}
+
+const serverSide = ({ environment }: Session) => environment.sim.load(() => import('./apply-server-side.ts'));
+
 async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): Promise<Applied> {
-  const { source, object, type, namespace } = manifest;
+  const { object, type } = manifest;
   const { name, generateName } = object.metadata;
   if (!name && generateName)
     throw new CommandError(`from ${generateName}: cannot use generate name with apply`);
-  if (!name) throw new CommandError(retrieving(manifest, 'resource name may not be empty'));
-  let current: KubeObject;
-  try {
-    current = await session.request<KubeObject>({
-      method: 'GET',
-      path: resourcePath({ type, name }, namespace),
-    });
-  } catch (error) {
-    if (!(error instanceof StatusError) || error.status.code !== 404)
-      throw error instanceof StatusError
-        ? withSource(error, 'retrieving current configuration of', source)
-        : error;
-    if (dryRun === 'client') return { object: withLastApplied(object), outcome: 'created' };
+  if (session.flags.on('server-side')) {
+    const { applyOnServer } = await serverSide(session);
     return {
-      object: await createdBy(session, manifest, withLastApplied(object), dryRun),
+      object: await applyOnServer(session, manifest, queryOf(session, dryRun)),
+      outcome: 'serverside-applied',
+    };
+  }
+  const current = await liveObject(session, manifest);
+  if (!current) {
+    const body = withoutNulls(withLastApplied(object));
+    return {
+      object: dryRun === 'client' ? body : await createdBy(session, manifest, body, dryRun),
       outcome: 'created',
     };
   }
   if (!lastApplied(current)) {
-    session.stderr += `Warning: resource ${type.plural}${type.group ? `.${type.group}` : ''}/${name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`;
+    session.stderr += `Warning: resource ${type.plural}/${name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`;
   }
   return patchedBy(session, manifest, current, withLastApplied(object), dryRun);
+}
+
+/** In a patch, null removes a field. In a new object, it means nothing. */
+function withoutNulls<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withoutNulls) as T;
+  const entries = Object.entries(value).filter(([, each]) => each !== null);
+  return Object.fromEntries(entries.map(([key, each]) => [key, withoutNulls(each)])) as T;
+}
+
+export async function liveObject(session: Session, manifest: Manifest): Promise<KubeObject | undefined> {
+  try {
+    return await ifFound(
+      getNamed<KubeObject>(session, { method: 'GET', path: pathOf(manifest) }, manifest.namespace),
+    );
+  } catch (error) {
+    throw withSource(
+      error,
+      `retrieving current configuration of:\n${described(manifest)}\nfrom server for:`,
+      manifest.source,
+    );
+  }
 }
 
 /** What the object would be if it were applied. `live` is what's there. */
@@ -112,117 +177,97 @@ export async function applied(
   manifest: Manifest,
   live: KubeObject | undefined,
 ): Promise<KubeObject> {
-  if (session.flags.on('server-side')) return (await applyOnServer(session, manifest, 'server')).object;
+  if (session.flags.on('server-side'))
+    return (await serverSide(session)).sendApply(session, manifest, queryOf(session, 'server'));
   if (!live) return createdBy(session, manifest, manifest.object, 'server');
-  const before = live.metadata.annotations?.[LAST_APPLIED];
   // The annotation itself is no difference.
-  const wanted =
-    before === undefined
-      ? manifest.object
-      : ({
-          ...manifest.object,
-          metadata: {
-            ...manifest.object.metadata,
-            annotations: { ...manifest.object.metadata.annotations, [LAST_APPLIED]: before },
-          },
-        } as KubeObject);
-  return (await patchedBy(session, manifest, live, wanted, 'server')).object;
+  const { metadata } = manifest.object;
+  const { [LAST_APPLIED]: _, ...annotations } = metadata.annotations ?? {};
+  const wanted = { ...manifest.object, metadata: { ...metadata, annotations } };
+  return (await patchedBy(session, manifest, live, wanted, 'server', live.metadata.resourceVersion)).object;
 }
 
-const queryOf = (session: Session, dryRun: DryRun) => ({
-  ...(dryRun === 'server' && { dryRun: 'All' }),
-  fieldManager: session.flags.get('field-manager'),
-  fieldValidation: fieldValidation(session),
+const queryOf = (session: Session, dryRun: DryRun): Readonly<Record<string, string>> => ({
+  ...writeQuery(session, dryRun),
+  ...(session.flags.get('validate') && { fieldValidation: fieldValidation(session) }),
 });
 
-const createdBy = (
+async function createdBy(
   session: Session,
   { type, namespace, source }: Manifest,
-  body: KubeObject,
+  object: KubeObject,
   dryRun: DryRun,
-): Promise<KubeObject> =>
-  sent(
-    session,
-    { method: 'POST', path: resourcePath({ type }, namespace), query: queryOf(session, dryRun), body },
-    'creating',
-    source,
-  );
+): Promise<KubeObject> {
+  try {
+    const path = resourcePath({ type }, namespace);
+    return await session.request({
+      method: 'POST',
+      path,
+      query: queryOf(session, dryRun),
+      body: withoutVersion(object),
+    });
+  } catch (error) {
+    throw withSource(error, 'creating', source);
+  }
+}
 
 async function patchedBy(
   session: Session,
-  { type, namespace, source }: Manifest,
+  manifest: Manifest,
   current: KubeObject,
   modified: KubeObject,
   dryRun: DryRun,
+  resourceVersion?: string,
 ): Promise<Applied> {
-  const { sim } = session.environment;
+  const {
+    flags,
+    environment: { sim },
+  } = session;
+  const { type, source } = manifest;
+  if (!flags.changed('openapi-patch') || flags.on('openapi-patch'))
+    await cacheOpenApi(session, apiVersionOf(type));
   const { patchSchema } = await sim.load(() => import('../api/patch-schema.ts'));
   const schema = await sim.complete(() => patchSchema(type.group, type.kind));
-  const patch = threeWayPatch(lastApplied(current), modified, current, schema);
+  const patch = await sim.complete(() => threeWayPatch(lastApplied(current), modified, current, schema));
   if (Object.keys(patch).length === 0) return { object: current, outcome: 'unchanged' };
-  if (dryRun === 'client') return { object: current, outcome: 'configured' };
-  const request = {
-    method: 'PATCH',
-    path: resourcePath({ type, name: current.metadata.name ?? '' }, namespace),
-    query: queryOf(session, dryRun),
-    headers: { 'content-type': mergePatchType(type) },
-    body: patch,
-  } as const;
-  return { object: await sent(session, request, 'applying patch to', source), outcome: 'configured' };
-}
-
-/** Source: `ApplyOptions.applyOneObject`, with `--server-side`. The body is YAML that is JSON. */
-async function applyOnServer(session: Session, manifest: Manifest, dryRun: DryRun): Promise<Applied> {
-  const { flags } = session;
-  const { object, type, namespace } = manifest;
-  const { name = '' } = object.metadata;
-  const subresource = flags.get('subresource');
-  const request = {
-    method: 'PATCH',
-    path: resourcePath({ type, name }, namespace) + (subresource && `/${subresource}`),
-    query: {
-      ...queryOf(session, dryRun),
-      fieldManager: flags.changed('field-manager') ? flags.get('field-manager') : 'kubectl',
-      force: String(flags.on('force-conflicts')),
-    },
-    headers: { 'content-type': 'application/apply-patch+yaml' },
-    body: object,
-  } as const;
+  const info = infoOf(type, current);
   try {
-    return { object: await session.request<KubeObject>(request), outcome: 'serverside-applied' };
+    const object =
+      dryRun === 'client'
+        ? await (await sim.load(() => import('./patch.ts'))).patchedHere(session, info, 'strategic', patch)
+        : await patchObject(
+            session,
+            info,
+            resourceVersion ? applyMergePatch(patch, { metadata: { resourceVersion } }) : patch,
+            queryOf(session, dryRun),
+          );
+    return { object, outcome: 'configured' };
   } catch (error) {
-    if (!(error instanceof StatusError) || error.status.code !== 409) throw error;
-    throw new CommandError(error.message + CONFLICT);
+    if (flags.on('force') && error instanceof StatusError && [409, 422].includes(error.status.code))
+      return { object: await recreated(session, manifest, current, modified), outcome: 'configured' };
+    const doing = `applying patch:\n${goJson(patch, '', true)}\nto:\n${described(manifest)}\nfor:`;
+    throw withSource(withSource(error, 'patching', source), doing, source);
   }
 }
 
-const CONFLICT = `
-Please review the fields above--they currently have other managers. Here
-are the ways you can resolve this warning:
-* If you intend to manage all of these fields, please re-run the apply
-  command with the \`--force-conflicts\` flag.
-* If you do not intend to manage all of the fields, please edit your
-  manifest to remove references to the fields that should keep their
-  current managers.
-* You may co-own fields by updating your manifest to match the existing
-  value; in this case, you'll become the manager if the other manager(s)
-  stop managing the field (remove it from their configuration).
-See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
-
-async function sent(
+/** `--force`: what can't be patched is deleted and created again. If that fails, the old object comes back. */
+async function recreated(
   session: Session,
-  request: Parameters<Session['request']>[0],
-  verb: string,
-  source: string,
+  manifest: Manifest,
+  current: KubeObject,
+  modified: KubeObject,
 ): Promise<KubeObject> {
+  await session.request({ method: 'DELETE', path: pathOf(manifest), body: deleteOptions(session, 'none') });
+  await (await session.environment.sim.load(() => import('./replace.ts'))).untilFree(session, manifest);
   try {
-    return await session.request<KubeObject>(request);
+    return await createdBy(session, manifest, modified, 'none');
   } catch (error) {
-    throw withSource(error, verb, source);
+    await createdBy(session, manifest, current, 'none');
+    throw error;
   }
 }
 
-function retrieving({ source, object, type, namespace }: Manifest, why: string): string {
-  const version = type.group ? `${type.group}/v1` : '/v1';
-  return `error when retrieving current configuration of:\nResource: ${quote(`${version}, Resource=${type.plural}`)}, GroupVersionKind: ${quote(`${version}, Kind=${type.kind}`)}\nName: ${quote(object.metadata.name ?? '')}, Namespace: ${quote(namespace)}\nfrom server for: ${quote(source)}: ${why}`;
+function described({ object, type, namespace }: Manifest): string {
+  const version = `${type.group}/${type.version}`;
+  return `Resource: ${quote(`${version}, Resource=${type.plural}`)}, GroupVersionKind: ${quote(`${version}, Kind=${type.kind}`)}\nName: ${quote(object.metadata.name ?? '')}, Namespace: ${quote(namespace)}`;
 }

@@ -1,11 +1,16 @@
 /** `kubectl auth can-i` and `kubectl auth whoami`. Source: k8s.io/kubectl/pkg/cmd/auth/{cani,whoami}.go. */
+
 import type { KubeObject } from '../api/object.ts';
 import type { PolicyRule } from '../api/rbac-v1.ts';
+import { StatusError } from '../api/status.ts';
+import { withTypes } from './discovery.ts';
 import { CommandError, ExitError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
-import { printerFor } from './output.ts';
-import { findType, type ResourceType } from './resources.ts';
+import { apiPathOf } from './open-api-client.ts';
+import { outputFlags, printerFor } from './output.ts';
+import { isFailure } from './printed-error.ts';
+import { apiVersionOf, findType, type ResourceType } from './resources.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import { alignColumns } from './table.ts';
 
@@ -37,9 +42,11 @@ async function ask(session: Session): Promise<void> {
   if (what.startsWith('/') && subresource)
     throw new CommandError('--subresource can not be used with NonResourceURL');
   if (flags.on('no-headers')) throw new CommandError('--no-headers cannot be set without --list specified');
+  if (what.startsWith('/') && !'get put post head options delete patch *'.split(' ').includes(verb))
+    warn(session, `verb '${verb}' is not a known verb`);
   const spec = what.startsWith('/')
     ? { nonResourceAttributes: { path: what, verb } }
-    : { resourceAttributes: resourceAttributes(session, verb, what, subresource) };
+    : { resourceAttributes: await resourceAttributes(session, verb, what, subresource) };
   const { status } = await session.request<AccessReview>({
     method: 'POST',
     path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
@@ -56,15 +63,27 @@ async function ask(session: Session): Promise<void> {
   if (!status.allowed) throw new ExitError(1);
 }
 
-function resourceAttributes(
+async function resourceAttributes(
   session: Session,
   verb: string,
   what: string,
   subresource: string,
-): Readonly<Record<string, string>> {
+): Promise<Readonly<Record<string, string>>> {
   const [word = '', name] = what.split(/\/(.*)/s);
-  const type = typeOf(session, word);
+  const type = await typeOf(session, word);
   const everywhere = session.flags.on('all-namespaces');
+  // kubectl doesn't trust its cache about which types have a namespace. It goes on without an answer.
+  if (type && !everywhere)
+    await session
+      .request({
+        method: 'GET',
+        path: `/${apiPathOf(apiVersionOf(type))}`,
+        accept: accept.any,
+        client: 'discovery',
+      })
+      .catch((error: unknown) => {
+        if (!isFailure(error)) throw error;
+      });
   if (type && !type.namespaced && !everywhere) {
     const inGroup = type.group ? ` in group '${type.group}'` : '';
     warn(session, `resource '${type.plural}' is not namespace scoped${inGroup}`);
@@ -86,11 +105,12 @@ const knownVerbs =
   );
 
 /** Undefined, with a warning, for what the server does not serve. */
-function typeOf(session: Session, word: string): ResourceType | undefined {
+async function typeOf(session: Session, word: string): Promise<ResourceType | undefined> {
   if (word === '*') return undefined;
   try {
-    return findType(word);
-  } catch {
+    return await withTypes(session, (types) => findType(word, types), 2);
+  } catch (error) {
+    if (!isFailure(error)) throw error;
     const [resource = '', group] = word.split(/\.(.*)/s);
     if (!['users', 'groups'].includes(word)) {
       const inGroup = group ? ` in group '${group}'` : '';
@@ -134,7 +154,9 @@ async function listRules(session: Session): Promise<void> {
   });
   if (status.incomplete)
     session.stderr += `Warning: the list may be incomplete: ${status.evaluationError ?? ''}\n`;
-  const rules = compacted([...status.resourceRules, ...status.nonResourceRules].flatMap(brokenDown));
+  const rules = compacted(
+    [...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])].flatMap(brokenDown),
+  );
   const header = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
   session.stdout += alignColumns([...(flags.on('no-headers') ? [] : [header]), ...rules.map(lineOf)]);
 }
@@ -223,16 +245,23 @@ export const whoAmIFlags: FlagSpecs = outputFlags;
 
 export async function whoAmI(session: Session): Promise<void> {
   const printer = await printerFor(session, {});
-  const review = await session.request<SelfSubjectReview>({
-    method: 'POST',
-    path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
-    body: {
-      kind: 'SelfSubjectReview',
-      apiVersion: 'authentication.k8s.io/v1',
-      metadata: {},
-      status: { userInfo: {} },
-    },
-  });
+  const review = await session
+    .request<SelfSubjectReview>({
+      method: 'POST',
+      path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+      body: {
+        kind: 'SelfSubjectReview',
+        apiVersion: 'authentication.k8s.io/v1',
+        metadata: {},
+        status: { userInfo: {} },
+      },
+    })
+    .catch((error: unknown) => {
+      if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
+      throw new CommandError(
+        'the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it',
+      );
+    });
   const { username, uid, groups = [], extra = {} } = review.status.userInfo;
   session.stdout += printer
     ? printer(review as never)

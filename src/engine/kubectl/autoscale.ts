@@ -8,6 +8,7 @@ import { type FlagSpecs, quote } from './flags.ts';
 import { asGoPrints, whole } from './generator.ts';
 import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { findType, resourcePath } from './resources.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
 export const autoscaleFlags: FlagSpecs = {
@@ -74,6 +75,7 @@ export async function autoscale(session: Session): Promise<void> {
     if (dryRun === 'client') return report(scaler as unknown as KubeObject, 'created');
     const created = await session.request<KubeObject>({
       method: 'POST',
+      accept: accept.protobuf,
       path: resourcePath({ type }, session.namespace),
       query: writeQuery(session, dryRun),
       body: scaler,

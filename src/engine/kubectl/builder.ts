@@ -2,6 +2,7 @@
  * The objects that a command is about: those of files, those that are named, or those that a selector finds. Verbs that
  * change or wait for objects begin here. Source: k8s.io/cli-runtime/pkg/resource/builder.go.
  */
+
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { targetsOf } from './discovery.ts';
@@ -9,6 +10,7 @@ import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { listed } from './lists.ts';
 import { manifestsOf } from './manifests.ts';
+import { checkNamed, getNamed } from './named-object.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import type { Session } from './session.ts';
 
@@ -52,6 +54,7 @@ export const namesFiles = ({ flags }: Session): boolean =>
  * means all its objects if `every` is true. Otherwise, a selector or `--all` has to say which.
  */
 export async function infosOf(session: Session, words: readonly string[], every = false): Promise<Infos> {
+  if (session.flags.on('local')) return localInfos(session, words);
   const errors: Error[] = [];
   const infos: Info[] = [];
   const targets: readonly (Target | FileTarget)[] = namesFiles(session)
@@ -70,13 +73,26 @@ export async function infosOf(session: Session, words: readonly string[], every 
   return { infos, errors, single: targets.length === 1 && targets[0]?.name !== undefined };
 }
 
+/** With `--local`, the objects are the ones in the files, and the server isn't asked. */
+async function localInfos(session: Session, words: readonly string[]): Promise<Infos> {
+  if (session.flags.get('dry-run') === 'server')
+    throw new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
+  if (words.length > 0 || !namesFiles(session))
+    throw new CommandError(
+      "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
+    );
+  const { manifests, errors } = await manifestsOf(session, session.command.replace('kubectl ', ''));
+  const infos = manifests.map(({ type, object }) => infoOf(type, object));
+  return { infos, errors: [...errors], single: infos.length === 1 };
+}
+
 export const infoOf = (type: ResourceType, object: KubeObject): Info => {
   const { name = '', namespace = '' } = object.metadata;
   return { type, name, namespace, object };
 };
 
 /** Source: `missingResourceError`. */
-const MISSING = `You must provide one or more resources by argument or filename.
+export const MISSING = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
@@ -87,6 +103,7 @@ Example resource specifications include:
 export interface FileTarget extends Target {
   readonly name: string;
   readonly namespace: string;
+  readonly source: string;
 }
 
 export const namespaceOf = (target: Target | FileTarget): string | undefined =>
@@ -102,9 +119,14 @@ export async function inFiles(
     throw new CommandError(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
     );
-  const { manifests, errors: faults } = await manifestsOf(session, session.command.replace('kubectl ', ''));
+  const { manifests, errors: faults } = await manifestsOf(
+    session,
+    session.command.replace('kubectl ', ''),
+    false,
+  );
   errors.push(...faults);
-  return manifests.map(({ type, namespace, object }) => ({
+  return manifests.map(({ type, namespace, object, source }) => ({
+    source,
     type,
     namespace,
     name: object.metadata.name ?? '',
@@ -121,14 +143,17 @@ export async function readTarget(
   const { flags } = session;
   const labelSelector = flags.get('selector');
   const fieldSelector = flags.get('field-selector');
-  const selects = every || labelSelector || fieldSelector || flags.on('all') || flags.on('all-namespaces');
+  const selects = every || labelSelector || fieldSelector || flags.on('all');
   if (target.name === undefined && !selects)
     throw new CommandError('resource(s) were provided, but no name was specified');
-  if (target.name !== undefined && (labelSelector || fieldSelector) && !namesFiles(session))
-    throw new CommandError('name cannot be provided when a selector is specified');
+  if (target.name !== undefined && !namesFiles(session)) checkNamed(session, target);
+  const subresource = flags.get('subresource');
   const everywhere = flags.on('all-namespaces') && target.name === undefined;
-  const path = resourcePath(target, everywhere ? '' : namespace);
-  if (target.name !== undefined) return [await session.request<KubeObject>({ method: 'GET', path })];
+  const path = resourcePath(target, everywhere ? '' : namespace) + (subresource && `/${subresource}`);
+  if (target.name !== undefined)
+    return [
+      await getNamed<KubeObject>(session, { method: 'GET', path }, target.type.namespaced ? namespace : ''),
+    ];
   const answer = await listed(session, path, {
     ...(fieldSelector && { fieldSelector }),
     ...(labelSelector && { labelSelector }),

@@ -2,14 +2,16 @@
  * Changes to objects that are on the server: a copy is changed, and what's different is sent as a strategic merge patch.
  * Source: k8s.io/kubectl/pkg/cmd/set/helper.go, `CalculatePatches`.
  */
+
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import type { Info, Infos } from './builder.ts';
+import { recorded } from './change-cause.ts';
 import { CommandError } from './errors.ts';
-import { sorted } from './manifests.ts';
 import { forEach, reportingOf, writeQuery } from './reporting.ts';
 import { type ResourceType, resourcePath, resourceTypes } from './resources.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 import { threeWayPatch } from './three-way-patch.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -31,10 +33,15 @@ export async function changeEach(
 ): Promise<void> {
   const { dryRun, report } = await reportingOf(session, true);
   await forEach(infos, errors, async (info) => {
-    const wanted = change(info);
+    const wanted = recorded(session, change(info));
     const patch = await differences(session, info, wanted);
     if (Object.keys(patch).length === 0) return;
-    if (dryRun === 'client') return report(wanted, operation);
+    if (dryRun === 'client') {
+      const { sim } = session.environment;
+      const { asGoPrints } = await sim.load(() => import('./generator.ts'));
+      const typed: unknown = await sim.complete(() => asGoPrints(info.type.group, { ...wanted }));
+      return report(typed as KubeObject, operation);
+    }
     try {
       report(await patchObject(session, info, patch, writeQuery(session, dryRun)), operation);
     } catch (error) {
@@ -66,7 +73,7 @@ export const patchObject = (
   { type, name, namespace }: Pick<Info, 'type' | 'name' | 'namespace'>,
   body: unknown,
   query: Readonly<Record<string, string>>,
-  { contentType = mergePatchType(type), subresource = '' } = {},
+  { contentType = mergePatchType(type), subresource = '', bodyText = '' } = {},
 ): Promise<KubeObject> =>
   session.request<KubeObject>({
     method: 'PATCH',
@@ -74,6 +81,7 @@ export const patchObject = (
     query,
     headers: { 'content-type': contentType },
     body,
+    ...(bodyText && { bodyText }),
   });
 
 /** Where a Pod's spec is in the kinds that have one. Source: polymorphichelpers, `updatePodSpecForObject`. */

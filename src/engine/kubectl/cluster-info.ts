@@ -1,10 +1,21 @@
 /** `kubectl cluster-info`. Source: k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo.go. */
+
 import type { Service } from '../api/core-v1.ts';
 import type { KubeList } from '../api/object.ts';
+import { targetsOf } from './discovery.ts';
 import type { Session } from './session.ts';
 
 export async function clusterInfo(session: Session): Promise<void> {
   const { server } = session.config;
+  try {
+    await printAddresses(session, server);
+  } finally {
+    session.stdout += "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n";
+  }
+}
+
+async function printAddresses(session: Session, server: string): Promise<void> {
+  await targetsOf(session, ['services']);
   const { items } = await session.request<KubeList<Service>>({
     method: 'GET',
     path: `/api/v1/namespaces/${session.flags.get('namespace') || 'kube-system'}/services`,
@@ -21,7 +32,6 @@ export async function clusterInfo(session: Session): Promise<void> {
       addressOf(service, `${server}/api/v1/namespaces/${namespace}`),
     );
   }
-  session.stdout += "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n";
 }
 
 /** Through a load balancer, or else through the API server's proxy. */

@@ -1,10 +1,12 @@
 /** `kubectl config use-context`, `set-context` and the others that change a kubeconfig. Source: k8s.io/kubectl/pkg/cmd/config. */
+
 import { base64 } from '../api/base64.ts';
 import { changeableConfig } from './clientcmd/config-changes.ts';
-import type { AuthInfo, ClusterEntry, Config } from './clientcmd/config-file.ts';
-import { Files } from './clientcmd/loader.ts';
-import { CommandError, usageError } from './errors.ts';
-import { type FlagSpecs, quote } from './flags.ts';
+import type { AuthInfo, ClusterEntry, Config, ExecConfig } from './clientcmd/config-file.ts';
+import { absolute, Files } from './clientcmd/loader.ts';
+import { CommandError } from './errors.ts';
+import { boolOf, type FlagSpecs, type Flags, quote } from './flags.ts';
+import { parsePairs } from './pairs.ts';
 import type { Session } from './session.ts';
 
 export const setContextFlags: FlagSpecs = { current: { kind: 'bool' } };
@@ -21,18 +23,27 @@ export const setClusterFlags: FlagSpecs = {
 
 export const setCredentialsFlags: FlagSpecs = {
   ...embed,
+  'auth-provider': { kind: 'string' },
+  'auth-provider-arg': { kind: 'strings' },
   'client-certificate': { kind: 'string' },
   'client-key': { kind: 'string' },
   'exec-api-version': { kind: 'string' },
+  'exec-arg': { kind: 'strings' },
   'exec-command': { kind: 'string' },
+  'exec-env': { kind: 'strings' },
+  'exec-interactive-mode': { kind: 'string' },
+  'exec-provide-cluster-info': { kind: 'bool' },
   password: { kind: 'string' },
   username: { kind: 'string' },
 };
 
 /** The words behind the command, of which there have to be so many. */
-function wordsOf({ flags, command }: Session, count: number): readonly string[] {
-  if (flags.args.length !== count) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
-  return flags.args;
+async function wordsOf(session: Session, count: number): Promise<readonly string[]> {
+  const { flags, command } = session;
+  if (flags.args.length === count) return flags.args;
+  const { helpOf } = await session.environment.sim.load(() => import('./help.ts'));
+  session.stdout += helpOf(command.split(' ').slice(1));
+  throw new CommandError(`Unexpected args: [${flags.args.join(' ')}]`);
 }
 
 const withEntry = <T>(entries: ReadonlyMap<string, T>, name: string, entry: T): ReadonlyMap<string, T> =>
@@ -46,7 +57,7 @@ const present = <T extends object>(fields: T): T =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value)) as T;
 
 export async function useContext(session: Session): Promise<void> {
-  const [name = ''] = wordsOf(session, 1);
+  const [name = ''] = await wordsOf(session, 1);
   const { config, write } = await changeableConfig(session);
   if (!config.contexts.has(name)) throw new CommandError(`no context exists with the name: ${quote(name)}`);
   write({ ...config, currentContext: name });
@@ -54,11 +65,13 @@ export async function useContext(session: Session): Promise<void> {
 }
 
 export async function setContext(session: Session): Promise<void> {
-  const { flags, command } = session;
+  const { flags } = session;
   const { config, write } = await changeableConfig(session);
-  const [given] = flags.args;
-  if (flags.on('current') ? given !== undefined : !given || flags.args.length > 1)
-    throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
+  const [given] = await wordsOf(session, Math.min(flags.args.length, 1));
+  if (!given && !flags.on('current'))
+    throw new CommandError('you must specify a non-empty context name or --current');
+  if (given && flags.on('current'))
+    throw new CommandError('you cannot specify both a context name and --current');
   const name = given ?? config.currentContext;
   if (!name) throw new CommandError('no current context is set');
   const entry = { ...config.contexts.get(name) };
@@ -73,7 +86,7 @@ function fileFields(session: Session, field: string): Readonly<Record<string, st
   const { flags, environment } = session;
   if (!flags.changed(field)) return {};
   const path = flags.get(field);
-  if (!flags.on('embed-certs')) return { [field]: path, [`${field}-data`]: '' };
+  if (!flags.on('embed-certs')) return { [field]: path && absolute(path), [`${field}-data`]: '' };
   const files = new Files(environment.files);
   if (!files.has(path))
     throw new CommandError(`could not stat ${field} file ${path}: stat ${path}: no such file or directory`);
@@ -82,10 +95,12 @@ function fileFields(session: Session, field: string): Readonly<Record<string, st
 
 export async function setCluster(session: Session): Promise<void> {
   const { flags } = session;
-  const [name = ''] = wordsOf(session, 1);
+  const [name = ''] = await wordsOf(session, 1);
   if (flags.on('insecure-skip-tls-verify') && flags.get('certificate-authority'))
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
   const { config, write } = await changeableConfig(session);
+  if (flags.on('embed-certs') && !flags.get('certificate-authority'))
+    throw new CommandError('you must specify a --certificate-authority to embed');
   const authority = fileFields(session, 'certificate-authority');
   const insecure = flags.changed('insecure-skip-tls-verify') && {
     'insecure-skip-tls-verify': flags.on('insecure-skip-tls-verify'),
@@ -108,7 +123,7 @@ export async function setCluster(session: Session): Promise<void> {
 
 export async function setCredentials(session: Session): Promise<void> {
   const { flags } = session;
-  const [name = ''] = wordsOf(session, 1);
+  const [name = ''] = await wordsOf(session, 1);
   const [token, username, password] = [flags.get('token'), flags.get('username'), flags.get('password')];
   if (token && (username || password))
     throw new CommandError(
@@ -123,23 +138,65 @@ export async function setCredentials(session: Session): Promise<void> {
     ...(token && { token, username: '', password: '' }),
     ...(username && { username, token: '' }),
     ...(password && { password, token: '' }),
-    ...((flags.get('exec-command') || before?.exec) && {
-      exec: present({
-        ...before?.exec,
-        ...(flags.get('exec-command') && { command: flags.get('exec-command') }),
-        ...(flags.get('exec-api-version') && { apiVersion: flags.get('exec-api-version') }),
-      }),
-    }),
+    ...providerOf(flags, before?.['auth-provider']),
+    ...pluginOf(flags, before?.exec),
   };
   write({ ...config, users: withEntry(config.users, name, present(entry)) });
   session.stdout += `User ${quote(name)} set.\n`;
+}
+
+/** `key=value` sets a key, and `key-` removes it. */
+function withPairs(
+  before: Readonly<Record<string, string>>,
+  words: readonly string[],
+  flag: string,
+): [string, string][] {
+  const { changes, removed } = parsePairs(words, flag, true);
+  return Object.entries({ ...before, ...changes }).filter(([key]) => !removed.includes(key));
+}
+
+function providerOf(flags: Flags, before: AuthInfo['auth-provider']): AuthInfo {
+  const name = flags.get('auth-provider') || before?.name;
+  if (!name) return {};
+  const config = withPairs(
+    (name === before?.name && before.config) || {},
+    flags.all('auth-provider-arg'),
+    'auth-provider-arg',
+  );
+  return { 'auth-provider': { name, config: Object.fromEntries(config) } };
+}
+
+function pluginOf(flags: Flags, before: ExecConfig = {}): AuthInfo {
+  const command = flags.get('exec-command') || before.command;
+  if (!command) return {};
+  const variables = Object.fromEntries((before.env ?? []).map(({ name, value }) => [name, value]));
+  const env = withPairs(variables, flags.all('exec-env'), 'exec-env').map(([name, value]) => ({
+    name,
+    value,
+  }));
+  const keptArgs = flags.changed('exec-command') ? null : (before.args ?? null);
+  const exec = {
+    provideClusterInfo: false,
+    ...before,
+    ...present({
+      command,
+      apiVersion: flags.get('exec-api-version'),
+      interactiveMode: flags.get('exec-interactive-mode'),
+    }),
+    args: flags.changed('exec-arg') ? flags.all('exec-arg').join().split(',') : keptArgs,
+    env: env.length > 0 ? env : null,
+    ...(flags.changed('exec-provide-cluster-info') && {
+      provideClusterInfo: flags.on('exec-provide-cluster-info'),
+    }),
+  };
+  return { exec };
 }
 
 /** `delete-context`, `delete-cluster` and `delete-user`. */
 export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Session) => Promise<void> {
   const list = `${kind}s` as const;
   return async (session) => {
-    const [name = ''] = wordsOf(session, 1);
+    const [name = ''] = await wordsOf(session, 1);
     const { config, path, write } = await changeableConfig(session);
     if (!config[list].has(name)) throw new CommandError(`cannot delete ${kind} ${name}, not in ${path}`);
     if (kind === 'context' && config.currentContext === name)
@@ -151,7 +208,7 @@ export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Ses
 }
 
 export async function renameContext(session: Session): Promise<void> {
-  const [name = '', newName = ''] = wordsOf(session, 2);
+  const [name = '', newName = ''] = await wordsOf(session, 2);
   const { config, path, write } = await changeableConfig(session);
   const context = config.contexts.get(name);
   if (!context) throw new CommandError(`cannot rename the context ${quote(name)}, it's not in ${path}`);
@@ -167,30 +224,45 @@ export async function renameContext(session: Session): Promise<void> {
   session.stdout += `Context ${quote(name)} renamed to ${quote(newName)}.\n`;
 }
 
+const textFields = {
+  clusters: /^(server|tls-server-name|certificate-authority(-data)?|proxy-url)$/,
+  users: /^(client-(certificate|key)(-data)?|token|tokenFile|username|password)$/,
+  contexts: /^(cluster|user|namespace)$/,
+};
+
 /** `current-context`, or `contexts.NAME.namespace`; without a field, the whole entry. */
 function withProperty(config: Config, property: string, value: string | undefined): Config {
   if (property === 'current-context') return { ...config, currentContext: value ?? '' };
   const [, kind, rest = ''] = /^(clusters|users|contexts)\.(.+)$/.exec(property) ?? [];
-  if (!kind) throw new CommandError(`unable to parse ${quote(property)}`);
+  if (!kind) throw new CommandError(`unable to parse ${property.split('.')[0]} after [] at api.Config`);
   const list = kind as 'clusters' | 'users' | 'contexts';
   const entries = new Map<string, object>(config[list]);
-  if (value === undefined && entries.delete(rest)) return { ...config, [list]: entries } as Config;
+  if (value === undefined && (entries.delete(rest) || !rest.includes('.')))
+    return { ...config, [list]: entries } as Config;
   const dot = rest.lastIndexOf('.');
   const [name, field] = [rest.slice(0, dot), rest.slice(dot + 1)];
-  if (dot < 0) throw new CommandError(`can't set a map to a value: ${property}`);
-  entries.set(name, present({ ...entries.get(name), [field]: value }));
+  const isSwitch = list === 'clusters' && ['insecure-skip-tls-verify', 'disable-compression'].includes(field);
+  if (dot < 0 || !(value === undefined || isSwitch || textFields[list].test(field)))
+    throw new CommandError(`can't set a map to a value: ${property}`);
+  entries.set(name, present({ ...entries.get(name), [field]: isSwitch ? boolOf(value ?? '') : value }));
   return { ...config, [list]: entries } as Config;
 }
 
 export async function setProperty(session: Session): Promise<void> {
-  const [property = '', value = ''] = wordsOf(session, 2);
+  const [property = '', value = ''] = await wordsOf(session, 2);
   const { config, write } = await changeableConfig(session);
-  write(withProperty(config, property, value));
+  write(
+    withProperty(
+      config,
+      property,
+      property.endsWith('-data') && session.flags.on('set-raw-bytes') ? base64(value) : value,
+    ),
+  );
   session.stdout += `Property ${quote(property)} set.\n`;
 }
 
 export async function unsetProperty(session: Session): Promise<void> {
-  const [property = ''] = wordsOf(session, 1);
+  const [property = ''] = await wordsOf(session, 1);
   const { config, write } = await changeableConfig(session);
   write(withProperty(config, property, undefined));
   session.stdout += `Property ${quote(property)} unset.\n`;

@@ -2,12 +2,15 @@
  * `kubectl config view` and its like: what the kubeconfigs say together. They ask no server.
  * Source: k8s.io/kubectl/pkg/cmd/config.
  */
+
+import { base64 } from '../api/base64.ts';
 import { type Config, emptyConfig } from './clientcmd/config-file.ts';
 import { configObject } from './clientcmd/config-object.ts';
-import { Files, loadConfig } from './clientcmd/loader.ts';
-import { CommandError } from './errors.ts';
+import { Files, type Loaded, loadConfig } from './clientcmd/loader.ts';
+import { resolved } from './clientcmd/overrides.ts';
+import { aggregate, CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
+import { outputFlags } from './output.ts';
 import { outputPrinter } from './printers.ts';
 import type { Session } from './session.ts';
 import { alignColumns } from './table.ts';
@@ -16,7 +19,7 @@ export const viewFlags: FlagSpecs = {
   ...outputFlags,
   output: { kind: 'string', short: 'o', initial: 'yaml' },
   flatten: { kind: 'bool' },
-  merge: { kind: 'bool', initial: 'true', refused: 'later' },
+  merge: { kind: 'bool', initial: 'true' },
   minify: { kind: 'bool' },
   raw: { kind: 'bool' },
 };
@@ -33,10 +36,44 @@ const load = async (session: Session): Promise<Config> =>
 
 export async function view(session: Session): Promise<void> {
   const { flags } = session;
-  const all = await load(session);
+  if (flags.args.length > 0)
+    throw usageError(session.command, `unexpected arguments: [${flags.args.join(' ')}]`);
+  if (!flags.on('merge') && !flags.get('kubeconfig'))
+    throw new CommandError('if merge==false a precise file must be specified');
+  const files = new Files(session.environment.files);
+  const loaded = await loadConfig(session, files);
+  const all = {
+    ...loaded.config,
+    kept: Object.assign({}, ...loaded.configs.toReversed().map(({ kept }) => kept)),
+  };
   const config = flags.on('minify') ? minified(all, flags.get('context') || all.currentContext) : all;
   const isRaw = flags.on('raw') || flags.on('flatten');
-  session.stdout += outputPrinter(session, {})(configObject(config, isRaw ? undefined : withoutSecrets));
+  session.stdout += outputPrinter(
+    session,
+    {},
+  )(
+    configObject(
+      flags.on('flatten') ? flattened(config, loaded, files) : config,
+      isRaw ? undefined : withoutSecrets,
+    ),
+  );
+}
+
+/** With the content of the certificates and keys that the entries name. */
+function flattened(config: Config, loaded: Loaded, files: Files): Config {
+  const embedded = (kind: 'clusters' | 'users') =>
+    new Map(
+      Array.from(config[kind] as ReadonlyMap<string, object>, ([name, entry]) => {
+        const paths = new Map(Object.entries(resolved(loaded, kind, name)));
+        const fields = Object.entries(entry).map(([field, value]) =>
+          `${field}-data` in secrets
+            ? [`${field}-data`, base64(files.read(paths.get(field)))]
+            : [field, value],
+        );
+        return [name, Object.fromEntries(fields)];
+      }),
+    );
+  return { ...config, clusters: embedded('clusters'), users: embedded('users') };
 }
 
 const secrets: Readonly<Record<string, string>> = {
@@ -55,6 +92,9 @@ function minified(config: Config, name: string): Config {
   if (!name) throw new CommandError('current-context must exist in order to minify');
   const context = config.contexts.get(name);
   if (!context) throw new CommandError(`cannot locate context ${name}`);
+  for (const kind of ['cluster', 'user'] as const)
+    if (context[kind] && !config[`${kind}s`].has(context[kind]))
+      throw new CommandError(`cannot locate ${kind} ${context[kind]}`);
   const only = <T>(entries: ReadonlyMap<string, T>, wanted = ''): ReadonlyMap<string, T> =>
     new Map([...entries].filter(([entry]) => entry === wanted));
   return {
@@ -75,7 +115,11 @@ export async function getContexts(session: Session): Promise<void> {
     );
   }
   const { contexts, currentContext } = await load(session);
-  const lost = flags.args.find((name) => !contexts.has(name));
+  const lost = aggregate(
+    flags.args
+      .filter((name) => !contexts.has(name))
+      .map((name) => new CommandError(`context ${name} not found`)),
+  );
   const names = (flags.args.length > 0 ? flags.args : [...contexts.keys()])
     .filter((name) => contexts.has(name))
     .sort();
@@ -88,7 +132,7 @@ export async function getContexts(session: Session): Promise<void> {
     });
     session.stdout += alignColumns([...headers, ...rows]);
   }
-  if (lost !== undefined) throw new CommandError(`context ${lost} not found`);
+  if (lost) throw lost;
 }
 
 export async function currentContext(session: Session): Promise<void> {

@@ -1,4 +1,5 @@
 /** `kubectl cordon` and `uncordon`, and how `drain` begins. Source: k8s.io/kubectl/pkg/cmd/drain/drain.go. */
+
 import type { Node } from '../api/core-v1.ts';
 import { StatusError } from '../api/status.ts';
 import { type Info, infosOf } from './builder.ts';
@@ -6,6 +7,7 @@ import { patchObject } from './changes.ts';
 import { aggregate, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { type Reporting, reportingOf } from './reporting.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
 export const cordonFlags: FlagSpecs = {
@@ -30,6 +32,7 @@ export async function nodesOf(session: Session): Promise<readonly Info[]> {
   const { infos, errors } = await infosOf(session, ['nodes', ...names]);
   const failure = aggregate(errors);
   if (failure) throw failure;
+  session.accept = accept.protobuf;
   return infos;
 }
 

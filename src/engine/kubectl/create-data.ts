@@ -30,7 +30,7 @@ export const genericSecret: Generator = {
 
 export const tlsSecret: Generator = {
   flags: {
-    'append-hash': { kind: 'bool', refused: 'later' },
+    'append-hash': { kind: 'bool' },
     cert: { kind: 'string' },
     key: { kind: 'string' },
   },
@@ -54,7 +54,7 @@ const DOCKER = '.dockerconfigjson';
 
 export const registrySecret: Generator = {
   flags: {
-    'append-hash': { kind: 'bool', refused: 'later' },
+    'append-hash': { kind: 'bool' },
     'docker-email': { kind: 'string' },
     'docker-password': { kind: 'string' },
     'docker-server': { kind: 'string', initial: 'https://index.docker.io/v1/' },

@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { argsBeforeDash } from './args-before-dash.ts';
 import type { Creatable } from './creatable.ts';
 import { CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
@@ -52,18 +51,13 @@ export async function createKind(kind: Creatable): Promise<Verb> {
   const generator = await generators[kind]();
   return {
     flags: { ...commonFlags, ...generator.flags },
-    body: (session, words) => create(session, words, generator, kind),
+    body: (session) => create(session, generator, kind),
   };
 }
 
-async function create(
-  session: Session,
-  line: readonly string[],
-  generator: Generator,
-  kind: Creatable,
-): Promise<void> {
+async function create(session: Session, generator: Generator, kind: Creatable): Promise<void> {
   const { flags, command } = session;
-  const before = argsBeforeDash(session, line, { ...commonFlags, ...generator.flags });
+  const before = session.flags.beforeDash;
   const [name = '', ...words] = flags.args;
   if (before !== 1) throw usageError(command, `exactly one NAME is required, got ${before}`);
   const { dryRun, report } = await reportingOf(session, true);
@@ -71,11 +65,14 @@ async function create(
   const { namespace } = session;
   const { metadata, ...content } = await generator.build(session, name, words);
   const own = type.namespaced && flags.changed('namespace') ? { namespace } : {};
+  const suffix = flags.on('append-hash')
+    ? `-${(await session.environment.sim.load(() => import('./content-hash.ts'))).contentHash({ ...content, kind: type.kind, name })}`
+    : '';
   const built = await session.environment.sim.complete(() =>
     asGoPrints(type.group, {
       kind: type.kind,
       apiVersion: type.group ? `${type.group}/${type.version}` : type.version,
-      metadata: { name, ...own, ...metadata },
+      metadata: { name: name + suffix, ...own, ...metadata },
       ...content,
     }),
   );

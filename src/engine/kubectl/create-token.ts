@@ -3,8 +3,7 @@ import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
-import { printerFor } from './output.ts';
+import { outputFlags, printerFor } from './output.ts';
 import type { Session } from './session.ts';
 
 export const createTokenFlags: FlagSpecs = {

@@ -1,61 +1,52 @@
 /** `kubectl create -f`. Source: k8s.io/kubectl/pkg/cmd/create/create.go. */
-import type { KubeObject } from '../api/object.ts';
-import { dryRunNote } from './dry-run.ts';
-import { aggregate, usageError } from './errors.ts';
-import { type FlagSpecs, quote } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
+
+import { deepEqual } from '../api/object.ts';
+import { recorded } from './change-cause.ts';
+import { usageError } from './errors.ts';
+import type { FlagSpecs } from './flags.ts';
 import { withLastApplied } from './last-applied.ts';
-import { fieldValidation, manifestFlags, manifestsOf, withSource } from './manifests.ts';
-import { printerFor } from './output.ts';
-import { nameOf, type Printable } from './printable.ts';
+import { fieldValidation, manifestFlags, manifestsOf, withoutVersion, withSource } from './manifests.ts';
+import { outputFlags } from './output.ts';
+import { forEach, reportingOf, writeQuery } from './reporting.ts';
 import { resourcePath } from './resources.ts';
-import { dryRunOf } from './run.ts';
 import type { Session } from './session.ts';
 
 export const createFlags: FlagSpecs = {
   ...outputFlags,
   ...manifestFlags,
   'dry-run': { kind: 'string', initial: 'none', bare: 'unchanged' },
-  edit: { kind: 'bool', refused: 'later' },
+  edit: { kind: 'bool' },
   'field-manager': { kind: 'string', initial: 'kubectl-create' },
-  raw: { kind: 'string', refused: 'later' },
+  raw: { kind: 'string' },
   'save-config': { kind: 'bool' },
-  selector: { kind: 'string', short: 'l', refused: 'later' },
+  selector: { kind: 'string', short: 'l' },
   'windows-line-endings': { kind: 'bool' },
 };
 
 export async function create(session: Session): Promise<void> {
   const { flags } = session;
-  const [first = '', ...more] = flags.args;
-  if (['secret', 'service', 'svc'].includes(first))
-    throw usageError(`${session.command} ${first}`, `unknown command ${quote(more.join(' '))}`);
-  if (first) throw usageError(session.command, `Unexpected args: [${flags.args.join(' ')}]`);
-  const dryRun = await dryRunOf(session);
-  const printer = await printerFor(session, {});
-  const { manifests, errors: faults } = await manifestsOf(session, 'create');
-  const errors = [...faults];
-  for (const { source, object, type, namespace } of manifests) {
-    try {
-      const body = flags.on('save-config') ? withLastApplied(object) : object;
-      const created =
-        dryRun === 'client'
-          ? body
-          : await session.request<KubeObject>({
-              method: 'POST',
-              path: resourcePath({ type }, namespace),
-              query: {
-                ...(dryRun === 'server' && { dryRun: 'All' }),
-                fieldManager: flags.get('field-manager'),
-                fieldValidation: fieldValidation(session),
-              },
-              body,
-            });
-      const printable = created as unknown as Printable;
-      session.stdout += printer ? printer(printable) : `${nameOf(printable)} created${dryRunNote[dryRun]}\n`;
-    } catch (error) {
-      errors.push(withSource(error, 'creating', source) as Error);
+  if (flags.args.length > 0) throw usageError(session.command, `Unexpected args: [${flags.args.join(' ')}]`);
+  if (flags.get('raw'))
+    return (await session.environment.sim.load(() => import('./raw.ts'))).sendRaw(session, 'POST');
+  const { dryRun, report } = await reportingOf(session);
+  const { manifests, errors } = await manifestsOf(session, 'create');
+  await forEach(manifests, [...errors], async ({ source, object, type, namespace }) => {
+    const edits = flags.on('edit') && (await session.environment.sim.load(() => import('./edit-once.ts')));
+    const wanted = recorded(session, edits ? await edits.editOnce(session, object) : object);
+    if (edits && deepEqual(wanted, object)) {
+      session.stderr += 'Edit cancelled, no changes made.\n';
+      return;
     }
-  }
-  const failure = aggregate(errors);
-  if (failure) throw failure;
+    const body = withoutVersion(flags.on('save-config') ? withLastApplied(wanted) : wanted);
+    if (dryRun === 'client') return report(body, 'created');
+    try {
+      const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
+      report(
+        await session.request({ method: 'POST', path: resourcePath({ type }, namespace), query, body }),
+        'created',
+      );
+    } catch (error) {
+      throw withSource(error, 'creating', source);
+    }
+  });
 }

@@ -9,7 +9,7 @@ import { isVariableName } from './run-values.ts';
 import type { Session } from './session.ts';
 
 export const dataFlags: FlagSpecs = {
-  'append-hash': { kind: 'bool', refused: 'later' },
+  'append-hash': { kind: 'bool' },
   'from-env-file': { kind: 'strings' },
   'from-file': { kind: 'strings' },
   'from-literal': { kind: 'strings' },
@@ -52,7 +52,7 @@ export function dataOf(session: Session, holder: Holder): Record<string, string>
   return Object.fromEntries(Object.entries(data).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function inLiteral(literal: string): [string, string] {
+export function inLiteral(literal: string): [string, string] {
   const equals = literal.indexOf('=');
   if (equals < 1) throw new CommandError(`invalid literal source ${literal}, expected key=value`);
   return [literal.slice(0, equals), literal.slice(equals + 1)];
@@ -83,7 +83,7 @@ export function fileText({ environment: { files = {} } }: Session, name: string)
   return text;
 }
 
-function inEnvironmentFile(text: string): [string, string][] {
+export function inEnvironmentFile(text: string): [string, string][] {
   return text
     .replace(/^\ufeff/, '')
     .split(/\r?\n/)

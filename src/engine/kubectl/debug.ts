@@ -1,13 +1,17 @@
 /**
  * `kubectl debug`: adds a container with tools to a running Pod, or to a copy of it, or makes a Pod that sees all of a
- * node. Source: k8s.io/kubectl/pkg/cmd/debug/debug.go and profiles.go, with the profile "general".
+ * node. Source: k8s.io/kubectl/pkg/cmd/debug/debug.go and profiles.go.
  */
+
 import type { Container, Pod, PodSpec } from '../api/core-v1.ts';
+import { applyMergePatch } from '../api/json-patch.ts';
 import type { KubeObject } from '../api/object.ts';
-import { argsBeforeDash } from './args-before-dash.ts';
+import { inFiles, namesFiles } from './builder.ts';
+import { valuesOf } from './documents.ts';
 import { CommandError } from './errors.ts';
 import { attachTo } from './exec.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
+import { textOf } from './manifests.ts';
 import { parseEnv } from './run-values.ts';
 import type { Session } from './session.ts';
 import { PATIENCE_MICROS } from './still-waiting.ts';
@@ -18,9 +22,9 @@ export const debugFlags: FlagSpecs = {
   attach: { kind: 'bool' },
   container: { kind: 'string', short: 'c' },
   'copy-to': { kind: 'string' },
-  custom: { kind: 'string', refused: 'later' },
+  custom: { kind: 'string' },
   env: { kind: 'strings' },
-  filename: { kind: 'strings', short: 'f', refused: 'later' },
+  filename: { kind: 'strings', short: 'f' },
   image: { kind: 'string' },
   'image-pull-policy': { kind: 'string' },
   'keep-annotations': { kind: 'bool' },
@@ -40,10 +44,12 @@ export const debugFlags: FlagSpecs = {
   tty: { kind: 'bool', short: 't' },
 };
 
-export async function debug(session: Session, words: readonly string[]): Promise<void> {
+export async function debug(session: Session): Promise<void> {
   const { flags } = session;
-  const count = argsBeforeDash(session, words, debugFlags);
+  const count = session.flags.beforeDash;
   const [names, program] = [flags.args.slice(0, count), flags.args.slice(count)];
+  if (namesFiles(session))
+    names.push(...(await inFiles(session, [], [])).map(({ type, name }) => `${type.plural}/${name}`));
   check(flags, names, program);
   for (const name of names) {
     const [kind, node] = name.split('/');
@@ -93,7 +99,8 @@ function nameOf(session: Session): string {
 }
 
 /** What the flags say about the container with the tools. */
-function containerFrom({ flags }: Session, name: string, program: readonly string[]): Container {
+function containerFrom(session: Session, name: string, program: readonly string[]): Container {
+  const { flags } = session;
   const env = flags
     .all('env')
     .flatMap((list) => list.split(','))
@@ -112,8 +119,40 @@ function containerFrom({ flags }: Session, name: string, program: readonly strin
   };
 }
 
-/** Lets the tools look into the other processes. */
-const tracing = { securityContext: { capabilities: { add: ['SYS_PTRACE'] } } };
+/** What the tools may do. By default, they may look into the other processes of a Pod. */
+const profiles: ReadonlyMap<string, object | undefined> = new Map<string, object | undefined>([
+  ['legacy', undefined],
+  ['baseline', undefined],
+  ['general', { capabilities: { add: ['SYS_PTRACE'] } }],
+  ['netadmin', { capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }],
+  ['sysadmin', { privileged: true }],
+  [
+    'restricted',
+    {
+      capabilities: { drop: ['ALL'] },
+      runAsNonRoot: true,
+      allowPrivilegeEscalation: false,
+      seccompProfile: { type: 'RuntimeDefault' },
+    },
+  ],
+]);
+
+/** The fields of the container that `--profile` and `--custom` set. */
+function profileOf(session: Session, isInPod: boolean): Partial<Container> {
+  const [name, file] = [session.flags.get('profile'), session.flags.get('custom')];
+  if (!profiles.has(name)) throw new CommandError(`unknown profile: ${name}`);
+  const securityContext = (isInPod || name !== 'general') && profiles.get(name);
+  const [custom] = file ? valuesOf(file, textOf(session, file, 'debug')) : [];
+  const fields = applyMergePatch(
+    securityContext ? { securityContext } : {},
+    Object(custom),
+  ) as Partial<Container>;
+  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in fields))
+    throw new CommandError(
+      'name, command, image, lifecycle and volume devices are not modifiable via custom profile',
+    );
+  return fields;
+}
 
 async function inPod(session: Session, name: string, program: readonly string[]): Promise<Debugged> {
   const { flags } = session;
@@ -124,7 +163,7 @@ async function inPod(session: Session, name: string, program: readonly string[])
   const container = nameOf(session);
   const added = {
     ...containerFrom(session, container, program),
-    ...tracing,
+    ...profileOf(session, true),
     ...(target && { targetContainerName: target }),
   };
   const pod = await session.request<Pod>({
@@ -162,10 +201,15 @@ async function onCopy(session: Session, name: string, program: readonly string[]
   if (at >= 0) {
     container = given;
     const { image, resources: _, ...changes } = containerFrom(session, given, program);
-    containers[at] = { ...(containers[at] as Container), ...changes, ...(image && { image }), ...tracing };
+    containers[at] = {
+      ...(containers[at] as Container),
+      ...changes,
+      ...(image && { image }),
+      ...profileOf(session, true),
+    };
   } else if (flags.get('image')) {
     container = nameOf(session);
-    containers.push({ ...containerFrom(session, container, program), ...tracing });
+    containers.push({ ...containerFrom(session, container, program), ...profileOf(session, true) });
   }
   const { ephemeralContainers: _, initContainers, nodeName, ...kept } = spec;
   const copy: PodSpec = {
@@ -204,7 +248,11 @@ async function onNode(session: Session, node: string, program: readonly string[]
     {
       volumes: [{ name: root, hostPath: { path: '/' } }],
       containers: [
-        { ...containerFrom(session, container, program), volumeMounts: [{ name: root, mountPath: '/host' }] },
+        {
+          ...containerFrom(session, container, program),
+          volumeMounts: [{ name: root, mountPath: '/host' }],
+          ...profileOf(session, false),
+        },
       ],
       restartPolicy: 'Never',
       nodeName: node,
@@ -246,6 +294,7 @@ async function follow(session: Session, { metadata }: Pod, container: string): P
         method: 'GET',
         path: `${pathOf(session, metadata.name)}/log`,
         query: { container },
+        client: 'stream',
       });
   }
 }

@@ -1,13 +1,19 @@
 /** `kubectl delete`. Source: k8s.io/kubectl/pkg/cmd/delete. */
+
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { fileFlags, inFiles, namesFiles, readTarget, selectionFlags } from './builder.ts';
+import { fileFlags, inFiles, MISSING, namesFiles, readTarget, selectionFlags } from './builder.ts';
+import { deleteOptions } from './delete-options.ts';
 import { targetsOf } from './discovery.ts';
 import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
-import { aggregate, CommandError, usageError } from './errors.ts';
-import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
+import { CommandError } from './errors.ts';
+import type { FlagSpecs, Flags } from './flags.ts';
+import { withSource } from './manifests.ts';
+import { checkNamed } from './named-object.ts';
+import { ask } from './pacing.ts';
+import { isNotFound } from './printed-error.ts';
+import { forEach } from './reporting.ts';
 import { kindName, resourcePath } from './resources.ts';
 import { dryRunOf } from './run.ts';
 import type { Session } from './session.ts';
@@ -15,7 +21,7 @@ import { patienceUntil } from './still-waiting.ts';
 import { type Subject, untilGone } from './wait.ts';
 
 export const deleteFlags: FlagSpecs = {
-  ...outputFlags,
+  output: { kind: 'string', short: 'o' },
   ...fileFlags,
   ...selectionFlags,
   cascade: { kind: 'string', initial: 'background', bare: 'background' },
@@ -23,69 +29,94 @@ export const deleteFlags: FlagSpecs = {
   force: { kind: 'bool' },
   'grace-period': { kind: 'int', initial: '-1' },
   'ignore-not-found': { kind: 'bool' },
-  interactive: { kind: 'bool', short: 'i', refused: 'later' },
+  interactive: { kind: 'bool', short: 'i' },
   now: { kind: 'bool' },
-  raw: { kind: 'string', refused: 'later' },
+  raw: { kind: 'string' },
   timeout: { kind: 'duration' },
   wait: { kind: 'bool', initial: 'true' },
-};
-
-const propagation: Readonly<Record<string, string>> = {
-  background: 'Background',
-  foreground: 'Foreground',
-  orphan: 'Orphan',
 };
 
 const immediately =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n';
 
+type Doomed = Subject & { readonly source?: string };
+
 export async function deleteResources(session: Session): Promise<void> {
-  const { flags, command } = session;
-  if (flags.args.length === 0 && !namesFiles(session)) {
-    throw usageError(command, 'you must provide one or more resources by argument or filename');
-  }
+  const { flags } = session;
+  if (flags.get('raw'))
+    return (await session.environment.sim.load(() => import('./raw.ts'))).sendRaw(session, 'DELETE');
+  if (flags.args.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
   const dryRun = await dryRunOf(session);
-  const body = optionsOf(session, dryRun);
+  const body = deleteOptions(session, dryRun, gracePeriod(flags));
+  const selector = ['selector', 'field-selector'].find((name) => flags.get(name));
+  if (!['', 'name'].includes(flags.get('output')))
+    throw new CommandError(`unexpected -o output mode: ${flags.get('output')}. We only support '-o name'`);
+  if (selector && flags.on('all'))
+    throw new CommandError("setting 'all' parameter but found a non empty selector. ");
+  const ignoresMissing = flags.changed('ignore-not-found')
+    ? flags.on('ignore-not-found')
+    : selector || flags.on('all');
   const { subjects, errors } = await select(session);
-  if (flags.on('force') && subjects.length > 0) session.stderr += immediately;
+  if (flags.on('force')) session.stderr += immediately;
+  if (flags.on('interactive') && subjects.length > 0 && !(await confirmed(session, subjects))) return;
+  if (flags.get('namespace') && !flags.on('all-namespaces') && subjects.some(({ type }) => !type.namespaced))
+    session.stderr += 'Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n';
   const deleted: Subject[] = [];
-  for (const subject of subjects) {
-    const { type, name, namespace } = subject;
+  await forEach(subjects, errors, async (subject) => {
     try {
-      const path = resourcePath({ type, name }, namespace);
+      const path = resourcePath(subject, subject.namespace);
       const answer =
         dryRun === 'client' ? undefined : await session.request<Deleted>({ method: 'DELETE', path, body });
       const uid = answer?.metadata.uid ?? answer?.details?.uid;
       print(session, subject, dryRun);
-      deleted.push({ type, name, namespace, ...(uid && { uid }) });
+      deleted.push({ ...subject, ...(uid && { uid }) });
     } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      if (error.status.code !== 404 || !flags.on('ignore-not-found')) errors.push(error);
-      else deleted.push(subject);
+      if (!isNotFound(error) || !ignoresMissing) throw withSource(error, 'deleting', subject.source ?? '');
+      deleted.push(subject);
     }
-  }
-  const failure = aggregate(errors);
-  if (failure) throw failure;
+  });
   if (subjects.length === 0) session.stdout += 'No resources found\n';
   if (dryRun !== 'none' || !flags.on('wait')) return;
   const deadline = patienceUntil(session, flags.micros('timeout'));
-  for (const subject of deleted) await untilGone(session, subject, deadline);
+  try {
+    for (const subject of deleted) await untilGone(session, subject, deadline);
+  } catch (error) {
+    // Someone who may delete an object may not be allowed to look at it.
+    if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
+  }
+}
+
+async function confirmed(session: Session, subjects: readonly Subject[]): Promise<boolean> {
+  const names = subjects.map(({ type, name }) => `${kindName(type)}/${name}\n`).join('');
+  session.stdout += `You are about to delete the following ${subjects.length} resource(s):\n${names}Do you want to continue? (y/N): `;
+  const isYes = /^ *y *(\r?\n|$)/i.test(await readLine(session));
+  if (!isYes) session.stdout += 'deletion is cancelled\n';
+  return isYes;
+}
+
+/** From a pipe, or from the person at the terminal. */
+async function readLine(session: Session): Promise<string> {
+  const { stdin, terminal } = session.environment;
+  if (stdin !== undefined || !terminal?.types) return stdin ?? '';
+  session.streams = true;
+  const answer = await ask(session, true);
+  const line = typeof answer === 'object' && 'typed' in answer ? answer.typed.replace('\x04', '\n') : '\n';
+  session.stdout += line;
+  return line;
 }
 
 /** The answer to a DELETE: the object if it goes on for a while, else a Status that says which it was. */
 type Deleted = KubeObject & { readonly details?: { readonly uid?: string } };
 
 /** What to delete: names as they are given, selectors by what they select now. */
-async function select(session: Session): Promise<{ subjects: Subject[]; errors: Error[] }> {
+async function select(session: Session): Promise<{ subjects: Doomed[]; errors: Error[] }> {
   const subjects: Subject[] = [];
   const errors: Error[] = [];
   if (namesFiles(session)) return { subjects: await inFiles(session, session.flags.args, errors), errors };
   for (const target of await targetsOf(session, session.flags.args)) {
     const { type, name } = target;
     if (name !== undefined) {
-      if (session.flags.get('selector')) {
-        throw new CommandError('name cannot be provided when a selector is specified');
-      }
+      checkNamed(session, target);
       subjects.push({ type, name, namespace: type.namespaced ? session.namespace : '' });
       continue;
     }
@@ -101,29 +132,15 @@ async function select(session: Session): Promise<{ subjects: Subject[]; errors: 
   return { subjects, errors };
 }
 
-/** The body, its fields in the order of `metav1.DeleteOptions`. */
-function optionsOf({ flags }: Session, dryRun: DryRun): Readonly<Record<string, unknown>> {
-  const cascade = flags.get('cascade');
-  const propagationPolicy = propagation[cascade];
-  if (!propagationPolicy)
-    throw new CommandError(
-      `invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`,
-    );
-  return {
-    ...gracePeriod(flags.int('grace-period'), flags.on('now'), flags.on('force')),
-    propagationPolicy,
-    ...(dryRun === 'server' && { dryRun: ['All'] }),
-  };
-}
-
 /** Zero seconds need `--force`; without it they become one. */
-function gracePeriod(given: number, now: boolean, force: boolean): { gracePeriodSeconds?: number } {
-  if (now && given !== -1) throw new CommandError('--now and --grace-period cannot be specified together');
-  if (force && given > 0)
+function gracePeriod(flags: Flags): number {
+  if (flags.on('now') && flags.int('grace-period') !== -1)
+    throw new CommandError('--now and --grace-period cannot be specified together');
+  const given = flags.on('now') ? 1 : flags.int('grace-period');
+  if (!flags.on('force')) return given || 1;
+  if (given > 0)
     throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
-  if (force) return { gracePeriodSeconds: now ? 1 : 0 };
-  if (now || given === 0) return { gracePeriodSeconds: 1 };
-  return given < 0 ? {} : { gracePeriodSeconds: given };
+  return 0;
 }
 
 function print(session: Session, { type, name, namespace }: Subject, dryRun: DryRun): void {

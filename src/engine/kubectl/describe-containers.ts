@@ -18,7 +18,7 @@ import type {
 import type { DeepReadonly } from '../api/object.ts';
 import { environmentLines } from './describe-environment.ts';
 import { annotationLines, labelLines, longTime } from './describe-object.ts';
-import { selectorText } from './selector-text.ts';
+import { selectorText, setText } from './selector-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 /** What an object with a `spec.template` will make. */
@@ -172,6 +172,11 @@ export function volumeLines(
   for (const volume of volumes) {
     text.line(1, `${indent && ' '}${volume.name}:`);
     for (const [title, value] of sourceOf(volume)) text.line(2, `${title}:\t${value}`);
+    if (volume.downwardAPI) text.line(2, 'Items:');
+    for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI?.items ?? [])
+      text.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`);
+    if (volume.csi)
+      text.line(2, `VolumeAttributes:\t${setText(volume.csi.volumeAttributes).replaceAll(',', '\n\t')}`);
   }
 }
 
@@ -224,6 +229,12 @@ export function sourceOf(volume: DeepReadonly<Volume>): [string, unknown][] {
       ['ReadOnly', csi.readOnly ?? false],
     ];
   if (downwardAPI) return [['Type', 'DownwardAPI (a volume populated by information about the pod)']];
+  if (volume.image)
+    return [
+      ['Type', 'Image (a container image or OCI artifact)'],
+      ['Reference', volume.image.reference],
+      ['PullPolicy', volume.image.pullPolicy],
+    ];
   if (!projected) return [['Type', '<unknown>']];
   return [
     ['Type', 'Projected (a volume that contains injected data from multiple sources)'],

@@ -110,7 +110,7 @@ export function describeObject(text: TabbedText, object: KubeObject): void {
   text.line(0, `Namespace:\t${namespace ?? ''}`);
   labelLines(text, 'Labels', labels);
   annotationLines(text, annotations);
-  fields(text, 0, { 'API Version': apiVersion, Kind: kind, Metadata: other, ...rest });
+  fields(text, 0, { apiVersion, kind, metadata: other, ...rest });
 }
 
 function fields(text: TabbedText, level: number, value: Readonly<Record<string, unknown>>): void {

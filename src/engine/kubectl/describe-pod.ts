@@ -28,7 +28,9 @@ export function describePod(text: TabbedText, pod: DeepReadonly<Pod>, now: Micro
   }
   if (status.reason) line('Reason', status.reason);
   if (status.message) line('Message', status.message);
-  if (spec.securityContext?.seccompProfile) line('SeccompProfile', spec.securityContext.seccompProfile.type);
+  const seccomp = spec.securityContext?.seccompProfile;
+  if (seccomp) line('SeccompProfile', seccomp.type);
+  if (seccomp?.localhostProfile) line('LocalhostProfile', seccomp.localhostProfile);
   line('IP', status.podIP ?? '');
   if (!status.podIPs?.length) line('IPs', '<none>');
   else text.line(0, 'IPs:');

@@ -2,17 +2,19 @@
  * `kubectl describe`: an object with what belongs to it, its events last. A kind without a description of its own is
  * shown by its fields. Source: k8s.io/kubectl/pkg/cmd/describe/describe.go.
  */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { fileFlags, type Info, infosOf, namesFiles } from './builder.ts';
+import { fileFlags, type Info, inFiles, infosOf, namesFiles } from './builder.ts';
 import { describeObject } from './describe-object.ts';
 import { describePod } from './describe-pod.ts';
 import { Described } from './describer.ts';
 import { describerOf } from './describers.ts';
-import { aggregate, CommandError, usageError } from './errors.ts';
+import { aggregate, CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { resourcePath } from './resources.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import { TabbedText } from './tabbed-text.ts';
 
@@ -25,14 +27,15 @@ export const describeFlags: FlagSpecs = {
 };
 
 export async function describe(session: Session): Promise<void> {
-  const { flags, command } = session;
+  const { flags } = session;
   const words = flags.args;
   if (words.length === 0 && !namesFiles(session))
-    throw usageError(
-      command,
-      'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
+    throw new CommandError(
+      'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n',
     );
-  const { infos, errors } = await infosOf(session, words, true);
+  const { infos, errors } = namesFiles(session)
+    ? await namedInFiles(session)
+    : await infosOf(session, words, true);
   const [notFound] = errors;
   // Among several objects, events are shown only if the command line asks for them.
   const events = flags.changed('show-events')
@@ -59,6 +62,11 @@ export async function describe(session: Session): Promise<void> {
       : `No resources found in ${session.namespace} namespace.\n`;
 }
 
+async function namedInFiles(session: Session) {
+  const errors: Error[] = [];
+  return { infos: await inFiles(session, session.flags.args, errors), errors };
+}
+
 /** Without an object of the name, those whose names begin with it. */
 async function describeSimilar(
   session: Session,
@@ -71,26 +79,21 @@ async function describeSimilar(
   for (const info of similar) session.stdout += `${await described(session, info, events)}\n`;
 }
 
-const protobuf = 'application/vnd.kubernetes.protobuf,application/json';
-
 async function described(
   session: Session,
-  { type, name, namespace }: Info,
+  { type, name, namespace }: Omit<Info, 'object'>,
   showEvents: boolean,
 ): Promise<string> {
   const { sim } = session.environment;
-  const body = await session.request<KubeObject | Uint8Array>({
+  const describer = describerOf(type);
+  const path = resourcePath({ type, name }, namespace);
+  const object = await session.request<KubeObject>({
     method: 'GET',
-    path: resourcePath({ type, name }, namespace),
-    ...(type.kind === 'Pod' && { accept: protobuf }),
+    path,
+    accept: describer || type.kind === 'Pod' ? accept.protobuf : accept.json,
   });
-  const object =
-    body instanceof Uint8Array
-      ? (await sim.load(() => import('../api/protobuf/envelope.ts'))).readObject(body).object
-      : body;
   const text = new TabbedText();
   const about = new Described(session, { kind: type.kind, object, text, showEvents });
-  const describer = describerOf(type);
   if (describer) await describer(about);
   else {
     if (type.kind === 'Pod') describePod(text, object as unknown as Pod, sim.now);

@@ -1,9 +1,11 @@
 /** What the descriptions of all kinds have at hand: the object, its text, and what else the API server knows about it. */
+
 import type { Event } from '../api/core-v1.ts';
 import type { DeepReadonly, KubeList, KubeObject } from '../api/object.ts';
 import type { Micros } from '../sim/time.ts';
 import { annotationLines, eventLines, labelLines } from './describe-object.ts';
 import { listed } from './lists.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
@@ -58,17 +60,22 @@ export class Described {
   }
 
   get<T>(path: string): Promise<T> {
-    return this.#session.request<T>({ method: 'GET', path });
+    return this.#session.request<T>({ method: 'GET', path, accept: accept.protobuf });
   }
 
   /** In one piece, however long it is. */
   async listWhole<T>(path: string, query: Readonly<Record<string, string>>): Promise<T[]> {
-    const { items } = await this.#session.request<KubeList>({ method: 'GET', path, query });
+    const { items } = await this.#session.request<KubeList>({
+      method: 'GET',
+      path,
+      query,
+      accept: accept.protobuf,
+    });
     return [...(items ?? [])] as unknown as T[];
   }
 
   async list<T>(path: string, query: Readonly<Record<string, string>>): Promise<T[]> {
-    const { items } = await listed(this.#session, path, query);
+    const { items } = await listed(this.#session, path, query, accept.protobuf);
     return items as unknown as T[];
   }
 

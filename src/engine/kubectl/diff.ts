@@ -2,65 +2,86 @@
  * `kubectl diff`: what `apply` would change, as a server that only tries it says. The real one writes both versions to
  * files and runs the program `diff`. Source: k8s.io/kubectl/pkg/cmd/diff/diff.go.
  */
+
 import type { KubeObject } from '../api/object.ts';
-import { StatusError } from '../api/status.ts';
 import { unifiedDiff } from '../api/unified-diff.ts';
 import { toYaml } from '../api/yaml.ts';
-import { applied } from './apply.ts';
+import { rfc3339Micro } from '../sim/time.ts';
+import { applied, liveObject } from './apply.ts';
+import { fileFlags, type Info, infoOf } from './builder.ts';
+import { describeError } from './error-words.ts';
 import { ExitError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { manifestFlags, manifestsOf, sorted } from './manifests.ts';
+import { manifestsOf } from './manifests.ts';
+import { isFailure } from './printed-error.ts';
+import { prunable } from './prune.ts';
 import { forEach } from './reporting.ts';
-import { resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 
 export const diffFlags: FlagSpecs = {
-  ...manifestFlags,
+  ...fileFlags,
   concurrency: { kind: 'int', initial: '1' },
   'field-manager': { kind: 'string', initial: 'kubectl-client-side-apply' },
   'force-conflicts': { kind: 'bool' },
-  prune: { kind: 'bool', refused: 'later' },
-  'prune-allowlist': { kind: 'strings', refused: 'later' },
-  selector: { kind: 'string', short: 'l', refused: 'later' },
+  prune: { kind: 'bool' },
+  'prune-allowlist': { kind: 'strings' },
+  selector: { kind: 'string', short: 'l' },
   'server-side': { kind: 'bool' },
   'show-managed-fields': { kind: 'bool' },
   'show-secrets': { kind: 'bool' },
 };
 
+/** As for the program `diff`, the exit code is 1 for differences and 2 for trouble. */
 export async function diff(session: Session): Promise<void> {
-  const { flags, command } = session;
+  try {
+    session.stdout += await differences(session);
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    session.stderr += describeError(error);
+    throw new ExitError(2);
+  }
+  if (session.stdout) throw new ExitError(1);
+}
+
+async function differences(session: Session): Promise<string> {
+  const {
+    flags,
+    command,
+    environment: { sim },
+  } = session;
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
   const { manifests, errors } = await manifestsOf(session, 'diff');
-  let differs = false;
-  await forEach(manifests, [...errors], async (manifest) => {
-    const { type, namespace, object } = manifest;
-    const { name = '' } = object.metadata;
-    const live = await liveObject(session, resourcePath({ type, name }, namespace));
-    const merged = await applied(session, manifest, live);
+  const [left, right] = ['LIVE', 'MERGED'].map(
+    (name) => `/tmp/${name}-${sim.random('kubectl-diff').text(10, '0123456789')}`,
+  );
+  const time = rfc3339Micro(sim.now).replace('T', ' ').replace('Z', '000 +0000');
+  const texts: string[] = [];
+  const compare = ({ type, namespace, name }: Info, live?: KubeObject, merged?: KubeObject): void => {
     const hides = type.kind === 'Secret' && !flags.on('show-secrets');
-    const [from, to] = hides ? masked(live, merged) : [live, merged];
-    const [before, after] = [from ? toYaml(sorted(bare(from))) : '', toYaml(sorted(bare(to as KubeObject)))];
+    const [before = '', after = ''] = (hides ? masked(live, merged) : [live, merged]).map(
+      (object) => object && toYaml(flags.on('show-managed-fields') ? object : bare(object)).trimEnd(),
+    );
     if (before === after) return;
-    differs = true;
     const file = [...(type.group ? [type.group] : []), type.version, type.kind, namespace, name].join('.');
-    session.stdout += `diff -u -N LIVE/${file} MERGED/${file}\n--- LIVE/${file}\n+++ MERGED/${file}\n`;
-    session.stdout += before ? unifiedDiff(before.trimEnd(), after.trimEnd()) : allNew(after.trimEnd());
+    const head = `diff -u -N ${left}/${file} ${right}/${file}\n--- ${left}/${file}\t${time}\n+++ ${right}/${file}\t${time}\n`;
+    texts.push(head + (before && after ? unifiedDiff(before, after) : wholeFile(before, after)));
+  };
+  const results: KubeObject[] = [];
+  await forEach(manifests, [...errors], async (manifest) => {
+    const live = await liveObject(session, manifest);
+    const merged = await applied(session, manifest, live);
+    results.push(merged);
+    compare(infoOf(manifest.type, merged), live, merged);
   });
-  if (differs) throw new ExitError(1);
+  if (flags.on('prune')) for await (const info of prunable(session, results)) compare(info, info.object);
+  return texts.sort().join('');
 }
 
-function allNew(text: string): string {
-  const lines = text.split('\n');
-  return `@@ -0,0 +1,${lines.length} @@\n${lines.map((line) => `+${line}\n`).join('')}`;
-}
-
-async function liveObject(session: Session, path: string): Promise<KubeObject | undefined> {
-  try {
-    return await session.request<KubeObject>({ method: 'GET', path });
-  } catch (error) {
-    if (error instanceof StatusError && error.status.code === 404) return undefined;
-    throw error;
-  }
+/** For an object that's created or deleted. */
+function wholeFile(before: string, after: string): string {
+  const lines = (before || after).split('\n');
+  const range = before ? `-1,${lines.length} +0,0` : `-0,0 +1,${lines.length}`;
+  return `@@ ${range} @@\n${lines.map((line) => `${before ? '-' : '+'}${line}\n`).join('')}`;
 }
 
 function bare({ metadata, ...object }: KubeObject): unknown {
@@ -71,7 +92,7 @@ function bare({ metadata, ...object }: KubeObject): unknown {
 type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
 
 /** Values that are equal show as `***`, others as before and after. */
-function masked(live: Secret | undefined, merged: Secret): [KubeObject | undefined, KubeObject] {
+function masked(live: Secret | undefined, merged: Secret | undefined): (KubeObject | undefined)[] {
   const hide = (own: Secret, other: Secret | undefined, word: string): KubeObject => ({
     ...own,
     ...(own.data && {
@@ -83,5 +104,5 @@ function masked(live: Secret | undefined, merged: Secret): [KubeObject | undefin
       ),
     }),
   });
-  return [live && hide(live, merged, 'before'), hide(merged, live, 'after')];
+  return [live && hide(live, merged, 'before'), merged && hide(merged, live, 'after')];
 }

@@ -1,8 +1,12 @@
 /**
- * What the API server serves, asked when a word names a type that kubectl doesn't know: a custom resource, most often.
+ * What the API server serves, asked when kubectl's cache is empty or lacks a type: a custom resource, most often.
  * Source: k8s.io/client-go/discovery, `GroupsAndMaybeResources`, with both answers in their aggregated form.
  */
-import { StatusError } from '../api/status.ts';
+
+import { logInCluster, SERVICE_ACCOUNT } from './clientcmd/in-cluster.ts';
+import { quote } from './flags.ts';
+import { klog, logged, verbose } from './klog.ts';
+import { ifFound, isFailure, PrintedError } from './printed-error.ts';
 import {
   parseTargets,
   type ResourceType,
@@ -10,6 +14,7 @@ import {
   type Target,
   UnknownTypeError,
 } from './resources.ts';
+import { cacheKey, cacheOf } from './rest/local-machine.ts';
 import type { Session } from './session.ts';
 
 /** A resource as discovery tells of it. */
@@ -43,13 +48,16 @@ export async function discoverGroups(
 ): Promise<readonly GroupDiscovery[]> {
   const groups: GroupDiscovery[] = [];
   for (const path of ['/api', '/apis']) {
-    const { items = [] } = await session.request<{ items?: readonly GroupDiscovery[] }>({
+    const asked = session.request<{ items?: readonly GroupDiscovery[] }>({
       method: 'GET',
       path,
       query,
       accept: aggregated,
+      client: 'discovery',
     });
-    groups.push(...items);
+    // An aggregated API server has no core group.
+    const answer = await (path === '/api' ? ifFound(asked) : asked);
+    groups.push(...(answer?.items ?? []));
   }
   return groups;
 }
@@ -70,31 +78,96 @@ export const servedTypes = (groups: readonly GroupDiscovery[]): ServedType[] =>
     ),
   );
 
-/** The types that the server has at the moment, or undefined if it doesn't say. */
-export async function typesNow(session: Session): Promise<readonly ServedType[] | undefined> {
+/** What a command has learned from the server. It doesn't ask again. */
+const fresh = new WeakMap<Session, readonly GroupDiscovery[]>();
+
+/** Asks the server and fills the cache. A failure isn't cached, so it's logged for each of the command's `lookups`. */
+export async function refreshedGroups(session: Session, lookups = 1): Promise<readonly GroupDiscovery[]> {
+  const { server } = session.config;
   try {
-    return servedTypes(await discoverGroups(session));
+    const groups = fresh.get(session) ?? (await discoverGroups(session));
+    fresh.set(session, groups);
+    cacheOf(session).discovered.add(cacheKey(server));
+    return groups;
   } catch (error) {
-    if (error instanceof StatusError) return undefined;
-    throw error;
+    if (!isFailure(error)) throw error;
+    klog(
+      session,
+      'E',
+      'memcache.go:265',
+      `"Unhandled Error" err=${logged(`couldn't get current server API group list: ${error.message}`)}`,
+    );
+    verbose(session, 3, 'cached_discovery.go:120', `skipped caching discovery info due to ${error.message}`);
+    if (lookups === LOOKUPS)
+      verbose(session, 1, 'shortcut.go:103', `Error loading discovery information: ${error.message}`);
+    if (lookups === 1) throw error;
+    return refreshedGroups(session, lookups - 1);
   }
+}
+
+/** The types that the server has at the moment. */
+export const typesNow = async (session: Session, lookups?: number): Promise<readonly ServedType[]> =>
+  servedTypes(await refreshedGroups(session, lookups));
+
+/** The types in the cache, or the server's if that's empty. */
+export async function knownTypes(session: Session, lookups?: number): Promise<readonly ResourceType[]> {
+  const { server, path } = session.config;
+  if (session.flags.on('match-server-version'))
+    await (await session.environment.sim.load(() => import('./version.ts'))).matchVersion(session);
+  const isCached = cacheOf(session).discovered.has(cacheKey(server)) && !fresh.has(session);
+  const types = isCached ? resourceTypes : await typesNow(session, lookups);
+  if (path === SERVICE_ACCOUNT) logInCluster(session);
+  return types;
 }
 
 /** What `read` makes of the types that kubectl knows. If there's one that it doesn't, it asks the server and reads again. */
 export async function withTypes<T>(
   session: Session,
   read: (types: readonly ResourceType[]) => T,
+  lookups?: number,
 ): Promise<T> {
+  const types = await knownTypes(session, lookups);
   try {
-    return read(resourceTypes);
+    return read(types);
   } catch (error) {
     if (!(error instanceof UnknownTypeError)) throw error;
-    const types = await typesNow(session);
-    if (!types) throw error;
-    return read(types);
+    return read(await typesNow(session));
   }
 }
 
+/** How often kubectl looks up a word: as a short name (twice), a resource and a kind. Without a slash, also as a category. */
+const LOOKUPS = 4;
+
 /** The types and names behind a verb. */
-export const targetsOf = (session: Session, args: readonly string[]): Promise<Target[]> =>
-  withTypes(session, (types) => parseTargets(args, types));
+export async function targetsOf(session: Session, args: readonly string[]): Promise<Target[]> {
+  if (args.length === 0) return [];
+  if (/^ev(\/|$)/.test(args[0] ?? ''))
+    session.stderr +=
+      'Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n';
+  return withTypes(
+    session,
+    (types) => parseTargets(args, types),
+    args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1,
+  );
+}
+
+/** For a verb that makes an object of the core group. */
+export const typeOfKind = (session: Session, kind: string): Promise<ResourceType> =>
+  withTypes(session, (types) => {
+    const type = types.find((each) => each.kind === kind && each.group === '');
+    if (!type) throw new UnknownTypeError(`no matches for kind ${quote(kind)} in version "v1"`);
+    return type;
+  });
+
+/** Verbs that look up a type themselves don't say `error: ` if there's none. */
+export function withoutPrefix(error: unknown): never {
+  throw error instanceof UnknownTypeError ? new PrintedError(error.message) : error;
+}
+
+/** The groups as the server last listed them. */
+export function cachedGroups(session: Session): readonly GroupDiscovery[] | undefined {
+  const lists = ['/api', '/apis'].map(
+    (path) => cacheOf(session).responses.get(path)?.body as { items: GroupDiscovery[] } | undefined,
+  );
+  return lists.every(Boolean) ? lists.flatMap((list) => list?.items ?? []) : undefined;
+}

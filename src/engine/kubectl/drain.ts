@@ -2,14 +2,16 @@
  * `kubectl drain`: closes a node and evicts its Pods, each by a request that disruption budgets can refuse.
  * Source: k8s.io/kubectl/pkg/drain; which Pods stand in the way is decided in filters.go.
  */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeList, KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { seconds } from '../sim/time.ts';
 import { close, cordonFlags, nodesOf } from './cordon.ts';
-import { aggregate, CommandError } from './errors.ts';
+import { AggregateCommandError, aggregate, CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { reportingOf } from './reporting.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import { type Patience, patienceUntil } from './still-waiting.ts';
 
@@ -47,7 +49,7 @@ export async function drain(session: Session): Promise<void> {
   }
   if (failed.length === 0) return;
   session.stderr += `There are pending nodes to be drained:\n${failed.map(({ name }) => ` ${name}\n`).join('')}`;
-  throw aggregate(failed.map(({ error }) => error));
+  throw new AggregateCommandError(failed.map(({ error }) => error));
 }
 
 async function empty(session: Session, node: string, dryRun: string): Promise<void> {
@@ -163,6 +165,7 @@ async function evict(session: Session, pod: Pod, patience: Patience, dry: boolea
       if (evicts)
         await session.request({
           method: 'POST',
+          accept: accept.any,
           path: `${path}/eviction`,
           body: { kind: 'Eviction', apiVersion: 'policy/v1', metadata: { name, namespace }, deleteOptions },
         });

@@ -2,24 +2,28 @@
  * `kubectl edit`: opens objects in an editor, and sends what has changed as a patch. A change that the server finds
  * invalid opens again, with the reason at its top. Source: k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
  */
+
 import { goJson } from '../api/go-values.ts';
 import { deepEqual, type KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { toYaml } from '../api/yaml.ts';
 import { type Info, infosOf } from './builder.ts';
+import { recorded } from './change-cause.ts';
 import { differences, patchObject } from './changes.ts';
 import { valuesOf } from './documents.ts';
 import { headerOf, meaningOf, type Reason, withoutComments } from './edited-text.ts';
 import { type EditedFile, openInEditor } from './editor.ts';
 import { aggregate, CommandError, ExitError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
 import { withLastApplied } from './last-applied.ts';
 import { checkKind, checkMetadata } from './manifest-checks.ts';
-import { fieldValidation, manifestFlags, sorted } from './manifests.ts';
-import { printerFor } from './output.ts';
+import { fieldValidation, manifestFlags } from './manifests.ts';
+import { cacheOpenApi } from './open-api-client.ts';
+import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable, type Printer } from './printable.ts';
+import { apiVersionOf } from './resources.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 
 export const editFlags: FlagSpecs = {
   ...outputFlags,
@@ -56,13 +60,15 @@ export async function edit(session: Session): Promise<void> {
   if (found.length === 0) throw new CommandError('edit cancelled, no objects found');
   const infos = found.map((info) => ({ ...info, object: withoutManagedFields(info.object) }));
 
-  const original = textOf(infos, printer ?? toYaml);
+  const original = textOf(infos, (await printerFor(session, { sorted: true })) ?? toYaml);
   let text = original;
   let reasons: readonly Reason[] = [];
   let last: EditedFile | undefined;
   for (;;) {
     const whole = (output === 'json' ? '' : headerOf(reasons)) + text;
     const edited = await opened(session, whole, last);
+    if (fieldValidation(session) !== 'Ignore')
+      for (const { type } of infos) await cacheOpenApi(session, apiVersionOf(type));
     if (last && meaningOf(edited.text) === meaningOf(last.text))
       throw preserved(session, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
     if (meaningOf(edited.text) === meaningOf(original)) {
@@ -104,7 +110,7 @@ async function opened(session: Session, text: string, last: EditedFile | undefin
 }
 
 /** Keeps the edited text as a file, so that the work isn't lost. */
-function preserved(session: Session, { name, text }: EditedFile, error: unknown): unknown {
+export function preserved(session: Session, { name, text }: EditedFile, error: unknown): unknown {
   session.files = { ...session.files, [name]: text };
   session.stderr += `A copy of your changes has been stored to ${quote(name)}\n`;
   return error;
@@ -143,7 +149,7 @@ async function save(
 }
 
 /** The objects, or those of a list. */
-function objectsIn(text: string): readonly KubeObject[] {
+export function objectsIn(text: string): readonly KubeObject[] {
   const source = 'edited-file';
   return [...valuesOf(source, text)].flatMap((value) => {
     if (value === null) return [];
@@ -183,7 +189,7 @@ async function saveObject(
   const { apiVersion, kind, metadata } = info.object;
   if (edited.apiVersion !== apiVersion || edited.kind !== kind || edited.metadata.name !== metadata.name)
     throw new CommandError('At least one of apiVersion, kind and name was changed');
-  const patch = await differences(session, info, wanted);
+  const patch = await differences(session, info, recorded(session, wanted));
   if (flags.on('output-patch')) session.stdout += `Patch: ${goJson(patch, '', true)}\n`;
   const query = { fieldManager: flags.get('field-manager'), fieldValidation: fieldValidation(session) };
   try {

@@ -2,9 +2,11 @@
  * Opens a text in an editor: the command that `KUBE_EDITOR` or `EDITOR` names, or the terminal's own.
  * Source: k8s.io/kubectl/pkg/cmd/util/editor/editor.go.
  */
+
 import { CommandError } from './errors.ts';
 import { quote } from './flags.ts';
 import type { Session } from './session.ts';
+import { shellQuoted } from './shell-words.ts';
 
 export interface EditedFile {
   /** `/tmp/kubectl-edit-2748127301.yaml`. */
@@ -19,7 +21,7 @@ export async function openInEditor(session: Session, text: string, extension: st
   const editor = env['KUBE_EDITOR'] || env['EDITOR'];
   if (editor) {
     const { stdout, stderr, exitCode, files } = await shell(
-      `printf %s ${quoted(text)} > ${name}; { ${editor} ${name}; } >&2 && cat ${name}`,
+      `printf %s ${shellQuoted(text)} > ${name}; { ${editor} ${name}; } >&2 && cat ${name} && rm ${name}`,
     );
     session.stderr += stderr;
     if (files) session.files = { ...session.files, ...files };
@@ -34,5 +36,3 @@ export async function openInEditor(session: Session, text: string, extension: st
   const answer = await sim.load(() => terminal.pace(progress));
   return { name, text: typeof answer === 'object' && 'saved' in answer ? answer.saved : text };
 }
-
-const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -1,6 +1,9 @@
 /** kubectl's words for what went wrong. Source: k8s.io/kubectl/pkg/cmd/util/helpers.go, `checkErr`. */
+
 import { StatusError } from '../api/status.ts';
-import { AggregateCommandError, type CommandError } from './errors.ts';
+import { AggregateCommandError, type CommandError, ExitError } from './errors.ts';
+import { isFailure, PrintedError } from './printed-error.ts';
+import type { CommandResult } from './terminal.ts';
 
 /** What stderr shows, with its line break at the end. */
 export function describeError(error: StatusError | CommandError): string {
@@ -11,24 +14,21 @@ export function describeError(error: StatusError | CommandError): string {
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 
-/** Source: k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go. */
-const pluginAdvice = `It looks like you are trying to use a client-go credential plugin that is not installed.
+/** How a command ends after this error. Faults of the engine are thrown again. */
+export function failureOf(error: unknown): Omit<CommandResult, 'stdout'> {
+  if (error instanceof ExitError) return { stderr: '', exitCode: error.exitCode };
+  if (!isFailure(error)) throw error;
+  return { stderr: describeError(error), exitCode: 1 };
+}
 
-To learn more about this feature, consult the documentation available at:
-      https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins`;
-
-function standard(error: Error): string {
-  if (error instanceof AggregateCommandError) return error.errors.map(standard).join('\n');
-  if (!(error instanceof StatusError)) {
-    const [, missingPlugin, hint] =
-      /^(.*?getting credentials: exec: [^\n]* not found)\n(.*)/s.exec(error.message) ?? [];
-    if (missingPlugin) return `${missingPlugin}\n\n${pluginAdvice}${hint && `\n\n${hint}`}`;
-    return /^(error: |The connection to the server |Error in configuration: |Unable to connect to the server: )/.test(
-      error.message,
-    )
+/** @param prefix goes before kubectl's own errors, unless there are several */
+function standard(error: Error, prefix = 'error: '): string {
+  if (error instanceof AggregateCommandError) return error.errors.map((one) => standard(one, '')).join('\n');
+  if (error instanceof PrintedError) return error.printed;
+  if (!(error instanceof StatusError))
+    return /^(error|Unable to connect to the server): /.test(error.message)
       ? error.message
-      : `error: ${error.message}`;
-  }
+      : prefix + error.message;
   const { reason, message } = error.status;
   if (reason === 'Unauthorized') return `error: You must be logged in to the server (${message})`;
   return reason ? `Error from server (${reason}): ${message}` : `Error from server: ${message}`;

@@ -2,13 +2,6 @@
 /** Ends the command with exit code 1; `message` is what stderr shows, behind `error: ` unless it is there already. */
 export class CommandError extends Error {
   override readonly name: string = 'CommandError';
-  /** The step of the book that is about it. */
-  readonly step: number | undefined;
-
-  constructor(message?: string, step?: number) {
-    super(message);
-    this.step = step;
-  }
 }
 
 /** Ends the command with an exit code and no words: Ctrl-C, or an answer that is no. */
@@ -42,10 +35,6 @@ export class AggregateCommandError extends CommandError {
 /** `cmdutil.UsageErrorf`. */
 export const usageError = (command: string, message: string): UsageError =>
   new UsageError(`${message}\nSee '${command} -h' for help and examples`);
-
-/** What the real kubectl can do and this one cannot. */
-export const notHere = (what: string): CommandError =>
-  new CommandError(`${what} is not part of this cluster's kubectl; a real one has it`);
 
 /** One error or several as one that can be thrown; undefined for none. */
 export function aggregate(errors: readonly Error[]): Error | undefined {

@@ -1,12 +1,13 @@
 /** `kubectl events`. Source: k8s.io/kubectl/pkg/cmd/events. */
+
 import type { Event } from '../api/core-v1.ts';
 import type { KubeList, KubeObject } from '../api/object.ts';
 import { agesOf, compareTimes } from './describe-object.ts';
-import { targetsOf } from './discovery.ts';
+import { targetsOf, withoutPrefix } from './discovery.ts';
 import { CommandError, ExitError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
-import { printerFor } from './output.ts';
+import { listed } from './lists.ts';
+import { outputFlags, printerFor } from './output.ts';
 import type { Printable } from './printable.ts';
 import type { Session } from './session.ts';
 import { alignColumns } from './table.ts';
@@ -53,7 +54,7 @@ export async function events(session: Session): Promise<void> {
         "a watch goes on until it is interrupted: say when, as in cluster.kubectl('events -w', { interruptAfter: '10s' })",
       );
     session.streams = true;
-    const watch = await session.watch(path, selector);
+    const watch = await session.watch(path, { ...selector, limit: '500' });
     for (let next = await watch.events.receive(); next; next = await watch.events.receive()) {
       const event = next.object as unknown as Event;
       if (next.type === 'DELETED' || !isWanted(event)) continue;
@@ -62,12 +63,8 @@ export async function events(session: Session): Promise<void> {
     }
     throw new ExitError(session.interrupted ? 1 : 0);
   }
-  const { items } = await session.request<KubeList<Event>>({
-    method: 'GET',
-    path,
-    query: { ...selector, limit: '500' },
-  });
-  const found = (items ?? []).filter(isWanted).sort((a, b) => compareTimes(timeOf(a), timeOf(b)));
+  const { items } = (await listed(session, path, { ...selector, limit: '500' })) as KubeList<Event>;
+  const found = items.filter(isWanted).sort((a, b) => compareTimes(timeOf(a), timeOf(b)));
   if (found.length === 0)
     session.stderr += everywhere
       ? 'No events found.\n'
@@ -83,14 +80,14 @@ export async function events(session: Session): Promise<void> {
 }
 
 const withKind = (event: Event): Printable =>
-  ({ ...event, kind: 'Event', apiVersion: 'v1' }) as unknown as Printable & KubeObject;
+  ({ kind: 'Event', apiVersion: 'v1', ...(event as object) }) as unknown as Printable & KubeObject;
 
 /** `--for TYPE/NAME`. */
 async function selectorOf(session: Session): Promise<Readonly<Record<string, string>>> {
   const text = session.flags.get('for');
   if (!text) return {};
   if (!text.includes('/')) throw new CommandError('--for must be in resource/name form');
-  const [target] = await targetsOf(session, [text]);
+  const [target] = await targetsOf(session, [text]).catch(withoutPrefix);
   if (!target) return {};
   const { kind, group, version } = target.type;
   const terms = {

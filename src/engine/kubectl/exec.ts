@@ -1,14 +1,15 @@
 /** `kubectl exec` and `attach`. Source: k8s.io/kubectl/pkg/cmd/exec/exec.go, pkg/cmd/attach/attach.go. */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { ProcessStream } from '../api/pod-streams.ts';
-import { StatusError } from '../api/status.ts';
-import { argsBeforeDash } from './args-before-dash.ts';
 import { CommandError, ExitError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { ask } from './pacing.ts';
-import { containerOf, podsFor } from './pod-targets.ts';
+import { containerOf, objectNamed, podsOf } from './pod-targets.ts';
+import { wrapped } from './printed-error.ts';
 import type { Session } from './session.ts';
 import { showStream } from './streaming.ts';
+import { upgrade } from './upgrade.ts';
 
 const commonFlags: FlagSpecs = {
   container: { kind: 'string', short: 'c' },
@@ -20,50 +21,48 @@ const commonFlags: FlagSpecs = {
 
 export const execFlags: FlagSpecs = {
   ...commonFlags,
-  filename: { kind: 'strings', short: 'f', refused: 'later' },
+  filename: { kind: 'strings', short: 'f' },
 };
 
 export const attachFlags: FlagSpecs = {
   ...commonFlags,
-  'detach-keys': { kind: 'string', refused: 'later' },
+  'detach-keys': { kind: 'string' },
 };
 
-export async function exec(session: Session, words: readonly string[]): Promise<void> {
+export async function exec(session: Session): Promise<void> {
   const { flags, command } = session;
-  const hasDash = words.includes('--');
-  const before = argsBeforeDash(session, words, execFlags);
+  const hasDash = flags.dash !== undefined;
+  const before = session.flags.beforeDash;
   if (!hasDash && flags.args.length > 1)
     throw usageError(
       command,
       'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
     );
   const [name] = before > 0 ? flags.args : [];
-  if (name === undefined) throw new CommandError('pod, type/name or --filename must be specified');
+  if (name === undefined && !flags.changed('filename'))
+    throw new CommandError('pod, type/name or --filename must be specified');
   const program = hasDash ? flags.args.slice(before) : [];
   if (program.length === 0) throw new CommandError('you must specify at least one command for the container');
-  const [pod] = await podsFor(session, name);
-  if (!pod) return;
+  const [pod] = await podsOf(session, await objectNamed(session, name));
   refuseEnded(pod, 'exec into');
   await runIn(session, pod, containerOf(session, pod, flags.get('container')), program);
 }
 
 export async function attach(session: Session): Promise<void> {
-  const { flags, command } = session;
-  const [name, ...more] = flags.args;
-  if (name === undefined) throw usageError(command, 'at least 1 argument is required for attach');
-  if (more.length > 0)
-    throw usageError(
-      command,
-      `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${more.length + 1}`,
+  const { flags } = session;
+  const { args } = flags;
+  if (args.length === 0) throw new CommandError('at least 1 argument is required for attach');
+  if (args.length > 2)
+    throw new CommandError(
+      `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`,
     );
-  const [pod] = await podsFor(session, name);
-  if (!pod) return;
+  const [pod] = await podsOf(session, await objectNamed(session, args.join('/')));
   refuseEnded(pod, 'attach a container in');
-  const container = containerOf(session, pod, flags.get('container'));
-  await attachTo(session, pod, container);
+  const chosen = async () => containerOf(session, pod, flags.get('container'));
+  await attachTo(session, pod, await wrapped('cannot attach to the container: ', chosen()));
 }
 
-function refuseEnded({ status }: Pod, what: string): void {
+export function refuseEnded({ status }: Pod, what: string): void {
   const phase = status?.phase ?? '';
   if (!['Succeeded', 'Failed'].includes(phase)) return;
   throw new CommandError(
@@ -127,7 +126,11 @@ function letType(session: Session, stream: ProcessStream): void {
 
 /** Shows what a container's own program writes. */
 export async function attachTo(session: Session, pod: Pod, container: string): Promise<void> {
-  if (lacksTerminal(session)) session.stderr += NO_TTY;
+  const { containers, ephemeralContainers = [] } = pod.spec;
+  const hasTty = [...containers, ...ephemeralContainers].some(({ name, tty }) => name === container && tty);
+  if (session.flags.on('tty') && !hasTty && !session.flags.on('quiet'))
+    session.stderr += `error: Unable to use a TTY - container ${container} did not allocate one\n`;
+  else if (lacksTerminal(session)) session.stderr += NO_TTY;
   if (!session.flags.on('quiet'))
     session[isTyped(session) ? 'stdout' : 'stderr'] +=
       "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n";
@@ -144,7 +147,6 @@ function end(session: Session, { exitCode, error }: ProcessStream): void {
   throw new ExitError(exitCode);
 }
 
-/** The real kubectl opens a WebSocket by GET, and tries SPDY by POST if the server doesn't want one. */
 async function connect(
   session: Session,
   { metadata }: Pod,
@@ -166,21 +168,7 @@ async function connect(
     },
     ...(program.length > 1 && { repeatedQuery: { command: program } }),
   } as const;
-  let stream: ProcessStream;
-  try {
-    stream = await session.request<ProcessStream>({ method: 'GET', ...request });
-  } catch (first) {
-    if (!(first instanceof StatusError)) throw first;
-    // The API server only asked the kubelet once the WebSocket was open.
-    if (first.status.code === 500) throw new CommandError(first.status.message);
-    try {
-      stream = await session.request<ProcessStream>({ method: 'POST', ...request });
-    } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      const { code, message } = error.status;
-      throw new CommandError(code === 400 ? `unable to upgrade connection: ${message}` : message);
-    }
-  }
+  const stream = await upgrade<ProcessStream>(session, request);
   if (!reads || isTyped(session)) return stream;
   // The program reads what was piped into the command, and then its end.
   if (environment.stdin !== undefined) stream.write(environment.stdin);

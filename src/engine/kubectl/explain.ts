@@ -2,10 +2,12 @@
  * `kubectl explain`: what the API server's OpenAPI document says about a type or one of its fields. Source:
  * k8s.io/kubectl/pkg/cmd/explain/explain.go.
  */
-import { withTypes } from './discovery.ts';
+
+import { withoutPrefix, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { explained, type OpenApiDocument } from './open-api.ts';
+import { apiPathOf, openApiDocument } from './open-api-client.ts';
 import { findType, type ResourceType } from './resources.ts';
 import type { Session } from './session.ts';
 
@@ -23,27 +25,15 @@ export async function explain(session: Session): Promise<void> {
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.\n',
     );
   if (more.length > 0) throw new CommandError('We accept only this format: explain RESOURCE\n');
-  const { type, fields } = await withTypes(session, (types) => typeAndFields(asked, types));
+  const { type, fields } = await withTypes(session, (types) => typeAndFields(asked, types), 2).catch(
+    withoutPrefix,
+  );
   const { group, version, plural } = type;
   const apiVersion = flags.get('api-version') || (group ? `${group}/${version}` : version);
-  const path = apiVersion.includes('/') ? `apis/${apiVersion}` : `api/${apiVersion}`;
-  const { paths } = await session.request<{ paths: Readonly<Record<string, { serverRelativeURL: string }>> }>(
-    {
-      method: 'GET',
-      path: '/openapi/v3',
-      query: { timeout: '32s' },
-    },
-  );
-  const url = paths[path]?.serverRelativeURL;
-  if (!url)
+  const path = apiPathOf(apiVersion);
+  const document = await openApiDocument<OpenApiDocument>(session, apiVersion);
+  if (!document)
     throw new CommandError(`couldn't find resource for ${quote(`${apiVersion}, Resource=${plural}`)}`);
-  const [documentPath = '', query = ''] = url.split('?');
-  const document = await session.request<OpenApiDocument>({
-    method: 'GET',
-    path: documentPath,
-    query: { hash: query.replace('hash=', ''), timeout: '32s' },
-    accept: 'application/json',
-  });
   const output = flags.get('output');
   if (output !== 'plaintext' && output !== 'plaintext-openapiv2')
     throw new CommandError(`unrecognized format: ${output}`);

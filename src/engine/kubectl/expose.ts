@@ -2,17 +2,18 @@
  * `kubectl expose`: a Service for the Pods of an object, with its labels as selector and its ports.
  * Source: k8s.io/kubectl/pkg/cmd/expose/expose.go; pkg/polymorphichelpers for what can be read off each kind.
  */
+
 import type { Container } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { fileFlags, type Info, infosOf } from './builder.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { whole } from './generator.ts';
-import { sorted } from './manifests.ts';
 import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { findType, resourcePath } from './resources.ts';
 import { parsePort } from './run-values.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 
 export const exposeFlags: FlagSpecs = {
   ...writingFlags('kubectl-expose'),

@@ -7,17 +7,12 @@ import { UsageError } from './errors.ts';
 
 export type FlagKind = 'string' | 'strings' | 'bool' | 'int' | 'duration';
 
-/** It may come, a kubeconfig says who the user is, or there's nothing around this kubectl. What's `rare` isn't refused, but looked at. */
-export type Refused = 'later' | 'user' | 'local' | 'rare';
-
 export interface FlagSpec {
   readonly kind: FlagKind;
   readonly short?: string;
   readonly initial?: string;
   /** The value of the flag without one (`--dry-run`); bools have `true`. */
   readonly bare?: string;
-  /** The real kubectl has this flag, this one refuses it, and why. */
-  readonly refused?: Refused;
 }
 
 export type FlagSpecs = Readonly<Record<string, FlagSpec>>;
@@ -27,9 +22,20 @@ export class Flags {
   readonly #specs: FlagSpecs;
   readonly #values = new Map<string, string[]>();
   readonly args: string[] = [];
+  /** How many of `args` come before `--`, if the line has one. */
+  dash: number | undefined;
 
   constructor(specs: FlagSpecs) {
     this.#specs = specs;
+  }
+
+  get beforeDash(): number {
+    return this.dash ?? this.args.length;
+  }
+
+  /** The flags that the line has. */
+  get names(): string[] {
+    return [...this.#values.keys()];
   }
 
   changed(name: string): boolean {
@@ -41,11 +47,12 @@ export class Flags {
   }
 
   all(name: string): readonly string[] {
-    return this.#values.get(name) ?? [];
+    const values = this.#values.get(name) ?? [];
+    return values.join() ? values : [];
   }
 
   on(name: string): boolean {
-    return truths[this.get(name)] ?? false;
+    return boolOf(this.get(name)) ?? false;
   }
 
   int(name: string): number {
@@ -65,25 +72,14 @@ export class Flags {
   }
 }
 
-const truths: Readonly<Record<string, boolean>> = {
-  1: true,
-  t: true,
-  T: true,
-  true: true,
-  TRUE: true,
-  True: true,
-  0: false,
-  f: false,
-  F: false,
-  false: false,
-  FALSE: false,
-  False: false,
-};
+/** Go's `strconv.ParseBool`. */
+export const boolOf = (text: string): boolean | undefined =>
+  /^(1|t|T|true|True|TRUE)$/.test(text) || (/^(0|f|F|false|False|FALSE)$/.test(text) ? false : undefined);
 
 function faultOf(kind: FlagKind, value: string): string | undefined {
-  if (kind === 'bool' && truths[value] === undefined)
+  if (kind === 'bool' && boolOf(value) === undefined)
     return `strconv.ParseBool: parsing ${quote(value)}: invalid syntax`;
-  if (kind === 'int' && !/^[-+]?\d+$/.test(value))
+  if (kind === 'int' && !/^([-+]?\d+|0x[\da-f]+)$/i.test(value))
     return `strconv.ParseInt: parsing ${quote(value)}: invalid syntax`;
   if (kind !== 'duration') return undefined;
   if (/^[-+]?\d*\.?\d+$/.test(value) && Number(value) !== 0)
@@ -93,7 +89,8 @@ function faultOf(kind: FlagKind, value: string): string | undefined {
     parseDuration(value);
     return undefined;
   } catch {
-    return `time: invalid duration ${quote(value)}`;
+    const unit = /^[-+]?\d+([^\d.]+)$/.exec(value)?.[1];
+    return `time: ${unit ? `unknown unit ${quote(unit)} in` : 'invalid'} duration ${quote(value)}`;
   }
 }
 
@@ -105,6 +102,7 @@ export function parseFlags(words: readonly string[], specs: FlagSpecs, command: 
     for (let at = 0; at < words.length; at++) {
       const word = words[at] as string;
       if (word === '--') {
+        flags.dash = flags.args.length;
         flags.args.push(...words.slice(at + 1));
         break;
       }
@@ -122,10 +120,10 @@ export function parseFlags(words: readonly string[], specs: FlagSpecs, command: 
 /** How many of the following words the flag has taken. */
 function long(flags: Flags, specs: FlagSpecs, word: string, next: string | undefined): 0 | 1 {
   const equals = word.indexOf('=');
-  const name = word.slice(2, equals < 0 ? undefined : equals);
+  const name = word.slice(2, equals < 0 ? undefined : equals).replaceAll('_', '-');
   if (name === '' || name.startsWith('-')) throw new Error(`bad flag syntax: ${word}`);
   const spec = Object.hasOwn(specs, name) ? specs[name] : undefined;
-  if (!spec) throw new Error(`unknown flag: --${name}`);
+  if (!spec) throw new Error(`unknown flag: ${word.split('=')[0]}`);
   const shown = spec.short ? `-${spec.short}, --${name}` : `--${name}`;
   const bare = bareOf(spec);
   if (equals >= 0) flags.set(name, spec, word.slice(equals + 1), shown);
@@ -163,26 +161,7 @@ function take(flags: Flags, name: string, spec: FlagSpec, value: string, shown: 
   return 0;
 }
 
-const bareOf = (spec: FlagSpec): string | undefined => (spec.kind === 'bool' ? 'true' : spec.bare);
-
-/**
- * The place of the verb: the first word that is neither a flag nor a flag's value. An unknown flag is taken to have a
- * value. Source: github.com/spf13/cobra, `stripFlags`.
- */
-export function verbIndex(words: readonly string[], globals: FlagSpecs): number {
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] as string;
-    if (word === '--') return -1;
-    if (!word.startsWith('-') || word === '-') return at;
-    if (word.includes('=')) continue;
-    const spec = word.startsWith('--')
-      ? globals[word.slice(2)]
-      : Object.values(globals).find((candidate) => candidate.short === word[1]);
-    const takesNext = word.startsWith('--') || word.length === 2;
-    if (takesNext && (!spec || bareOf(spec) === undefined)) at++;
-  }
-  return -1;
-}
+export const bareOf = (spec: FlagSpec): string | undefined => (spec.kind === 'bool' ? 'true' : spec.bare);
 
 /** A string as Go's `%q` prints it. */
 export function quote(text: string): string {

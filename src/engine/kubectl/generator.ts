@@ -1,8 +1,11 @@
 /** What `kubectl create KIND` has for each kind: its flags, and how the object is made of them. */
-import { decodeAs } from '../api/go-json/go-decoder.ts';
+
+import { DecodeFault, decodeAs } from '../api/go-json/go-decoder.ts';
 import { printedAs } from '../api/go-json/go-printer.ts';
 import { kindType } from '../api/go-types/every-type.ts';
 import type { KubeObject } from '../api/object.ts';
+import { recorded } from './change-cause.ts';
+import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { typedWithLastApplied } from './last-applied.ts';
 import type { Session } from './session.ts';
@@ -30,10 +33,11 @@ export function asGoPrints(
   const { kind, apiVersion } = object as unknown as KubeObject;
   const struct = kindType(group, kind, apiVersion.split('/').at(-1));
   if (!struct) return object;
-  const printed = printedAs(struct, decodeAs(struct, object).value, 'whole') as Readonly<
-    Record<string, unknown>
-  >;
-  return { kind, apiVersion, ...printed };
+  try {
+    return { kind, apiVersion, ...(printedAs(struct, decodeAs(struct, object).value, 'whole') as object) };
+  } catch (error) {
+    throw error instanceof DecodeFault ? new CommandError(error.message) : error;
+  }
 }
 
 /** What `--save-config` adds to a new object. Then it's ready to be sent. */
@@ -41,7 +45,7 @@ export function whole(
   session: Session,
   built: Readonly<Record<string, unknown>>,
 ): Readonly<Record<string, unknown>> {
-  const object = session.flags.on('save-config') ? typedWithLastApplied(built) : built;
+  const object = recorded(session, session.flags.on('save-config') ? typedWithLastApplied(built) : built);
   session.emit('object.built', { object });
   return object;
 }

@@ -2,52 +2,85 @@
  * `kubectl get -w`: what is there now, then each change, until the server ends the watch or somebody presses Ctrl-C.
  * Source: k8s.io/kubectl/pkg/cmd/get/get.go, `watch`.
  */
+
+import { goJson } from '../api/go-values.ts';
 import type { KubeObject } from '../api/object.ts';
-import { CommandError, ExitError, notHere } from './errors.ts';
+import { CommandError, ExitError } from './errors.ts';
 import { printerFor } from './output.ts';
 import type { Printable } from './printable.ts';
 import { resourcePath, type Target } from './resources.ts';
-import { accept, type Session } from './session.ts';
+import { accept } from './rest/media-types.ts';
+import type { Session } from './session.ts';
 import { alignColumns, type Table, tableLines } from './table.ts';
-import { tableOptions } from './table-options.ts';
+import { asTable, tableOptions } from './table-options.ts';
 
 type Change = (type: string, object: unknown) => void;
 
 export async function watch(session: Session, targets: readonly Target[]): Promise<void> {
   const { flags } = session;
+  if (flags.get('sort-by'))
+    session.stderr += `warning: ${flags.on('watch') ? '--watch requested, --sort-by will be ignored for watch events received' : '--watch-only requested, --sort-by will be ignored'}\n`;
   const [target] = targets;
+  if (targets.length > 1 && targets.every(({ type }) => type === target?.type)) {
+    for (const each of targets)
+      await session.request({
+        method: 'GET',
+        path: resourcePath(each, session.namespace),
+        accept: accept.table,
+      });
+    throw new CommandError(
+      'watch is only supported on individual resources and resource collections - more than 1 resource was found',
+    );
+  }
   if (!target || targets.length > 1) {
     throw new CommandError('you may only specify a single resource type');
   }
-  if (!session.environment.terminal && session.environment.interruptAfter === undefined) {
+  if (
+    !session.environment.terminal &&
+    session.environment.interruptAfter === undefined &&
+    !session.config.timeout
+  ) {
     throw new CommandError(
       "a watch goes on until it is interrupted: say when, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })",
     );
   }
-  const output = flags.get('output');
-  const printer =
-    output && output !== 'wide' ? await printerFor(session, { forGet: true, sorted: true }) : undefined;
-  if (printer && flags.on('output-watch-events')) throw notHere(`--output-watch-events with -o ${output}`);
-  const kind = printer ? accept.json : accept.table;
+  const printer = await printerFor(session, { forGet: true, sorted: true });
+  const kind = printer || !flags.on('server-print') ? accept.json : accept.table;
   const print: Change = printer
-    ? (_type, object) => {
-        session.stdout += printer(object as Printable);
+    ? (type, object) => {
+        if (!flags.on('output-watch-events') || flags.get('output') === 'name')
+          session.stdout += printer(object as Printable);
+        else if (flags.get('output') === 'json')
+          session.stdout += `{"type":"${type}","object":${goJson(object, '', true)}}\n`;
+        else session.stdout += printer({ type, object });
       }
     : tablePrinter(session, target);
   const namespace = flags.on('all-namespaces') ? '' : session.namespace;
   const selection = {
+    ...(flags.get('sort-by') && !printer && { includeObject: 'Object' }),
     ...(flags.get('field-selector') && { fieldSelector: flags.get('field-selector') }),
     ...(flags.get('selector') && { labelSelector: flags.get('selector') }),
   };
   const named = target.name !== undefined;
-  const found = await session.request<KubeObject | Table>({
-    method: 'GET',
-    path: resourcePath(target, namespace),
-    accept: kind,
-    query: { ...selection, ...(!named && flags.int('chunk-size') > 0 && { limit: flags.get('chunk-size') }) },
-  });
+  let found: KubeObject | Table;
+  let next: string | undefined;
+  const pages: (KubeObject | Table)[] = [];
+  do {
+    const limit = !named && flags.int('chunk-size') > 0 && { limit: flags.get('chunk-size') };
+    const query = { ...selection, ...limit, ...(next && { continue: next }) };
+    found = await session.request({
+      method: 'GET',
+      path: resourcePath(target, namespace),
+      accept: kind,
+      query,
+    });
+    pages.push(found);
+    next = (found as Table).metadata?.continue;
+  } while (next);
   session.streams = true;
-  if (!flags.on('watch-only')) for (const object of itemsOf(found)) print('ADDED', object);
+  const rows = pages.flatMap((page) => (page as Table).rows ?? []);
+  const initial = found.kind === 'Table' ? [{ ...pages[0], rows }] : pages.flatMap(itemsOf);
+  if (!flags.on('watch-only')) for (const object of initial) print('ADDED', object);
   const events = await session.watch(
     resourcePath({ type: target.type }, namespace),
     {
@@ -87,7 +120,7 @@ function tablePrinter(session: Session, { type }: Target): Change {
   let columns: Table['columnDefinitions'] = [];
   let headers = options.headers;
   return (change, object) => {
-    const table = object as Table;
+    const table = asTable(object as Table, session.environment.sim.now);
     if (table.columnDefinitions?.length) columns = table.columnDefinitions;
     const lines = tableLines({ ...table, columnDefinitions: columns }, { ...options, headers });
     const first = flags.on('output-watch-events') ? change.padEnd('MODIFIED'.length) : undefined;

@@ -5,13 +5,14 @@ import { StatusError } from '../api/status.ts';
 import { targetsOf } from './discovery.ts';
 import { aggregate, CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
-import { printerFor } from './output.ts';
+import { checkNamed, getNamed } from './named-object.ts';
+import { outputFlags, printerFor } from './output.ts';
 import type { Printable, Printer } from './printable.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
-import { accept, type Session } from './session.ts';
+import { accept } from './rest/media-types.ts';
+import type { Session } from './session.ts';
 import { printTable, type Table, type TableRow } from './table.ts';
-import { tableOptions } from './table-options.ts';
+import { asTable, tableOptions } from './table-options.ts';
 
 export const getFlags: FlagSpecs = {
   ...outputFlags,
@@ -20,14 +21,14 @@ export const getFlags: FlagSpecs = {
   'field-selector': { kind: 'string' },
   filename: { kind: 'strings', short: 'f' },
   'ignore-not-found': { kind: 'bool' },
-  kustomize: { kind: 'string', short: 'k', refused: 'later' },
+  kustomize: { kind: 'string', short: 'k' },
   'label-columns': { kind: 'strings', short: 'L' },
   'no-headers': { kind: 'bool' },
   'output-watch-events': { kind: 'bool' },
   raw: { kind: 'string' },
   recursive: { kind: 'bool', short: 'R' },
   selector: { kind: 'string', short: 'l' },
-  'server-print': { kind: 'bool', initial: 'true', refused: 'later' },
+  'server-print': { kind: 'bool', initial: 'true' },
   'show-kind': { kind: 'bool' },
   'show-labels': { kind: 'bool' },
   'sort-by': { kind: 'string' },
@@ -38,14 +39,16 @@ export const getFlags: FlagSpecs = {
 
 export async function get(session: Session): Promise<void> {
   const { flags } = session;
-  if (flags.changed('raw')) return getRaw(session);
+  check(session);
+  if (flags.get('raw'))
+    return (await session.environment.sim.load(() => import('./raw.ts'))).sendRaw(session, 'GET');
   const targets = await chosenTargets(session);
   if (flags.on('watch') || flags.on('watch-only')) {
     const { watch } = await session.environment.sim.load(() => import('./get-watch.ts'));
     return watch(session, targets);
   }
   const sort = await sorterOf(session);
-  const output = flags.get('output');
+  const output = flags.get('output') || flags.get('template');
   if (output && output !== 'wide') {
     const fetched = await fetchAll<KubeObject | KubeList>(session, targets, accept.json, {});
     // An unknown format is refused only now: the real one asks the server first, too.
@@ -60,7 +63,12 @@ export async function get(session: Session): Promise<void> {
   printTables(
     session,
     targets,
-    await fetchAll(session, targets, accept.table, flags.get('sort-by') ? { includeObject: 'Object' } : {}),
+    await fetchAll(
+      session,
+      targets,
+      flags.on('server-print') ? accept.table : accept.json,
+      flags.get('sort-by') ? { includeObject: 'Object' } : {},
+    ),
     sort,
   );
 }
@@ -75,19 +83,24 @@ async function sorterOf({ environment, flags }: Session): Promise<Sorter> {
   return (items, object) => sortedBy(items, field, object);
 }
 
-async function getRaw(session: Session): Promise<void> {
-  const [path = '', text = ''] = session.flags.get('raw').split(/\?(.*)/s);
-  const pairs = text.split('&').filter(Boolean);
-  const query = Object.fromEntries(
-    pairs.map((pair) => pair.split(/=(.*)/s).map((part) => decodeURIComponent(part.replaceAll('+', ' ')))),
-  );
-  const body = await session.request({ method: 'GET', path, query });
-  session.stdout += typeof body === 'string' ? body : JSON.stringify(body);
+function check({ flags }: Session): void {
+  const output = flags.get('output');
+  const watches = flags.on('watch') || flags.on('watch-only');
+  if (flags.get('raw') && flags.args.length > 0)
+    throw new CommandError('arguments may not be passed when --raw is specified');
+  if (flags.get('raw') && (watches || flags.get('selector')))
+    throw new CommandError(
+      '--raw may not be specified with other flags that filter the server request or alter the output',
+    );
+  if (flags.on('show-labels') && output && output !== 'wide')
+    throw new CommandError(`--show-labels option cannot be used with ${output} printer`);
+  if (flags.on('output-watch-events') && !watches)
+    throw new CommandError('--output-watch-events option can only be used with --watch or --watch-only');
 }
 
 async function chosenTargets(session: Session): Promise<Target[]> {
   const { flags, command } = session;
-  if (flags.changed('filename')) {
+  if (flags.changed('filename') || flags.get('kustomize')) {
     const { inFiles } = await session.environment.sim.load(() => import('./builder.ts'));
     const faults: Error[] = [];
     const targets = await inFiles(session, flags.args, faults);
@@ -104,12 +117,9 @@ async function chosenTargets(session: Session): Promise<Target[]> {
     );
   }
   const targets = await targetsOf(session, flags.args);
-  if (targets.every(({ name }) => name === undefined)) return targets;
-  if (flags.get('selector')) throw new CommandError('name cannot be provided when a selector is specified');
-  if (flags.get('field-selector'))
-    throw new CommandError('name cannot be provided when a field selector is specified');
-  if (flags.on('all-namespaces'))
-    throw new CommandError('a resource cannot be retrieved by name across all namespaces');
+  for (const target of targets) if (target.name !== undefined) checkNamed(session, target);
+  if (flags.get('subresource') && targets.some(({ name }) => name === undefined))
+    throw new CommandError('subresource cannot be used when bulk resources are specified');
   return targets;
 }
 
@@ -139,11 +149,15 @@ async function fetchAll<T>(
 }
 
 /** A list that the server refuses says what was asked for. Source: k8s.io/cli-runtime/pkg/resource/selector.go. */
-function listError({ flags }: Session, { group, plural }: ResourceType, error: StatusError): StatusError {
+function listError(
+  { flags }: Session,
+  { group, version, plural }: ResourceType,
+  error: StatusError,
+): StatusError {
   const { code, reason = '', message, details } = error.status;
   if (reason !== 'BadRequest' && reason !== 'NotFound') return error;
   const selectors = [flags.get('selector'), flags.get('field-selector')].map(quote);
-  const what = quote(`${group}/v1, Resource=${plural}`);
+  const what = quote(`${group}/${version}, Resource=${plural}`);
   const tried =
     flags.get('selector') || flags.get('field-selector')
       ? `Unable to find ${what} that match label selector ${selectors[0]}, field selector ${selectors[1]}`
@@ -164,22 +178,26 @@ async function fetchPages<T>(
     resourcePath(target, flags.on('all-namespaces') ? '' : namespace) + (subresource && `/${subresource}`);
   const labelSelector = flags.get('selector');
   const fieldSelector = flags.get('field-selector');
-  const limit = 'includeObject' in query ? 0 : flags.int('chunk-size');
+  const limit = flags.get('sort-by') ? 0 : flags.int('chunk-size');
   const pages: T[] = [];
   let rest: string | undefined;
   do {
-    const page: T = await session.request<T>({
-      method: 'GET',
-      path,
-      accept: kind,
-      query: {
-        ...(rest && { continue: rest }),
-        ...(fieldSelector && { fieldSelector }),
-        ...query,
-        ...(labelSelector && { labelSelector }),
-        ...(target.name === undefined && limit > 0 && { limit: String(limit) }),
+    const page: T = await getNamed<T>(
+      session,
+      {
+        method: 'GET',
+        path,
+        accept: kind,
+        query: {
+          ...(rest && { continue: rest }),
+          ...(fieldSelector && { fieldSelector }),
+          ...query,
+          ...(labelSelector && { labelSelector }),
+          ...(target.name === undefined && limit > 0 && { limit: String(limit) }),
+        },
       },
-    });
+      target.name && target.type.namespaced ? namespace : '',
+    );
     pages.push(page);
     rest = (page as { metadata?: { continue?: string } }).metadata?.continue;
   } while (rest);
@@ -206,6 +224,7 @@ function printObjects(
     return;
   }
   const found = answers.flatMap(({ pages }) => pages.flatMap((page) => itemsOf(page)));
+  if (found.length === 0 && !failure && session.flags.on('ignore-not-found')) return;
   const items = sort(found, (item) => item);
   session.stdout += printer({ apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: '' }, items });
   if (failure) throw failure;
@@ -227,22 +246,31 @@ function printTables(
   const { flags } = session;
   const groups: { type: ResourceType; rows: TableRow[]; table: Table }[] = [];
   for (const { type, pages } of answers) {
-    for (const table of pages) {
+    for (const table of pages.map((page) => asTable(page, session.environment.sim.now))) {
       const last = groups.at(-1);
       if (last?.type === type) last.rows.push(...(table.rows ?? []));
       else groups.push({ type, table, rows: [...(table.rows ?? [])] });
     }
   }
-  const withKind =
-    flags.on('show-kind') || new Set(groups.map(({ type }) => type)).size > 1 || flags.args[0] === 'all';
+  const withKind = flags.on('show-kind') || new Set(groups.map(({ type }) => type)).size > 1;
   const texts = groups.map(({ type, table, rows }) =>
-    printTable({ ...table, rows: sort(rows, (row) => row.object) }, tableOptions(session, type, withKind)),
+    printTable({ ...table, rows: sortedRows(rows, sort) }, tableOptions(session, type, withKind)),
   );
   const text = texts.filter((part) => part !== '').join(flags.on('no-headers') ? '' : '\n');
   session.stdout += text;
   const failure = aggregate(errors);
   if (failure) throw failure;
   if (text === '' && !flags.on('ignore-not-found')) sayNothingFound(session, targets);
+}
+
+/** If a table can't be sorted, the real kubectl drops it and says that it found nothing. */
+function sortedRows(rows: readonly TableRow[], sort: Sorter): readonly TableRow[] {
+  try {
+    return sort(rows, (row) => row.object);
+  } catch (error) {
+    if (error instanceof CommandError) return [];
+    throw error;
+  }
 }
 
 function sayNothingFound(session: Session, targets: readonly Target[]): void {

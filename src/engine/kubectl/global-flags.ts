@@ -1,4 +1,4 @@
-/** Flags that every command has, and those of printing. Source: k8s.io/cli-runtime/pkg/genericclioptions. */
+/** Flags that every command has. Source: k8s.io/cli-runtime/pkg/genericclioptions. */
 import type { FlagSpecs } from './flags.ts';
 
 export const globalFlags: FlagSpecs = {
@@ -8,35 +8,28 @@ export const globalFlags: FlagSpecs = {
   cluster: { kind: 'string' },
   user: { kind: 'string' },
   server: { kind: 'string', short: 's' },
-  'request-timeout': { kind: 'string', initial: '0', refused: 'rare' },
+  'request-timeout': { kind: 'string', initial: '0' },
   'warnings-as-errors': { kind: 'bool' },
   as: { kind: 'string' },
   'as-group': { kind: 'strings' },
   'as-uid': { kind: 'string' },
-  'as-user-extra': { kind: 'strings', refused: 'user' },
+  'as-user-extra': { kind: 'strings' },
   token: { kind: 'string' },
-  username: { kind: 'string', refused: 'user' },
-  password: { kind: 'string', refused: 'user' },
-  'client-certificate': { kind: 'string', refused: 'user' },
-  'client-key': { kind: 'string', refused: 'user' },
-  'certificate-authority': { kind: 'string', refused: 'local' },
-  'insecure-skip-tls-verify': { kind: 'bool', refused: 'local' },
-  'tls-server-name': { kind: 'string', refused: 'local' },
+  username: { kind: 'string' },
+  password: { kind: 'string' },
+  'client-certificate': { kind: 'string' },
+  'client-key': { kind: 'string' },
+  'certificate-authority': { kind: 'string' },
+  'insecure-skip-tls-verify': { kind: 'bool' },
+  'tls-server-name': { kind: 'string' },
   kubeconfig: { kind: 'string' },
-  kuberc: { kind: 'string', refused: 'local' },
-  'cache-dir': { kind: 'string', refused: 'local' },
+  kuberc: { kind: 'string' },
+  'cache-dir': { kind: 'string' },
   'disable-compression': { kind: 'bool' },
   'match-server-version': { kind: 'bool' },
-  profile: { kind: 'string', refused: 'local' },
-  'profile-output': { kind: 'string', refused: 'local' },
+  profile: { kind: 'string' },
+  'profile-output': { kind: 'string' },
   'log-flush-frequency': { kind: 'duration' },
-  v: { kind: 'string', short: 'v', refused: 'rare' },
-  vmodule: { kind: 'string', refused: 'local' },
-};
-
-export const outputFlags: FlagSpecs = {
-  output: { kind: 'string', short: 'o' },
-  template: { kind: 'string' },
-  'allow-missing-template-keys': { kind: 'bool', initial: 'true' },
-  'show-managed-fields': { kind: 'bool' },
+  v: { kind: 'int', short: 'v' },
+  vmodule: { kind: 'string' },
 };

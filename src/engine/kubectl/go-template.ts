@@ -28,9 +28,9 @@ type Operand =
   | { readonly kind: 'path'; readonly from: string | Pipeline; readonly fields: readonly string[] };
 
 /** Throws an Error in Go's words. */
-export function parseTemplate(text: string): (data: unknown) => string {
+export function parseTemplate(text: string, allowMissingKeys = true): (data: unknown) => string {
   const nodes = new Parser(text).template();
-  return (data) => new Run(data).print(nodes, data);
+  return (data) => new Run(data, text, allowMissingKeys).print(nodes, data);
 }
 
 /** A quoted text, a number, a variable, a field, a name, or a mark. */
@@ -196,7 +196,12 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
 class Run {
   #variables: Readonly<Record<string, unknown>>;
 
-  constructor(data: unknown) {
+  readonly #text: string;
+  readonly #allowMissingKeys: boolean;
+
+  constructor(data: unknown, text: string, allowMissingKeys: boolean) {
+    this.#text = text;
+    this.#allowMissingKeys = allowMissingKeys;
     this.#variables = { $: data };
   }
 
@@ -258,12 +263,17 @@ class Run {
       throw new Error(`template: output:1: undefined variable ${JSON.stringify(from)}`);
     let value =
       typeof from === 'string' ? (from === '.' ? dot : this.#variables[from]) : this.#value(from, dot);
+    const path = `.${fields.join('.')}`;
+    const fault = (why: string): Error => {
+      const column = this.#text.indexOf(path) + Math.max(0, path.indexOf('.', 1));
+      return new Error(`template: output:1:${column}: executing "output" at <${path}>: ${why}`);
+    };
     for (const field of fields) {
-      if (typeof value !== 'object' && value !== undefined)
-        throw new Error(
-          `template: output:1: executing "output" at <.${fields.join('.')}>: can't evaluate field ${field} in type ${typeof value}`,
-        );
+      if ((typeof value !== 'object' && value !== undefined) || Array.isArray(value))
+        throw fault(`can't evaluate field ${field} in type interface {}`);
       value = (value as Readonly<Record<string, unknown>> | null | undefined)?.[field];
+      if (value === undefined && !this.#allowMissingKeys)
+        throw fault(`map has no entry for key ${JSON.stringify(field)}`);
     }
     return value;
   }

@@ -1,6 +1,8 @@
 /** The kubeconfig of a cluster's administrator: where to, and as whom (step 2). */
+
 import type { ClientCertificate } from '../api/client.ts';
 import { apiServerAddress } from '../api/client.ts';
+import type { Micros } from '../sim/time.ts';
 
 /** What kubectl takes from its kubeconfigs: the context that it uses. */
 export interface Kubeconfig {
@@ -15,8 +17,26 @@ export interface Kubeconfig {
   readonly certificate?: ClientCertificate;
   /** The user's token, and whom the user wants to be taken for: headers of every request. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** Groups to be taken for. */
-  readonly groups?: readonly string[];
+  /** Headers with several values, such as the groups to impersonate. */
+  readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>>;
+  readonly tls?: TlsConfig;
+  readonly proxy?: string;
+  readonly uncompressed?: boolean;
+  /** How long a request may take. */
+  readonly timeout?: Micros;
+  /** Gets the credentials that are only read when a request needs them. Rejects with a TransportError. */
+  readonly credentials?: () => Promise<Credentials>;
+}
+
+export type Credentials = Pick<Kubeconfig, 'certificate' | 'headers'>;
+
+/** How kubectl checks the server's certificate. */
+export interface TlsConfig {
+  readonly insecure?: boolean;
+  /** The name that the certificate must have, if it isn't the server's address. */
+  readonly serverName?: string;
+  /** The certificate of the authority that must have signed it. */
+  readonly authority?: string;
 }
 
 /** With the names that kubeadm gives, and the subject of the client certificate that was recorded. */

@@ -3,32 +3,26 @@
  * nothing else. What happens, in this order:
  *
  * 1. The line is split into words as a shell would (shell-words.ts). One that needs more of a shell is given to one
- *    (workstation/shell.ts), which calls back for each kubectl. The verb is found, its flags are parsed (flags.ts).
+ *    (workstation/shell.ts), which calls back for each kubectl. The verb is found (invocation.ts), and its flags
+ *    are parsed (flags.ts).
  * 2. The verb (run.ts, and those of verbs.ts) reads the kubeconfig when it needs a namespace or the server
- *    (session.ts), builds or names objects (resources.ts), and sends its requests over one connection.
+ *    (session.ts), builds or names objects (resources.ts), and sends its requests over one connection (rest/).
  * 3. The answers are printed (printers.ts, table.ts, yaml.ts, jsonpath.ts), or the refusal in kubectl's words (error-words.ts).
  */
-import { StatusError } from '../api/status.ts';
-import type { Simulation } from '../sim/simulation.ts';
 import { type Micros, millis } from '../sim/time.ts';
 import { clientConfig } from './clientcmd/client-config.ts';
-import { CommandError, ExitError } from './errors.ts';
-import { parseFlags, verbIndex } from './flags.ts';
-import { globalFlags } from './global-flags.ts';
+import { parseFlags } from './flags.ts';
 import { run, runFlags } from './run.ts';
 import { type KubectlEnvironment, Session } from './session.ts';
 import { shellWords } from './shell-words.ts';
 import type { CommandResult } from './terminal.ts';
-import type { Verb } from './verb.ts';
+import type { Invocation } from './verb.ts';
 
 export type { CommandResult } from './terminal.ts';
 
 /** From Enter to the POST, and from its answer to the end of the process (golden/story/timings.json, p50). */
 const START_MICROS = millis(66);
 const EXIT_MICROS = millis(22);
-
-/** `run` is there from the start; the other verbs load when they are asked for. */
-const runVerb: Verb = { flags: runFlags, body: run };
 
 /**
  * Runs one command line, with or without the leading word `kubectl`. Called by a process of the simulation. A command
@@ -57,63 +51,43 @@ async function execute(
 ): Promise<CommandResult> {
   const { sim } = environment;
   let session: Session | undefined;
+  let failure: Omit<CommandResult, 'stdout'> | undefined;
   let ended: (() => void) | undefined;
   try {
-    const at = verbIndex(words, globalFlags);
-    const runs = words[at] === 'run';
-    const name = runs ? 'run' : await sim.load(async () => (await import('./verbs.ts')).verbAt(words, at));
-    if (typeof name !== 'string') return { stdout: name.help, stderr: '', exitCode: 0 };
-    const verb = runs ? runVerb : await sim.load(async () => (await import('./verbs.ts')).loadVerb(name));
-    const specs = { ...globalFlags, ...verb.flags };
-    const command = `kubectl ${name}`;
-    const flags = parseFlags(
-      words.slice(0, at).concat(words.slice(at + name.split(' ').length)),
-      specs,
-      command,
+    const plain = plainRun(words, environment);
+    const invocation =
+      plain ??
+      (await sim.load(async () => (await import('./invocation.ts')).invocationOf(words, environment)));
+    session = new Session(environment, invocation, emit, (own) =>
+      sim.load(async () => new (await import('./rest/rest-client.ts')).RestClient(own)),
     );
-    if (flags.on('help')) {
-      const { helpOf } = await sim.load(() => import('./help.ts'));
-      return { stdout: helpOf(name.split(' ')), stderr: '', exitCode: 0 };
-    }
-    session = new Session(environment, command, flags, emit);
-    if (Object.keys(specs).some((name) => specs[name]?.refused && flags.changed(name))) {
-      const { checkFlags } = await sim.load(() => import('./flag-checks.ts'));
-      await checkFlags(session, specs);
-    }
     session.clientConfig = await clientConfig(session);
+    session.isPlain = plain !== undefined && !session.clientConfig;
     if (environment.terminal || environment.interruptAfter !== undefined) {
       const { pace } = await sim.load(() => import('./pacing.ts'));
       ended = pace(session, startedAt);
     }
-    await verb.body(session, words);
-    session.countWarnings();
-    return resultOf(session, 0);
+    await invocation.body(session);
   } catch (error) {
-    const why = await wordsFor(error, sim);
-    const exitCode = error instanceof ExitError ? error.exitCode : 1;
-    const step = error instanceof CommandError ? error.step : undefined;
-    return resultOf(session, exitCode, why, step);
+    failure = (await sim.load(() => import('./error-words.ts'))).failureOf(error);
   } finally {
     ended?.();
   }
+  // A command that fails may have written files, too.
+  const { stdout = '', stderr = '', files, turns = [] } = session ?? {};
+  const { stderr: why = '', exitCode = 0 } = failure ?? {};
+  const result = { stdout, stderr: stderr + why, exitCode, ...(files && { files }) };
+  if (!environment.terminal || !stderr) return result;
+  return (await sim.load(() => import('./screen.ts'))).withScreen(result, turns);
 }
 
-/** A command that fails may have written files, too. */
-function resultOf(session: Session | undefined, exitCode: number, why = '', step?: number): CommandResult {
-  const { stdout = '', stderr = '', files } = session ?? {};
-  return {
-    stdout,
-    stderr: stderr + why,
-    exitCode,
-    ...(files && { files }),
-    ...(step && { step }),
-  };
-}
-
-/** Faults of the engine pass. */
-async function wordsFor(error: unknown, sim: Simulation): Promise<string> {
-  if (error instanceof ExitError) return '';
-  if (!(error instanceof StatusError || error instanceof CommandError)) throw error;
-  const { describeError } = await sim.load(() => import('./error-words.ts'));
-  return describeError(error);
+/** `run` is there from the start. Other verbs, the flags that all have, and preferences load when a line needs them. */
+function plainRun(words: readonly string[], { files, env }: KubectlEnvironment): Invocation | undefined {
+  if (words[0] !== 'run' || /kuberc/i.test(Object.keys({ ...files, ...env }).join())) return undefined;
+  const command = 'kubectl run';
+  try {
+    return { command, flags: parseFlags(words.slice(1), runFlags, command), body: run };
+  } catch {
+    return undefined;
+  }
 }

@@ -1,10 +1,12 @@
 /** `kubectl label` and `kubectl annotate`. Source: k8s.io/kubectl/pkg/cmd/label/label.go, annotate/annotate.go. */
+
 import { applyMergePatch } from '../api/json-patch.ts';
 import { labelValueFaults } from '../api/name-faults.ts';
 import type { KubeObject } from '../api/object.ts';
 import { fileFlags, type Info, infosOf, namesFiles, selectionFlags } from './builder.ts';
+import { CHANGE_CAUSE, recorded } from './change-cause.ts';
 import { patchObject } from './changes.ts';
-import { CommandError } from './errors.ts';
+import { aggregate, CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { type Pairs, parsePairs, resourcesAndPairs } from './pairs.ts';
 import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
@@ -15,7 +17,7 @@ const flags = (manager: string): FlagSpecs => ({
   ...fileFlags,
   ...selectionFlags,
   list: { kind: 'bool' },
-  local: { kind: 'bool', refused: 'later' },
+  local: { kind: 'bool' },
   overwrite: { kind: 'bool' },
   'resource-version': { kind: 'string' },
 });
@@ -25,9 +27,6 @@ export const annotateFlags = flags('kubectl-annotate');
 
 export const label = (session: Session): Promise<void> => change(session, 'labels');
 export const annotate = (session: Session): Promise<void> => change(session, 'annotations');
-
-/** `kubectl rollout history` shows it, and it may always be overwritten. */
-const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 
 type Field = 'labels' | 'annotations';
 type Values = Readonly<Record<string, string>>;
@@ -45,12 +44,17 @@ async function change(session: Session, field: Field): Promise<void> {
     throw new CommandError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
+  if (flags.on('local') && resources.length > 0) {
+    const example = field === 'labels' ? 'pod' : 'rsrc';
+    throw new CommandError(
+      `can only use local files by -f ${example}.yaml or --filename=${example}.json when --local=true is set`,
+    );
+  }
   if (pairs.length === 0 && !flags.on('list'))
     throw new CommandError(`at least one ${word} update is required`);
   const { dryRun, report } = await reportingOf(session);
   const found = await infosOf(session, resources);
   await forEach(found.infos, found.errors, async (info) => {
-    if (flags.on('list')) return list(session, info, field, found.single);
     const before = info.object.metadata[field] ?? {};
     if (!flags.on('overwrite')) refuseOverwrites(before, wanted.changes, field);
     for (const key of field === 'labels' ? wanted.removed : []) {
@@ -60,13 +64,16 @@ async function change(session: Session, field: Field): Promise<void> {
     const version = flags.get('resource-version');
     const patch = { metadata: { [field]: changes, ...(version && { resourceVersion: version }) } };
     const hasChanged = Object.keys(changes).length > 0;
-    const after = !hasChanged
-      ? info.object
-      : dryRun === 'client'
-        ? (applyMergePatch(info.object, patch) as KubeObject)
-        : await patchObject(session, info, patch, writeQuery(session, dryRun), {
-            contentType: 'application/merge-patch+json',
-          });
+    let after = hasChanged ? (applyMergePatch(info.object, patch) as KubeObject) : info.object;
+    if (dryRun !== 'client' && !flags.on('list') && (hasChanged || field === 'annotations')) {
+      const body = recorded(session, hasChanged || !info.object.metadata[field] ? patch : {});
+      const saved = await patchObject(session, info, body, writeQuery(session, dryRun), {
+        contentType: 'application/merge-patch+json',
+      });
+      // `label` prints its own copy.
+      if (field === 'annotations') after = saved;
+    }
+    if (flags.on('list')) return list(session, { ...info, object: after }, field, found.single);
     report(after, field === 'labels' ? outcomeOf(before, wanted) : 'annotated');
   });
 }
@@ -121,10 +128,10 @@ function refuseOverwrites(before: Values, changes: Values, field: Field): void {
   );
   if (clashes.length === 0) return;
   const texts = clashes.map((key) => `'${key}' already has a value (${before[key]})`);
+  if (field === 'labels')
+    throw aggregate(texts.map((text) => new CommandError(`${text}, and --overwrite is false`)));
   throw new CommandError(
-    field === 'labels'
-      ? `${texts.join('; ')}, and --overwrite is false`
-      : `--overwrite is false but found the following declared annotation(s): ${texts.join('; ')}`,
+    `--overwrite is false but found the following declared annotation(s): ${texts.join('; ')}`,
   );
 }
 

@@ -1,7 +1,9 @@
 /** What `kubectl apply` compares with later. Source: k8s.io/kubectl/pkg/util/apply.go, `CreateApplyAnnotation`. */
+
 import { goJson } from '../api/go-values.ts';
 import type { KubeObject } from '../api/object.ts';
-import { sorted } from './manifests.ts';
+import { jsonOrFault } from './json-input.ts';
+import { sorted } from './sorted.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -21,7 +23,7 @@ export function withLastApplied(object: KubeObject): KubeObject {
 /** The object that was applied last, or undefined if none was. */
 export function lastApplied({ metadata }: KubeObject): KubeObject | undefined {
   const text = metadata.annotations?.[LAST_APPLIED];
-  return text === undefined ? undefined : (JSON.parse(text) as KubeObject);
+  return text === undefined ? undefined : (jsonOrFault(text) as KubeObject);
 }
 
 /** The same for an object of Go's types, whose fields stay in their order. */
@@ -32,5 +34,5 @@ export function typedWithLastApplied(
     metadata: { annotations?: object };
   } & typeof object;
   const annotations = { ...metadata.annotations, [LAST_APPLIED]: `${goJson(object, '', false)}\n` };
-  return { kind, apiVersion, metadata: { ...metadata, annotations }, ...rest };
+  return { kind, apiVersion, metadata: { ...metadata, annotations: sorted(annotations) }, ...rest };
 }

@@ -6,6 +6,7 @@ export async function listed(
   session: Session,
   path: string,
   query: Readonly<Record<string, string>>,
+  accept: string = session.accept,
 ): Promise<KubeList> {
   const limit = session.flags.int('chunk-size');
   const items: KubeList['items'][number][] = [];
@@ -13,7 +14,8 @@ export async function listed(
     const list = await session.request<KubeList>({
       method: 'GET',
       path,
-      query: { ...query, ...(limit > 0 && { limit: String(limit) }), ...(next && { continue: next }) },
+      accept,
+      query: { ...(limit > 0 && { limit: String(limit) }), ...query, ...(next && { continue: next }) },
     });
     // A Go server sends null for an empty list.
     items.push(...(list.items ?? []));

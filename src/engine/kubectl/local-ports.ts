@@ -2,13 +2,28 @@
 import type { TextRequest, TextResponse } from '../api/http-text.ts';
 import type { Simulation } from '../sim/simulation.ts';
 
+/** What answers on a connection. */
 export interface LocalServer {
-  readonly http: (request: TextRequest) => Promise<TextResponse>;
+  readonly http?: (request: TextRequest) => TextResponse | Promise<TextResponse>;
 }
 
-export function localPorts({ shared }: Simulation): Map<number, LocalServer> {
+/** Makes a connection. Resolves with undefined if nothing answers. */
+type Accept = () => Promise<LocalServer | undefined>;
+
+export const PORT_MAX = 65_535;
+/** Where Linux begins when a program asks for any port. */
+const ANY_PORT_MIN = 32_768;
+
+export function localPorts({ shared }: Simulation): Map<number, Accept> {
   const key = 'workstation/ports';
-  const ports = (shared.get(key) as Map<number, LocalServer> | undefined) ?? new Map();
+  const ports = (shared.get(key) as Map<number, Accept> | undefined) ?? new Map();
   shared.set(key, ports);
   return ports;
+}
+
+/** Returns the port, which is a random one for 0. What listened there before is replaced. */
+export function listen(sim: Simulation, asked: number, accept: Accept): number {
+  const port = asked || ANY_PORT_MIN + sim.random('kubectl').below(PORT_MAX - ANY_PORT_MIN);
+  localPorts(sim).set(port, accept);
+  return port;
 }

@@ -1,11 +1,13 @@
 /** `kubectl logs`. Source: k8s.io/kubectl/pkg/cmd/logs/logs.go, pkg/polymorphichelpers/logsforobject.go. */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeList } from '../api/object.ts';
 import type { OutputStream } from '../api/pod-streams.ts';
 import { StatusError } from '../api/status.ts';
+import { EPOCH_SECONDS, type Micros, parseDuration, parseRfc3339, rfc3339, seconds } from '../sim/time.ts';
 import { CommandError, ExitError, usageError } from './errors.ts';
-import type { FlagSpecs } from './flags.ts';
-import { containerOf, podsFor } from './pod-targets.ts';
+import { type FlagSpecs, quote } from './flags.ts';
+import { containerOf, objectNamed, podsOf } from './pod-targets.ts';
 import type { Session } from './session.ts';
 import { showStream } from './streaming.ts';
 
@@ -70,16 +72,22 @@ export async function logs(session: Session): Promise<void> {
     );
   session.streams = true;
   const { sim } = session.environment;
-  const followers = found.map((log) => sim.spawn('kubectl logs', () => print(session, log, query)));
+  const failures: unknown[] = [];
+  const followers = found.map((log) =>
+    sim.spawn('kubectl logs', () =>
+      print(session, log, query).catch((error: unknown) => void failures.push(error)),
+    ),
+  );
   for (const follower of followers) await sim.join(follower);
+  if (failures.length > 0) throw failures[0];
   if (session.interrupted) throw new ExitError(130);
 }
 
 async function named(session: Session, word: string): Promise<readonly Pod[]> {
   try {
-    const pods = await podsFor(session, word);
+    const pods = await podsOf(session, await objectNamed(session, word), 'get the logs from');
     const [first] = pods;
-    if (session.flags.on('all-pods') || !first || pods.length === 1) return pods;
+    if (session.flags.on('all-pods') || pods.length === 1) return pods;
     session.stderr += `Found ${pods.length} pods, using pod/${first.metadata.name}\n`;
     return [first];
   } catch (error) {
@@ -113,13 +121,26 @@ function queryOf({ flags }: Session, container: string): Readonly<Record<string,
   const lines = flags.get('selector') && !flags.changed('tail') ? 10 : tail;
   return {
     ...(flags.on('follow') && { follow: 'true' }),
+    ...(flags.on('insecure-skip-tls-verify-backend') && { insecureSkipTLSVerifyBackend: 'true' }),
     ...(bytes > 0 && { limitBytes: String(bytes) }),
     ...(flags.on('previous') && { previous: 'true' }),
     ...(since > 0 && { sinceSeconds: String(Math.round(since / 1_000_000)) }),
-    ...(flags.get('since-time') && { sinceTime: flags.get('since-time') }),
+    ...(flags.get('since-time') && { sinceTime: inUtc(flags.get('since-time')) }),
     ...(lines !== -1 && { tailLines: String(lines) }),
     ...(flags.on('timestamps') && { timestamps: 'true' }),
   };
+}
+
+function inUtc(text: string): string {
+  const [, local = text, sign = '+', hours = 0, minutes = 0] =
+    /^(.*)(?:Z|([-+])(\d\d):(\d\d))$/.exec(text) ?? [];
+  const at = local === text ? undefined : parseRfc3339(`${local}Z`);
+  if (at !== undefined)
+    return rfc3339((seconds(at - EPOCH_SECONDS) - parseDuration(`${sign}${hours}h${minutes}m`)) as Micros);
+  const [rest, part] = /^\d{4}-\d\d-\d\d/.test(text) ? [text.slice(10), 'T'] : [text, '2006'];
+  throw new CommandError(
+    `parsing time ${quote(text)} as "2006-01-02T15:04:05Z07:00": cannot parse ${quote(rest)} as "${part}"`,
+  );
 }
 
 async function print(
@@ -138,6 +159,7 @@ async function print(
       method: 'GET',
       path: `/api/v1/namespaces/${namespace}/pods/${name}/log`,
       query: { container, ...query },
+      client: 'stream',
     });
     if (typeof body === 'string') return show(body);
     if (body?.output) await showStream(session, body, show);

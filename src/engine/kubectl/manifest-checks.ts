@@ -2,11 +2,18 @@
  * What kubectl itself finds wrong with an object of a file, before a server sees it. Source: k8s.io/kubectl/pkg/validation,
  * k8s.io/cli-runtime/pkg/resource/metadata_decoder.go.
  */
+
 import { DecodeFault, decodeAs, jsonKind } from '../api/go-json/go-decoder.ts';
 import { goType } from '../api/go-types/every-type.ts';
 import { goJson } from '../api/go-values.ts';
+import type { KubeObject } from '../api/object.ts';
 import { CommandError } from './errors.ts';
 import { quote } from './flags.ts';
+import { cacheOldOpenApi, cacheOpenApi } from './open-api-client.ts';
+import { isFailure, wrapped } from './printed-error.ts';
+import { apiVersionOf, resourceTypes } from './resources.ts';
+import { accept } from './rest/media-types.ts';
+import type { Session } from './session.ts';
 
 const hint = 'if you choose to ignore these errors, turn validation off with --validate=false';
 
@@ -46,3 +53,29 @@ export function checkMetadata(source: string, object: unknown): void {
 
 const undecodable = (source: string, why: string): CommandError =>
   new CommandError(`unable to decode ${quote(source)}: ${why}`);
+
+const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+
+/** The server checks the fields. kubectl only looks in the OpenAPI document to see that the server can. */
+export async function checkSupport(
+  session: Session,
+  source: string,
+  { apiVersion, kind }: KubeObject,
+): Promise<void> {
+  const builtIn = resourceTypes.filter((type) => apiVersionOf(type) === apiVersion);
+  try {
+    const isServed = kind === 'List' ? undefined : await cacheOpenApi(session, apiVersion);
+    if (isServed && (builtIn.length === 0 || builtIn.some((type) => type.kind === kind))) return;
+    const old = () => wrapped('failed to download openapi: ', cacheOldOpenApi(session));
+    if (isServed !== false) await old();
+    if (kind === 'List') return;
+    const definitions = session.request({ method: 'GET', path: DEFINITIONS, accept: accept.json });
+    await wrapped('failed to check CRD: failed to list CRDs: ', definitions);
+    await old();
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    throw new CommandError(
+      `error validating ${quote(source)}: error validating data: ${error.message}; ${hint}`,
+    );
+  }
+}

@@ -2,17 +2,22 @@
  * What `-f` names, as objects: YAML or JSON, several documents, lists, files and stdin.
  * Source: k8s.io/cli-runtime/pkg/resource/visitor.go; the checks of k8s.io/kubectl/pkg/validation/schema.go.
  */
+
 import type { KubeObject } from '../api/object.ts';
+import { SelectorError } from '../api/selectors.ts';
 import { StatusError } from '../api/status.ts';
-import { typesNow } from './discovery.ts';
+import { Files } from './clientcmd/loader.ts';
+import { knownTypes, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
-import { type ResourceType, resourceTypes } from './resources.ts';
+import { isFailure, wrapped } from './printed-error.ts';
+import { type ResourceType, resourcePath, resourceTypes, UnknownTypeError } from './resources.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 
 export const manifestFlags: FlagSpecs = {
   filename: { kind: 'strings', short: 'f' },
-  kustomize: { kind: 'string', short: 'k', refused: 'later' },
+  kustomize: { kind: 'string', short: 'k' },
   recursive: { kind: 'bool', short: 'R' },
   validate: { kind: 'string', initial: 'strict', bare: 'strict' },
 };
@@ -32,80 +37,83 @@ export interface Manifests {
   readonly errors: readonly Error[];
 }
 
-const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-
-/** A kind that kubectl hasn't heard of. */
-class NoMatchError extends CommandError {}
-
-/** Throws a CommandError for a file that isn't there, and if there are no objects at all. */
-export async function manifestsOf(session: Session, verb: string): Promise<Manifests> {
-  const names = session.flags.all('filename').flatMap((list) => list.split(','));
-  if (names.length === 0) throw new CommandError('must specify one of -f and -k');
-  const files = names
-    .flatMap((name) => inFolder(session, name))
-    .map((name) => ({
-      source: name === '-' ? 'STDIN' : name,
-      text: textOf(session, name, verb),
-    }));
-  const { sim } = session.environment;
-  const { valuesOf } = await sim.load(() => import('./documents.ts'));
-  const { checkKind, checkMetadata } = await sim.load(() => import('./manifest-checks.ts'));
-  const validates = fieldValidation(session) !== 'Ignore';
-  const read = (types: readonly ResourceType[]): Manifests =>
-    readFiles(session, files, types, { valuesOf, checkKind, checkMetadata, validates });
-  let found = read(resourceTypes);
-  if (found.errors.some((error) => error instanceof NoMatchError)) {
-    // Whether the server checks the fields of such an object depends on where its kind comes from.
-    if (validates) await session.request({ method: 'GET', path: DEFINITIONS });
-    found = read((await typesNow(session)) ?? resourceTypes);
-  }
-  if (found.manifests.length === 0 && found.errors.length === 0)
-    throw new CommandError(`no objects passed to ${verb}`);
-  return found;
+interface Source {
+  readonly source: string;
+  readonly text: string;
 }
 
-interface Reading {
-  readonly valuesOf: typeof import('./documents.ts').valuesOf;
-  readonly checkKind: typeof import('./manifest-checks.ts').checkKind;
-  readonly checkMetadata: typeof import('./manifest-checks.ts').checkMetadata;
-  readonly validates: boolean;
-}
-
-function readFiles(
+/** Throws a CommandError if there are no objects at all. */
+export async function manifestsOf(
   session: Session,
-  files: readonly { readonly source: string; readonly text: string }[],
-  types: readonly ResourceType[],
-  { valuesOf, checkKind, checkMetadata, validates }: Reading,
-): Manifests {
+  verb: string,
+  validates: boolean = fieldValidation(session) !== 'Ignore',
+): Promise<Manifests> {
+  const { sim } = session.environment;
   const manifests: Manifest[] = [];
   const errors: Error[] = [];
-  const collect = (read: () => void): void => {
+  const collect = async (read: () => Promise<void>): Promise<void> => {
     try {
-      read();
+      await read();
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       errors.push(error);
     }
   };
-  for (const { source, text } of files) {
-    collect(() => {
-      for (const value of valuesOf(source, text)) {
-        if (value === null) continue;
-        checkKind(source, value, validates);
-        collect(() => {
-          checkMetadata(source, value);
-          for (const object of objectsOf(value as KubeObject)) {
-            collect(() => {
-              checkMetadata(source, object);
-              checkKind(source, object, false);
-              manifests.push(manifest(session, source, object as KubeObject, types));
-            });
-          }
-        });
-      }
-    });
+  const sources = await sourcesOf(session, verb);
+  const { valuesOf } = await sim.load(() => import('./documents.ts'));
+  const { checkKind, checkMetadata, checkSupport } = await sim.load(() => import('./manifest-checks.ts'));
+  const readFile = async ({ source, text }: Source): Promise<void> => {
+    for (const value of valuesOf(source, text)) {
+      if (value === null) continue;
+      checkKind(source, value, validates);
+      if (validates) await checkSupport(session, source, value as KubeObject);
+      await collect(async () => {
+        checkMetadata(source, value);
+        for (const object of objectsOf(value as KubeObject))
+          await collect(async () => {
+            checkMetadata(source, object);
+            checkKind(source, object, false);
+            manifests.push(await manifest(session, source, object as KubeObject));
+          });
+      });
+    }
+  };
+  for (const source of sources) await collect(() => readFile(source));
+  const selected = await selectedOf(session, manifests);
+  if (selected.length === 0 && errors.length === 0) throw new CommandError(`no objects passed to ${verb}`);
+  return { manifests: selected, errors };
+}
+
+async function sourcesOf(session: Session, verb: string): Promise<Source[]> {
+  const { flags, environment } = session;
+  const names = flags.all('filename').flatMap((list) => list.split(','));
+  const folder = flags.get('kustomize');
+  if (names.length > 0 && folder) throw new CommandError('only one of -f or -k can be specified');
+  if (folder && flags.on('recursive')) throw new CommandError("the -k flag can't be used with -f or -R");
+  if (folder) {
+    const { kustomized } = await environment.sim.load(() => import('./kustomize/build.ts'));
+    return [{ source: folder, text: await kustomized(session, folder) }];
   }
-  return { manifests, errors };
+  if (names.length === 0) throw new CommandError('must specify one of -f and -k');
+  return names
+    .flatMap((name) => inFolder(session, name))
+    .map((name) => ({ source: name === '-' ? 'STDIN' : name, text: textOf(session, name, verb) }));
+}
+
+async function selectedOf(
+  { flags, environment }: Session,
+  manifests: readonly Manifest[],
+): Promise<readonly Manifest[]> {
+  const text = flags.get('selector');
+  if (!text) return manifests;
+  const { parseLabelSelector } = await environment.sim.load(() => import('../api/parse-label-selector.ts'));
+  try {
+    const selector = parseLabelSelector(text);
+    return manifests.filter(({ object }) => selector.matches(object.metadata.labels ?? {}));
+  } catch (error) {
+    if (!(error instanceof SelectorError)) throw error;
+    throw new CommandError(`the provided selector ${quote(text)} is not valid: ${error.message}`);
+  }
 }
 
 /** The object, or those of a list. They don't have to say what they are if the list does. */
@@ -140,26 +148,34 @@ export function textOf({ environment }: Session, file: string, verb: string): st
     if (environment.stdin === undefined) throw new CommandError(`no objects passed to ${verb}`);
     return environment.stdin;
   }
-  const files = environment.files ?? {};
-  const text = files[file.replace(/^\.\//, '')] ?? files[file];
+  const files = new Files(environment.files);
   if (/^https?:/.test(file))
     throw new CommandError(`unable to read URL ${quote(file)}: this kubectl has no network`);
-  if (text === undefined) throw new CommandError(`the path ${quote(file)} does not exist`);
-  return text;
+  if (!files.has(file)) throw new CommandError(`the path ${quote(file)} does not exist`);
+  return files.read(file);
 }
 
-function manifest(
-  session: Session,
-  source: string,
-  value: KubeObject,
-  types: readonly ResourceType[],
-): Manifest {
+async function manifest(session: Session, source: string, value: KubeObject): Promise<Manifest> {
   const { kind } = value;
   const apiVersion = value.apiVersion ?? '';
   const metadata = value.metadata ?? {};
-  const type = typeOf(source, { apiVersion, kind, metadata }, types);
-  const namespace = type.namespaced ? (metadata.namespace ?? session.namespace) : '';
-  if (session.flags.changed('namespace') && metadata.namespace && metadata.namespace !== session.namespace) {
+  const find = (types: readonly ResourceType[]) => typeOf(source, { apiVersion, kind, metadata }, types);
+  if (session.flags.on('local'))
+    return {
+      source,
+      object: sorted({ ...value, metadata }) as KubeObject,
+      type: find(resourceTypes),
+      namespace: metadata.namespace ?? '',
+    };
+  await wrapped(`unable to recognize ${quote(source)}: `, knownTypes(session));
+  const type = await withTypes(session, find);
+  const namespace = type.namespaced ? metadata.namespace || session.namespace : '';
+  if (
+    type.namespaced &&
+    session.flags.get('namespace') &&
+    metadata.namespace &&
+    metadata.namespace !== session.namespace
+  ) {
     throw new CommandError(
       `the namespace from the provided object ${quote(metadata.namespace)} does not match the namespace ${quote(session.namespace)}. You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
     );
@@ -179,17 +195,9 @@ function typeOf(
   );
   if (found) return found;
   const { name = '', namespace = '' } = metadata;
-  throw new NoMatchError(
+  throw new UnknownTypeError(
     `resource mapping not found for name: ${quote(name)} namespace: ${quote(namespace)} from ${quote(source)}: no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
   );
-}
-
-/** As Go prints maps. */
-export function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(entries.map(([key, each]) => [key, sorted(each)]));
 }
 
 /** `fieldValidation` as `--validate` says it. Verbs without the flag don't validate. Source: `cmdutil.GetValidationDirective`. */
@@ -211,7 +219,18 @@ export function fieldValidation({ flags }: Session): string {
 
 /** Source: `cmdutil.AddSourceToErr`. */
 export function withSource(error: unknown, verb: string, source: string): unknown {
-  if (!(error instanceof StatusError)) return error;
+  if (!source || !isFailure(error)) return error;
+  if (!(error instanceof StatusError))
+    return new CommandError(`error when ${verb} ${quote(source)}: ${error.message}`);
   const { code, reason = '', message, details } = error.status;
   return new StatusError(code, reason, `error when ${verb} ${quote(source)}: ${message}`, details);
 }
+
+/** A manifest that came from `get -o yaml` can be created again. */
+export function withoutVersion(object: KubeObject): KubeObject {
+  const { resourceVersion: _, ...metadata } = object.metadata;
+  return { ...object, metadata };
+}
+
+export const pathOf = ({ type, namespace, object }: Manifest): string =>
+  resourcePath({ type, name: object.metadata.name ?? '' }, namespace);

@@ -3,16 +3,20 @@
  * that it does not know. Source: k8s.io/kubectl/pkg/cmd/util/override_options.go, `Overrider.Apply`.
  */
 
-import { DecodeFault, decodeAs } from '../api/go-json/go-decoder.ts';
+import { DecodeFault, decodeAs, jsonKind } from '../api/go-json/go-decoder.ts';
 import { printedAs } from '../api/go-json/go-printer.ts';
 import { kindType } from '../api/go-types/every-type.ts';
-import { applyJsonPatch, applyMergePatch } from '../api/json-patch.ts';
+import { goJson } from '../api/go-values.ts';
+import { applyMergePatch } from '../api/json-patch.ts';
 import type { KubeObject } from '../api/object.ts';
 import { PatchError } from '../api/patch-error.ts';
 import { patchSchema } from '../api/patch-schema.ts';
 import { applyStrategicMergePatch } from '../api/strategic-merge.ts';
+import { noKindIn } from './clientcmd/config-decoding.ts';
 import { CommandError } from './errors.ts';
 import { type Flags, quote } from './flags.ts';
+import { jsonOrFault } from './json-input.ts';
+import { jsonPatched } from './json-patched.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -21,33 +25,44 @@ export function overridden(built: Json, flags: Flags): Json {
   const type = flags.get('override-type');
   if (!['json', 'merge', 'strategic'].includes(type))
     throw new CommandError(`invalid override type: ${type}`);
-  const { kind, apiVersion } = built as unknown as KubeObject;
-  const struct = kindType('', kind);
-  if (!struct) throw new Error(`no Go type is known for ${kind}`);
+  const { kind } = built as unknown as KubeObject;
   try {
-    const patched = patch(built, type, flags.get('overrides'), kind) as KubeObject;
-    if (patched.apiVersion !== apiVersion || patched.kind !== kind) {
-      throw new CommandError(
-        `no kind ${quote(patched.kind)} is registered for version ${quote(patched.apiVersion)} in scheme "pkg/scheme/scheme.go:28"`,
-      );
-    }
+    const patched = patch(built, type, flags.get('overrides'), kind) as Partial<KubeObject>;
+    const struct = structOf(patched);
     const printed = printedAs(struct, decodeAs(struct, patched).value, 'whole') as Json;
-    return { ...printed, kind, apiVersion };
+    return { ...printed, kind: patched.kind, apiVersion: patched.apiVersion };
   } catch (error) {
     if (error instanceof PatchError || error instanceof DecodeFault) throw new CommandError(error.message);
     throw error;
   }
 }
 
+function structOf(object: Partial<KubeObject>): NonNullable<ReturnType<typeof kindType>> {
+  if (jsonKind(object) !== 'object') throw new CommandError(noKindIn(object));
+  const { kind, apiVersion } = object;
+  if (!kind || !apiVersion)
+    throw new CommandError(
+      `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${goJson(object, '', false)}'`,
+    );
+  const struct = apiVersion === 'v1' && kindType('', String(kind));
+  if (struct) return struct;
+  throw new CommandError(
+    `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "pkg/scheme/scheme.go:28"`,
+  );
+}
+
 function patch(object: unknown, type: string, text: string, kind: string): unknown {
+  if (type === 'json') return jsonPatched(object, jsonOrFault(text));
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    throw new CommandError('Invalid JSON Patch');
+    value = null;
   }
-  if (type === 'json') return applyJsonPatch(object, value as Parameters<typeof applyJsonPatch>[1]);
-  return type === 'merge'
-    ? applyMergePatch(object, value)
-    : applyStrategicMergePatch(object, value, patchSchema('', kind));
+  if (type === 'merge') {
+    if (typeof value !== 'object' || value === null) throw new CommandError('Invalid JSON Patch');
+    return applyMergePatch(object, value);
+  }
+  if (jsonKind(value) !== 'object') throw new CommandError('invalid JSON document');
+  return applyStrategicMergePatch(object, value, patchSchema('', kind));
 }

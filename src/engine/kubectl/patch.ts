@@ -1,21 +1,26 @@
 /** `kubectl patch`. Source: k8s.io/kubectl/pkg/cmd/patch/patch.go. */
-import { applyJsonPatch, applyMergePatch, type PatchOperation } from '../api/json-patch.ts';
+
+import { applyMergePatch } from '../api/json-patch.ts';
 import { deepEqual, type KubeObject } from '../api/object.ts';
 import { PatchError } from '../api/patch-error.ts';
 import { applyStrategicMergePatch } from '../api/strategic-merge.ts';
 import { fileFlags, type Info, infosOf } from './builder.ts';
+import { recorded } from './change-cause.ts';
 import { patchObject } from './changes.ts';
 import { valuesOf } from './documents.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { jsonOrFault } from './json-input.ts';
+import { jsonPatched } from './json-patched.ts';
 import { textOf } from './manifests.ts';
 import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 
 export const patchFlags: FlagSpecs = {
   ...writingFlags('kubectl-patch'),
   ...fileFlags,
-  local: { kind: 'bool', refused: 'later' },
+  local: { kind: 'bool' },
   patch: { kind: 'string', short: 'p' },
   'patch-file': { kind: 'string' },
   subresource: { kind: 'string' },
@@ -38,20 +43,33 @@ export async function patch(session: Session): Promise<void> {
   const contentType = contentTypes[type];
   if (!contentType)
     throw new CommandError(`--type must be one of [json merge strategic], not ${quote(flags.get('type'))}`);
-  const body = parsed(file ? textOf(session, file, 'patch') : text);
+  const given = file ? textOf(session, file, 'patch') : text;
+  // What looks like a JSON object is sent as it is, even if it has a mistake.
+  const bodyText = /^\s*\{/.test(given) ? given : undefined;
+  const body = bodyText === undefined ? sorted(parsed(given)) : jsonIfValid(given);
   const { dryRun, report } = await reportingOf(session);
   const { infos, errors } = await infosOf(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to patch');
   await forEach(infos, errors, async (info) => {
     const after =
       dryRun === 'client'
-        ? await patchedHere(session, info, type, body)
+        ? await patchedHere(session, info, type, bodyText ? jsonOrFault(bodyText) : body)
         : await patchObject(session, info, body, writeQuery(session, dryRun), {
             contentType,
+            ...(bodyText && { bodyText }),
             subresource: flags.get('subresource'),
           });
+    if (flags.on('record') && dryRun === 'none') await patchObject(session, info, recorded(session, {}), {});
     report(after, deepEqual(info.object, after) ? 'patched (no change)' : 'patched');
   });
+}
+
+function jsonIfValid(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
 }
 
 /** YAML or JSON. */
@@ -67,14 +85,14 @@ function parsed(text: string): unknown {
   }
 }
 
-async function patchedHere(
+export async function patchedHere(
   { environment: { sim } }: Session,
   { type, object }: Info,
   how: string,
   body: unknown,
 ): Promise<KubeObject> {
   try {
-    if (how === 'json') return applyJsonPatch(object, body as PatchOperation[]) as KubeObject;
+    if (how === 'json') return jsonPatched(object, body) as KubeObject;
     if (how === 'merge') return applyMergePatch(object, body) as KubeObject;
     const { patchSchema } = await sim.load(() => import('../api/patch-schema.ts'));
     return await sim.complete(

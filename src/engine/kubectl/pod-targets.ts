@@ -2,30 +2,56 @@
  * The Pod and the container that `logs`, `exec` and their like are about: `nginx`, `pod/nginx`, or a Pod of `deploy/web`.
  * Source: k8s.io/kubectl/pkg/polymorphichelpers/helpers.go, pkg/cmd/util/podcmd/podcmd.go.
  */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeList, KubeObject } from '../api/object.ts';
+import type { Labels } from '../api/selectors.ts';
 import { targetsOf } from './discovery.ts';
-import { CommandError } from './errors.ts';
+import { CommandError, ExitError, INTERRUPTED } from './errors.ts';
 import { quote } from './flags.ts';
+import { getNamed } from './named-object.ts';
 import { resourcePath } from './resources.ts';
+import { accept } from './rest/media-types.ts';
+import { selectorText } from './selector-text.ts';
 import type { Session } from './session.ts';
 
-/** The object itself if it's a Pod, else the Pods that it selects, the best one to look at first. */
-export async function podsFor(session: Session, word: string): Promise<readonly Pod[]> {
-  const [target] = await targetsOf(session, [word.includes('/') ? word : `pods/${word}`]);
+/** What a word names: a Pod, unless it says another type. Without a word, it's what `-f` names. */
+export async function objectNamed(session: Session, word: string | undefined): Promise<KubeObject> {
+  const [target] =
+    word === undefined
+      ? await (await session.environment.sim.load(() => import('./builder.ts'))).inFiles(session, [], [])
+      : await targetsOf(session, [word.includes('/') ? word : `pods/${word}`]);
   if (!target) throw new CommandError('expected a resource');
-  const object = await session.request<KubeObject>({
-    method: 'GET',
-    path: resourcePath(target, session.namespace),
-  });
-  if (target.type.kind === 'Pod') return [object as unknown as Pod];
-  const { items } = await session.request<KubeList<Pod>>({
-    method: 'GET',
-    path: `/api/v1/namespaces/${session.namespace}/pods`,
-    query: { labelSelector: selectorOf(object, target.type.kind) },
-  });
-  if (items.length === 0) throw new CommandError('timed out waiting for the condition');
-  return [...items].sort((a, b) => rank(b) - rank(a));
+  const { namespace = session.namespace } = target as { readonly namespace?: string };
+  return getNamed(session, { method: 'GET', path: resourcePath(target, namespace) }, namespace);
+}
+
+/** The object itself if it's a Pod, else the Pods that it selects, the best one to look at first. */
+export async function podsOf(
+  session: Session,
+  object: KubeObject,
+  action = 'attach to',
+): Promise<readonly [Pod, ...Pod[]]> {
+  if (object.kind === 'Pod') return [object as Pod];
+  const path = `/api/v1/namespaces/${object.metadata.namespace}/pods`;
+  const query = { labelSelector: selectorOf(object, `cannot ${action} *v1.${object.kind}: `) };
+  const list = await session.request<KubeList<Pod>>({ method: 'GET', path, query, accept: accept.protobuf });
+  const [first, ...others] = (list.items ?? []).toSorted((a, b) => rank(b) - rank(a));
+  if (first) return [first, ...others];
+  const watch = await session.watch(
+    path,
+    { ...query, resourceVersion: list.metadata.resourceVersion ?? '' },
+    accept.protobuf,
+  );
+  const cancel = session.environment.sim.after(session.flags.micros('pod-running-timeout'), () =>
+    watch.events.close(),
+  );
+  const event = await watch.events.receive();
+  cancel();
+  watch.stop();
+  if (session.interrupted) throw new ExitError(INTERRUPTED);
+  if (event?.type !== 'ADDED') throw new CommandError('timed out waiting for the condition');
+  return [event.object as Pod];
 }
 
 /** Pods that run and are ready come before others. */
@@ -36,18 +62,18 @@ function rank({ spec, status }: Pod): number {
   );
 }
 
-function selectorOf(object: KubeObject, kind: string): string {
+function selectorOf(object: KubeObject, cannot: string): string {
+  const { kind } = object;
   const { selector } =
     (object as KubeObject & { spec?: { selector?: Readonly<Record<string, unknown>> } }).spec ?? {};
   if (kind === 'Service' && !selector)
     throw new CommandError(
-      `invalid service '${object.metadata.name}': Service is defined without a selector`,
+      `${cannot}invalid service '${object.metadata.name}': Service is defined without a selector`,
     );
-  if (!selector) throw new CommandError(`selector for ${kind} not implemented`);
-  const labels = (selector['matchLabels'] ?? selector) as Readonly<Record<string, string>>;
-  return Object.entries(labels)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(',');
+  if (!selector) throw new CommandError(`${cannot}selector for *v1.${kind} not implemented`);
+  return selectorText(
+    ['Service', 'ReplicationController'].includes(kind) ? { matchLabels: selector as Labels } : selector,
+  );
 }
 
 /** `nginx, side, debugger-x (ephem), setup (init)`. */
@@ -64,7 +90,12 @@ export function containerNames({ spec }: Pod): string {
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The container that's asked for, else the Pod's default one, else its first, which stderr mentions if it has others. */
-export function containerOf(session: Session, pod: Pod, asked: string): string {
+export function containerOf(
+  session: Session,
+  pod: Pod,
+  asked: string,
+  quiet: boolean = session.flags.on('quiet'),
+): string {
   const { spec, metadata } = pod;
   const all = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
   const wanted = asked || metadata.annotations?.[DEFAULT_CONTAINER] || '';
@@ -73,7 +104,7 @@ export function containerOf(session: Session, pod: Pod, asked: string): string {
       `container ${wanted} is not valid for pod ${metadata.name} out of: ${containerNames(pod)}`,
     );
   const name = wanted || (spec.containers[0]?.name ?? '');
-  if (!wanted && all.length > 1 && !session.flags.on('quiet'))
+  if (!wanted && all.length > 1 && !quiet)
     session.stderr += `Defaulted container ${quote(name)} out of: ${containerNames(pod)}\n`;
   return name;
 }

@@ -17,5 +17,5 @@ export interface PrinterOptions {
 export function nameOf(object: Printable): string {
   const { apiVersion = '', kind = '', metadata } = object as unknown as KubeObject;
   const group = apiVersion.includes('/') ? `.${apiVersion.slice(0, apiVersion.indexOf('/'))}` : '';
-  return `${kind.toLowerCase()}${group}/${metadata.name ?? ''}`;
+  return `${kind.toLowerCase()}${group}/${metadata?.name || '<unknown>'}`;
 }

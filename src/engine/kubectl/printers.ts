@@ -8,6 +8,7 @@ import { parseTemplate } from './go-template.ts';
 import { JsonPath, relaxed } from './jsonpath.ts';
 import { toKyaml } from './kyaml.ts';
 import { nameOf, type Printable, type Printer, type PrinterOptions } from './printable.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import { alignColumns } from './table.ts';
 
@@ -16,20 +17,23 @@ const templateFormats =
 
 /** The printer that the session's `-o` names. Throws a CommandError when there is none. */
 export function outputPrinter(session: Session, options: PrinterOptions): Printer {
-  const output = session.flags.get('output');
-  const equals = output.indexOf('=');
-  const format = equals < 0 ? output : output.slice(0, equals);
-  const template = equals < 0 ? session.flags.get('template') : output.slice(equals + 1);
+  const output = session.flags.get('output') || 'go-template';
+  const [named = '', template = session.flags.get('template')] = output.split(/=(.*)/s);
+  const format = /jsonpath|template|custom/.test(named) ? named : output.toLowerCase();
+  const lenient =
+    session.flags.get('allow-missing-template-keys') === '' ||
+    session.flags.on('allow-missing-template-keys');
+  let printed = 0;
   const bare = session.flags.on('show-managed-fields') ? (object: Printable) => object : withoutManagedFields;
   if (format === 'json') return (object) => `${goJson(bare(object), '    ', options.sorted ?? false)}\n`;
-  if (format === 'yaml') return (object) => toYaml(bare(object));
+  if (format === 'yaml') return (object) => (printed++ > 0 ? '---\n' : '') + toYaml(bare(object));
   if (format === 'kyaml')
     return (object) => toKyaml(JSON.parse(goJson(bare(object), '', options.sorted ?? false)));
   if (format === 'name')
     return (object) => (object.items ?? [object]).map((item) => `${nameOf(item)}\n`).join('');
   if (format.startsWith('jsonpath') && isTemplate(format))
-    return jsonPathPrinter(templateOf(session, format, template), format === 'jsonpath-as-json');
-  if (isTemplate(format)) return goTemplatePrinter(templateOf(session, format, template));
+    return jsonPathPrinter(templateOf(session, format, template), format === 'jsonpath-as-json', lenient);
+  if (isTemplate(format)) return goTemplatePrinter(session, templateOf(session, format, template), lenient);
   if (format.startsWith('custom-columns') && options.forGet)
     return customColumnsPrinter(template, { session, isFile: format === 'custom-columns-file' });
   const allowed = options.forGet
@@ -63,15 +67,18 @@ function templateOf({ environment }: Session, format: string, template: string):
   return text;
 }
 
-function goTemplatePrinter(template: string): Printer {
+function goTemplatePrinter(session: Session, template: string, lenient: boolean): Printer {
   const print = attempt(
-    () => parseTemplate(template),
+    () => parseTemplate(template, lenient),
     (message) => `error parsing template ${template}, ${message}`,
   );
   return (object) =>
     attempt(
       () => print(object),
-      (message) => `error executing template ${quote(template)}: ${message}`,
+      (message) => {
+        session.stdout += `Error executing template: ${message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${goJson(object, '', session.accept === accept.json)}\n\tobject given to template engine was:\n\t\t${goText(object)}\n\n`;
+        return `error executing template ${quote(template)}: ${message}`;
+      },
     );
 }
 
@@ -93,8 +100,8 @@ function withoutManagedFields(object: Printable): Printable {
   };
 }
 
-function jsonPathPrinter(template: string, asJson: boolean): Printer {
-  const path = parsed(template);
+function jsonPathPrinter(template: string, asJson: boolean, lenient: boolean): Printer {
+  const path = parsed(template, lenient);
   return (object) => {
     try {
       return asJson ? `${goJson(path.find(object).flat(), '    ', true)}\n` : path.print(object);
@@ -107,9 +114,9 @@ function jsonPathPrinter(template: string, asJson: boolean): Printer {
   };
 }
 
-function parsed(template: string): JsonPath {
+function parsed(template: string, allowMissingKeys = true): JsonPath {
   try {
-    return new JsonPath(template, { allowMissingKeys: true });
+    return new JsonPath(template, { allowMissingKeys });
   } catch (error) {
     throw new CommandError(`error parsing jsonpath ${template}, ${(error as Error).message}`);
   }
@@ -121,7 +128,8 @@ function customColumnsPrinter(
   { session, isFile }: { readonly session: Session; readonly isFile: boolean },
 ): Printer {
   if (!given) throw new CommandError('custom-columns format specified but no custom columns given');
-  const headers = !session.flags.on('no-headers');
+  let headers = isFile || !session.flags.on('no-headers');
+  const widths: number[] = [];
   const template = isFile ? columnsOf(templateOf(session, 'file', given)) : given;
   const columns = template.split(',').map((part) => {
     const colon = part.indexOf(':');
@@ -132,13 +140,15 @@ function customColumnsPrinter(
   return (object) => {
     const rows = (object.items ?? [object]).map((item) =>
       columns.map(({ path }) => {
-        const values = path.find(item).flat();
+        const values = attempt(() => path.find(item).flat(), String);
         return values.length === 0
           ? '<none>'
           : values.map((value) => (value === null ? '<none>' : goText(value))).join(',');
       }),
     );
-    return alignColumns(headers ? [columns.map(({ header }) => header), ...rows] : rows);
+    if (headers) rows.unshift(columns.map(({ header }) => header));
+    headers = false;
+    return alignColumns(rows, widths);
   };
 }
 

@@ -1,15 +1,30 @@
 /** `kubectl replace`. Source: k8s.io/kubectl/pkg/cmd/replace/replace.go, cli-runtime/pkg/resource/helper.go, `Replace`. */
+
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { seconds } from '../sim/time.ts';
+import { infoOf } from './builder.ts';
+import { recorded } from './change-cause.ts';
+import { deleteOptions } from './delete-options.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { withLastApplied } from './last-applied.ts';
-import { fieldValidation, type Manifest, manifestFlags, manifestsOf, withSource } from './manifests.ts';
+import {
+  fieldValidation,
+  type Manifest,
+  manifestFlags,
+  manifestsOf,
+  pathOf,
+  withoutVersion,
+  withSource,
+} from './manifests.ts';
+import { cacheOpenApi } from './open-api-client.ts';
+import { ifFound } from './printed-error.ts';
 import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { kindName, resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 import { patienceUntil } from './still-waiting.ts';
+import { untilGone } from './wait.ts';
 
 export const replaceFlags: FlagSpecs = {
   ...writingFlags('kubectl-replace'),
@@ -17,7 +32,7 @@ export const replaceFlags: FlagSpecs = {
   cascade: { kind: 'string', initial: 'background', bare: 'background' },
   force: { kind: 'bool' },
   'grace-period': { kind: 'int', initial: '-1' },
-  raw: { kind: 'string', refused: 'later' },
+  raw: { kind: 'string' },
   'save-config': { kind: 'bool' },
   subresource: { kind: 'string' },
   timeout: { kind: 'duration' },
@@ -26,6 +41,8 @@ export const replaceFlags: FlagSpecs = {
 
 export async function replace(session: Session): Promise<void> {
   const { flags } = session;
+  if (flags.get('raw'))
+    return (await session.environment.sim.load(() => import('./raw.ts'))).sendRaw(session, 'PUT');
   const forces = flags.on('force');
   if (flags.int('grace-period') >= 0 && !forces)
     throw new CommandError('--grace-period must have --force specified');
@@ -33,17 +50,28 @@ export async function replace(session: Session): Promise<void> {
     throw new CommandError('--timeout must have --force specified');
   const { dryRun, report } = await reportingOf(session);
   if (forces && dryRun !== 'none') throw new CommandError('--dry-run can not be used when --force is set');
-  const { manifests, errors } = await manifestsOf(session, 'replace');
-  if (forces) for (const manifest of manifests) await remove(session, manifest);
+  const validates = fieldValidation(session) !== 'Ignore';
+  const { manifests, errors } = await manifestsOf(session, 'replace', validates && !forces);
+  if (forces) {
+    for (const manifest of manifests) await remove(session, manifest);
+    const patience = patienceUntil(session, flags.micros('timeout'));
+    if (flags.on('wait') || flags.int('grace-period') === 0)
+      for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), patience);
+    for (const manifest of manifests) await untilFree(session, manifest);
+  }
   const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
   await forEach(manifests, [...errors], async (manifest) => {
     const { type, namespace, source } = manifest;
-    const object = flags.on('save-config') ? withLastApplied(manifest.object) : manifest.object;
+    const object = recorded(
+      session,
+      flags.on('save-config') ? withLastApplied(manifest.object) : manifest.object,
+    );
+    if (forces && validates) await cacheOpenApi(session, object.apiVersion);
     if (dryRun === 'client') return report(object, 'replaced');
     try {
       const written = await session.request<KubeObject>(
         forces
-          ? { method: 'POST', path: resourcePath({ type }, namespace), query, body: object }
+          ? { method: 'POST', path: resourcePath({ type }, namespace), query, body: withoutVersion(object) }
           : {
               method: 'PUT',
               path: pathOf(manifest) + (flags.get('subresource') && `/${flags.get('subresource')}`),
@@ -57,9 +85,6 @@ export async function replace(session: Session): Promise<void> {
     }
   });
 }
-
-const pathOf = ({ type, namespace, object }: Manifest): string =>
-  resourcePath({ type, name: object.metadata.name ?? '' }, namespace);
 
 /** A file without a resource version replaces what's there now. */
 async function withVersion(session: Session, manifest: Manifest, object: KubeObject): Promise<KubeObject> {
@@ -75,35 +100,27 @@ async function withVersion(session: Session, manifest: Manifest, object: KubeObj
   }
 }
 
-/** With `--force`: deletes the object, and waits until its name is free. */
 async function remove(session: Session, manifest: Manifest): Promise<void> {
-  const { flags, environment } = session;
+  const { flags } = session;
   const { type, namespace, object } = manifest;
-  const path = pathOf(manifest);
-  const name = object.metadata.name ?? '';
-  const grace = flags.int('grace-period');
-  try {
-    await session.request({
-      method: 'DELETE',
-      path,
-      body: { ...(grace >= 0 && { gracePeriodSeconds: grace }), propagationPolicy: 'Background' },
-    });
-  } catch (error) {
-    if (error instanceof StatusError && error.status.code === 404) return;
-    throw error;
-  }
-  if (!flags.get('output'))
+  const { name } = object.metadata;
+  const body = deleteOptions(session, 'none', flags.int('grace-period') || 1);
+  if (!(await ifFound(session.request({ method: 'DELETE', path: pathOf(manifest), body })))) return;
+  if (flags.get('output') === 'name') session.stdout += `${kindName(type)}/${name}\n`;
+  else
     session.stdout += `${kindName(type)} "${name}" deleted${namespace && ` from ${namespace} namespace`}\n`;
-  const patience = patienceUntil(session, flags.micros('timeout') || seconds(300));
-  for (;;) {
-    try {
-      await session.request({ method: 'GET', path });
-    } catch (error) {
-      if (error instanceof StatusError && error.status.code === 404) return;
-      throw error;
-    }
-    if (environment.sim.now + seconds(1) > patience.until)
-      throw patience.isOver(`${type.plural}/${name} is still there`, 'timed out waiting for the condition');
-    await environment.sim.sleep(seconds(1));
+}
+
+/** Waits until the name of a deleted object can be used again. */
+export async function untilFree(session: Session, manifest: Manifest): Promise<void> {
+  const { sim } = session.environment;
+  const patience = patienceUntil(session, session.flags.micros('timeout') || seconds(300));
+  while (await ifFound(session.request({ method: 'GET', path: pathOf(manifest) }))) {
+    if (sim.now + seconds(1) > patience.until)
+      throw patience.isOver(
+        `${manifest.type.plural}/${manifest.object.metadata.name} is still there`,
+        'timed out waiting for the condition',
+      );
+    await sim.sleep(seconds(1));
   }
 }

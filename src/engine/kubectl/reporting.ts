@@ -5,8 +5,7 @@ import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
 import { aggregate, CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
-import { printerFor } from './output.ts';
+import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
 import { dryRunOf } from './run.ts';
 import type { Session } from './session.ts';
@@ -29,7 +28,7 @@ export async function reportingOf(session: Session, typed = false): Promise<Repo
   const dryRun = await dryRunOf(session);
   const printer = await printerFor(session, { sorted: !typed });
   return {
-    dryRun,
+    dryRun: session.flags.on('local') ? 'client' : dryRun,
     report(object, operation) {
       const printable = object as unknown as Printable;
       session.stdout += printer

@@ -1,32 +1,26 @@
 /**
  * What kubectl logs about its requests with `-v`: from 6 each with its answer's status, from 7 the headers that are sent,
- * from 8 the bodies and the answer's headers. Source: k8s.io/client-go/transport/round_trippers.go; rest/request.go.
+ * from 8 the bodies and the answer's headers, and from 9 a command for curl.
+ * Source: k8s.io/client-go/transport/round_trippers.go; rest/request.go.
  */
-import type { ApiRequest, ApiResponse, Transport, Watch } from '../api/client.ts';
-import type { KubeObject } from '../api/object.ts';
+
+import type { ApiRequest, ApiResponse } from '../api/client.ts';
+import { goJson } from '../api/go-values.ts';
 import type { Micros } from '../sim/time.ts';
-import { klog } from './klog.ts';
-import type { KubectlEnvironment, Session } from './session.ts';
+import { quote } from './flags.ts';
+import { logged, verbose } from './klog.ts';
+import { accept } from './rest/media-types.ts';
+import { parseServer, requestBody, requestTarget } from './rest/request-text.ts';
+import type { KubectlRequest, Session } from './session.ts';
 
 /** How much of a body is shown, by level. */
 const BODY_CHARS_MAX: Readonly<Record<number, number>> = { 8: 1_024, 9: 10_240 };
 
-const gates: Readonly<Record<string, boolean>> = {
-  AtomicFIFO: true,
-  ClientsAllowCARotation: true,
-  ClientsAllowCBOR: false,
-  ClientsAllowTLSCacheGC: true,
-  ClientsPreferCBOR: false,
-  InOrderInformers: true,
-  InOrderInformersBatchProcess: true,
-  InformerResourceVersion: true,
-  UnlockWhileProcessingFIFO: true,
-  WatchListClient: true,
-};
-
 const reasons: Readonly<Record<number, string>> = {
+  101: 'Switching Protocols',
   200: 'OK',
   201: 'Created',
+  202: 'Accepted',
   204: 'No Content',
   304: 'Not Modified',
   400: 'Bad Request',
@@ -35,112 +29,118 @@ const reasons: Readonly<Record<number, string>> = {
   404: 'Not Found',
   405: 'Method Not Allowed',
   409: 'Conflict',
+  410: 'Gone',
+  413: 'Request Entity Too Large',
+  415: 'Unsupported Media Type',
   422: 'Unprocessable Entity',
   429: 'Too Many Requests',
   500: 'Internal Server Error',
+  502: 'Bad Gateway',
   503: 'Service Unavailable',
+  504: 'Gateway Timeout',
 };
 
-/** The session's environment with connections that log what is sent on them. */
-export function loggingRequests(session: Session, level: number): KubectlEnvironment {
-  const { environment } = session;
-  if (level >= 1)
-    for (const [gate, enabled] of Object.entries(gates))
-      log(session, 'envvar.go:195', `"Feature gate default state" feature="${gate}" enabled=${enabled}`);
-  if (level < 6) return environment;
-  return {
-    ...environment,
-    connect: async (used) => new LoggingTransport(session, await environment.connect(used), level),
+/** Logs a request, and returns what logs its response, or that there was none. */
+export function logRequest(session: Session, request: ApiRequest): (response?: ApiResponse) => void {
+  const { environment, flags, config } = session;
+  const level = flags.int('v');
+  const url = parseServer(config.server).origin + requestTarget(request);
+  const what = `verb="${request.method}" url=${quote(url)}`;
+  const headers = headerLines({ ...request.headers, ...request.repeatedHeaders });
+  const curl = `curl -v -X${request.method} ${headers.map((line) => ` -H ${quote(line)}`).join('')} '${url}'\n`;
+  verbose(
+    session,
+    7,
+    'round_trippers.go:527',
+    `"Request" ${level >= 9 ? `curlCommand=${logged(curl)}` : `${what} headers=${block(headers)}`}`,
+  );
+  const startedAt = environment.sim.now;
+  const isNew = !session.transport;
+  return (response) => {
+    const spent = (from: Micros, to = environment.sim.now): number => Math.floor((to - from) / 1_000);
+    const sentAt = isNew ? (session.connectedAt ?? environment.sim.now) : startedAt;
+    const connection = isNew
+      ? `dnsLookupMilliseconds=0 dialMilliseconds=0 tlsHandshakeMilliseconds=${spent(startedAt, sentAt)}`
+      : 'getConnectionMilliseconds=0';
+    const parts = [
+      (level < 7 || level >= 9) && what,
+      `status="${response ? `${response.status} ${reasons[response.status] ?? ''}` : ''}"`,
+      level >= 8 && `headers=${block(headerLines(response?.headers ?? {}))}`,
+      `milliseconds=${spent(startedAt)}`,
+      level >= 9 && connection,
+      level >= 9 && response && `serverProcessingMilliseconds=${spent(sentAt)}`,
+    ];
+    verbose(session, 6, 'round_trippers.go:632', `"Response" ${parts.filter(Boolean).join(' ')}`);
   };
 }
 
-const log = (session: Session, place: string, message: string): void => klog(session, 'I', place, message);
-
-class LoggingTransport implements Transport {
-  readonly #session: Session;
-  readonly #transport: Transport;
-  readonly #level: number;
-
-  constructor(session: Session, transport: Transport, level: number) {
-    this.#session = session;
-    this.#transport = transport;
-    this.#level = level;
-  }
-
-  async roundTrip(request: ApiRequest): Promise<ApiResponse> {
-    const startedAt = this.#before(request);
-    const response = await this.#transport.roundTrip(request);
-    this.#after(request, response, startedAt);
-    return response;
-  }
-
-  async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
-    const startedAt = this.#before(request);
-    const watch = await this.#transport.watch<T>(request);
-    this.#after(request, { status: 200, headers: {}, body: undefined }, startedAt);
-    return watch;
-  }
-
-  #before(request: ApiRequest): Micros {
-    const { method, body, bodyText, headers = {} } = request;
-    const text = bodyText ?? (body === undefined ? undefined : JSON.stringify(body));
-    if (this.#level >= 8 && text !== undefined) this.#body('Request Body', text);
-    if (this.#level >= 7) {
-      const url = urlOf(this.#session, request);
-      log(
-        this.#session,
-        'round_trippers.go:527',
-        `"Request" verb="${method}" url="${url}" headers=${headerLines(headers)}`,
-      );
-    }
-    return this.#session.environment.sim.now;
-  }
-
-  #after(request: ApiRequest, { status, headers, body }: ApiResponse, startedAt: Micros): void {
-    const session = this.#session;
-    const spent = `milliseconds=${Math.floor((session.environment.sim.now - startedAt) / 1_000)}`;
-    const shown = `status="${status} ${reasons[status] ?? ''}"`;
-    const what = this.#level >= 7 ? '' : ` verb="${request.method}" url="${urlOf(session, request)}"`;
-    const own = this.#level >= 8 ? ` headers=${headerLines(headers)}` : '';
-    log(session, 'round_trippers.go:632', `"Response"${what} ${shown}${own} ${spent}`);
-    if (this.#level >= 8 && body !== undefined && !(body instanceof Uint8Array))
-      this.#body('Response Body', typeof body === 'string' ? body : JSON.stringify(body));
-  }
-
-  #body(title: string, text: string): void {
-    const max = BODY_CHARS_MAX[this.#level] ?? text.length;
-    const left = text.length - max;
-    const shown =
-      left > 0 ? `${JSON.stringify(`${text.slice(0, max)} [truncated ${left} chars]`)}` : `<\n\t${text}\n >`;
-    log(this.#session, 'helper.go:246', `"${title}" body=${shown}`);
-  }
+export function logRequestBody(session: Session, request: KubectlRequest, sent: ApiRequest): void {
+  logBody(session, request, 'Request Body', sent.bodyBytes ?? requestBody(sent) ?? '');
 }
 
-function urlOf({ config }: Session, { path, query = {}, repeatedQuery = {} }: ApiRequest): string {
-  const pairs = [
-    ...Object.entries(query),
-    ...Object.entries(repeatedQuery).flatMap(([name, values]) =>
-      values.map((value): [string, string] => [name, value]),
-    ),
-  ];
-  const search = pairs
-    .map((pair) => pair.map((part) => encodeURIComponent(part).replaceAll('%20', '+')).join('='))
-    .sort()
-    .join('&');
-  return `${config.server}${path}${search && `?${search}`}`;
+export function logResponseBody(session: Session, request: KubectlRequest, { body }: ApiResponse): void {
+  if (request.client === 'stream' || session.flags.int('v') < 8) return;
+  logBody(
+    session,
+    request,
+    'Response Body',
+    typeof body === 'string' || body instanceof Uint8Array ? body : `${goJson(body, '', false)}\n`,
+  );
 }
+
+function logBody(session: Session, request: KubectlRequest, title: string, body: string | Uint8Array): void {
+  const text = typeof body === 'string' ? body : hexDump(body);
+  const max = BODY_CHARS_MAX[session.flags.int('v')] ?? text.length;
+  const shown = text.length > max ? `${text.slice(0, max)} [truncated ${text.length - max} chars]` : text;
+  verbose(session, 8, callerOf(session, request), `"${title}" body=${logged(shown)}`);
+}
+
+/** Lines of the real kubectl's source, where cli-runtime's helper and the generated clients send each kind of request. */
+const callers: Readonly<Record<string, readonly [helper: number, generated: number]>> = {
+  GET: [105, 165],
+  LIST: [113, 183],
+  POST: [246, 213],
+  PUT: [318, 228],
+  PATCH: [269, 289],
+  DELETE: [197, 257],
+};
+
+function callerOf(
+  session: Session,
+  { method, path, client, accept: kind = session.accept }: KubectlRequest,
+): string {
+  if (client === 'discovery') return `discovery_client.go:${path === '/api' ? 255 : 318}`;
+  const isList = method === 'GET' && path.replace(/^\/apis\/[^/]+/, '/api').split('/').length % 2 === 0;
+  const [helper, generated] = callers[isList ? 'LIST' : method] ?? [];
+  return kind === accept.protobuf ? `type.go:${generated}` : `helper.go:${helper}`;
+}
+
+/** As `hexdump -C` prints it. */
+function hexDump(bytes: Uint8Array): string {
+  let text = '';
+  for (let at = 0; at < bytes.length; at += 16) {
+    const row = Array.from(bytes.subarray(at, at + 16));
+    const digits = row
+      .map((byte, column) => (column === 8 ? ' ' : '') + byte.toString(16).padStart(2, '0'))
+      .join(' ');
+    const letters = String.fromCharCode(...row).replace(/[^ -~]/g, '.');
+    text += `${at.toString(16).padStart(8, '0')}  ${digits.padEnd(48)}  |${letters}|\n`;
+  }
+  return text;
+}
+
+const block = (lines: readonly string[]): string => logged(lines.map((line) => `${line}\n`).join(''));
 
 /** Without what the transport below adds, and without a secret. */
-function headerLines(headers: ApiResponse['headers']): string {
+function headerLines(headers: ApiResponse['headers']): string[] {
   const hidden = ['accept-encoding', 'kubectl-command', 'kubectl-session'];
-  const lines = Object.entries(headers)
+  return Object.entries(headers)
     .filter(([name]) => !hidden.includes(name))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, values]) =>
-      [values].flat().map((value) => {
-        const title = name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
-        return `\t${title}: ${name === 'authorization' ? 'Bearer <masked>' : value}\n`;
-      }),
-    );
-  return `<\n${lines.join('')} >`;
+    .flatMap(([name, values]) => {
+      const title = name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
+      return [values]
+        .flat()
+        .map((value) => `${title}: ${name === 'authorization' ? value.replace(/ .*/s, ' <masked>') : value}`);
+    });
 }

@@ -3,7 +3,9 @@
  * web`, `pod/nginx`. The real kubectl keeps such a list in ~/.kube/cache. What isn't in it, discovery.ts asks for.
  * Source: k8s.io/cli-runtime/pkg/resource, `builder.go`.
  */
+
 import { CommandError } from './errors.ts';
+import { checkSegment } from './path-segment.ts';
 
 export interface ResourceType {
   readonly plural: string;
@@ -12,6 +14,7 @@ export interface ResourceType {
   readonly group: string;
   readonly version: string;
   readonly namespaced: boolean;
+  readonly categories?: readonly string[];
 }
 
 /** By group and version: each kind, with a star if it has no namespace, and its short names. */
@@ -87,20 +90,29 @@ export function findType(word: string, types: Types = resourceTypes): ResourceTy
   const text = word.toLowerCase();
   const found = types.find(({ plural, short, kind, group, version }) =>
     [plural, kind.toLowerCase(), ...short].some(
-      (name) => text === name || text === `${name}.${group}` || text === `${name}.${version}.${group}`,
+      (name) =>
+        text === name ||
+        (text.startsWith(`${name}.`) && `${name}.${group}`.startsWith(text)) ||
+        text === `${name}.${version}.${group}`,
     ),
   );
   if (found) return found;
-  const [resource, ...rest] = word.split('.');
-  const inGroup = rest.length > 0 ? ` in group "${rest.join('.')}"` : '';
-  throw new UnknownTypeError(`the server doesn't have a resource type "${resource}"${inGroup}`);
+  throw new UnknownTypeError(`the server doesn't have a resource type "${word.split('.')[0]}"`);
+}
+
+function inCategory(word: string, types: Types): readonly string[] {
+  const members = types
+    .filter(({ categories }) => categories?.includes(word))
+    .map(({ plural, group }) => `${plural}.${group}`);
+  if (members.length > 0) return members;
+  return word === 'all' ? inAll : [word];
 }
 
 const findTypes = (word: string, types: Types): ResourceType[] => [
   ...new Set(
     word
       .split(',')
-      .flatMap((part) => (part === 'all' ? inAll : part ? [part] : []))
+      .flatMap((part) => (part ? inCategory(part, types) : []))
       .map((part) => findType(part, types)),
   ),
 ];
@@ -131,11 +143,17 @@ function slashed(arg: string, types: Types): Target {
 
 /** The path of a collection, or of an object in it. `namespace` is ignored for what has none; '' means all of them. */
 export function resourcePath({ type, name }: Target, namespace: string): string {
+  if (name === '') throw new CommandError('resource name may not be empty');
+  if (type.namespaced) checkSegment('namespace', namespace);
+  checkSegment('resource name', name ?? '');
   const root = `${type.group ? `/apis/${type.group}` : '/api'}/${type.version}`;
   const within = type.namespaced && namespace ? `/namespaces/${encodeURIComponent(namespace)}` : '';
-  return `${root}${within}/${type.plural}${name === undefined ? '' : `/${encodeURIComponent(name)}`}`;
+  return `${root}${within}/${type.plural}${name === undefined ? '' : `/${encodeURIComponent(name).replaceAll('%3A', ':')}`}`;
 }
 
 /** `pod`, `lease.coordination.k8s.io`: what stands before the slash. */
 export const kindName = ({ kind, group }: { readonly kind: string; readonly group: string }): string =>
   kind.toLowerCase() + (group ? `.${group}` : '');
+
+export const apiVersionOf = ({ group, version }: ResourceType): string =>
+  group ? `${group}/${version}` : version;

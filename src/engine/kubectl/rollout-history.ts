@@ -2,6 +2,7 @@
  * `kubectl rollout history` and `undo`. A Deployment's revisions are its ReplicaSets, those of other kinds are
  * ControllerRevisions. Source: k8s.io/kubectl/pkg/polymorphichelpers/{history,rollback}.go.
  */
+
 import type { PodTemplateSpec } from '../api/apps-v1.ts';
 import { deepEqual, type KubeList, type KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
@@ -14,6 +15,8 @@ import { LAST_APPLIED } from './last-applied.ts';
 import { printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
 import { forEach, reportingOf, writingFlags } from './reporting.ts';
+import { resourcePath } from './resources.ts';
+import { accept } from './rest/media-types.ts';
 import { rolledOut, rolloutFlags } from './rollout.ts';
 import type { Session } from './session.ts';
 import { TabbedText } from './tabbed-text.ts';
@@ -61,6 +64,12 @@ async function revisionsOf(session: Session, { type, namespace, object }: Info):
   const isDeployment = type.kind === 'Deployment';
   const { spec, metadata } = object as WithTemplate;
   const selector = Object.entries(spec.selector?.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
+  // The code for each kind reads the object again, with that kind's client.
+  session.accept = accept.protobuf;
+  await session.request({
+    method: 'GET',
+    path: resourcePath({ type, name: object.metadata.name ?? '' }, namespace),
+  });
   const { items } = await session.request<KubeList>({
     method: 'GET',
     path: `/apis/apps/v1/namespaces/${namespace}/${isDeployment ? 'replicasets' : 'controllerrevisions'}`,

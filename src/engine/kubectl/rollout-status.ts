@@ -1,4 +1,5 @@
 /** `kubectl rollout status`. Source: k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go. */
+
 import type { KubeObject } from '../api/object.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Info } from './builder.ts';
@@ -6,6 +7,7 @@ import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { forEach } from './reporting.ts';
 import { resourcePath } from './resources.ts';
+import { accept } from './rest/media-types.ts';
 import { rolledOut, rolloutFlags, sayNothingFound } from './rollout.ts';
 import type { Session } from './session.ts';
 import { type Patience, patienceUntil } from './still-waiting.ts';
@@ -68,6 +70,7 @@ async function follow(session: Session, { type, name, namespace }: Info, patienc
     );
   let seen = '';
   while (sim.now < patience.until) {
+    session.accept = accept.json;
     const watch = await session.watch(resourcePath({ type }, namespace), {
       allowWatchBookmarks: 'true',
       fieldSelector: `metadata.name=${name}`,

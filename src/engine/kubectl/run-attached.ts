@@ -2,72 +2,84 @@
  * What `kubectl run` does once the Pod exists: `--expose` adds a Service, and `--attach`, `-i` and `-t` connect to the
  * container. Source: k8s.io/kubectl/pkg/cmd/run/run.go, `Run`.
  */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
-import { describeError } from './error-words.ts';
 import { CommandError, ExitError } from './errors.ts';
 import { attachTo } from './exec.ts';
-import { printerFor } from './output.ts';
+import { typedWithLastApplied } from './last-applied.ts';
 import { containerOf } from './pod-targets.ts';
-import { nameOf, type Printable } from './printable.ts';
-import { parsePort } from './run-values.ts';
+import { nameOf, type Printable, type Printer } from './printable.ts';
+import { isFailure } from './printed-error.ts';
+import { parseLabels, parsePort } from './run-values.ts';
 import type { Session } from './session.ts';
 import { untilPod } from './until-pod.ts';
 
-export async function finishRun(
-  session: Session,
-  created: unknown,
-  { dryRun, attached }: { readonly dryRun: DryRun; readonly attached: boolean },
-): Promise<void> {
-  const { flags } = session;
-  const pod = created as Pod;
-  if (flags.on('expose')) await expose(session, pod, dryRun);
-  if (!attached) return;
-  // An attached command prints what the container does, and not that there's a Pod.
-  session.stdout = '';
-  try {
-    await follow(session, pod);
-  } catch (error) {
-    if (!flags.on('rm') || !(error instanceof CommandError || error instanceof StatusError)) throw error;
-    // The error is printed last, though it came first.
-    await remove(session, pod);
-    throw error;
-  }
-  if (flags.on('rm')) await remove(session, pod);
+interface Finishing {
+  readonly dryRun: DryRun;
+  readonly printer: Printer | undefined;
+  readonly attached: boolean;
 }
 
-/** The Service is created second, and printed first. */
-async function expose(session: Session, { metadata }: Pod, dryRun: DryRun): Promise<void> {
+/** The Service is created second, and printed first. An attached command prints what the container does instead of the Pod. */
+export async function exposeAndAttach(
+  session: Session,
+  pod: Pod,
+  { dryRun, printer, attached }: Finishing,
+): Promise<void> {
   const { flags } = session;
-  const { name = '' } = metadata;
+  const print = (object: unknown): void => {
+    session.stdout +=
+      printer?.(object as Printable) ?? `${nameOf(object as Printable)} created${dryRunNote[dryRun]}\n`;
+  };
+  const created: KubeObject[] = [pod];
+  let failure: Error | undefined;
+  if (flags.on('expose')) {
+    try {
+      created.push(await expose(session, dryRun));
+      print(created[1]);
+      if (flags.get('output') === 'yaml') session.stdout += '---\n';
+    } catch (error) {
+      if (!isFailure(error)) throw error;
+      failure = error;
+    }
+  }
+  if (!attached) {
+    print(pod);
+    if (failure) throw failure;
+    return;
+  }
+  try {
+    await follow(session, pod);
+  } finally {
+    if (flags.on('rm')) for (const object of created) await remove(session, object);
+  }
+}
+
+async function expose(session: Session, dryRun: DryRun): Promise<KubeObject> {
+  const { flags } = session;
+  const [name = ''] = flags.args;
   const port = parsePort(flags.get('port'));
-  const given = flags.get('labels');
-  const labels = Object.fromEntries(given.split(',').map((pair) => pair.split('=')));
+  const labels = flags.get('labels') && parseLabels(flags.get('labels'));
   const namespace = flags.get('namespace');
   const service = {
     kind: 'Service',
     apiVersion: 'v1',
-    metadata: { name, ...(dryRun === 'client' && namespace && { namespace }), ...(given && { labels }) },
-    spec: { ports: [{ protocol: 'TCP', port, targetPort: port }], selector: given ? labels : { run: name } },
+    metadata: { name, ...(dryRun === 'client' && namespace && { namespace }), ...(labels && { labels }) },
+    spec: { ports: [{ protocol: 'TCP', port, targetPort: port }], selector: labels || { run: name } },
     status: { loadBalancer: {} },
   };
-  const printer = await printerFor(session, {});
-  const object =
-    dryRun === 'client'
-      ? service
-      : await session.request<KubeObject>({
-          method: 'POST',
-          path: `/api/v1/namespaces/${encodeURIComponent(session.namespace)}/services`,
-          query: { ...(dryRun === 'server' && { dryRun: 'All' }), fieldManager: flags.get('field-manager') },
-          body: service,
-        });
-  const printable = object as unknown as Printable;
-  const text = printer ? printer(printable) : `${nameOf(printable)} created${dryRunNote[dryRun]}\n`;
-  const separators = flags.get('output') === 'yaml' ? '---\n---\n' : '';
-  session.stdout = text + separators + session.stdout;
+  if (dryRun === 'client') return service;
+  const fieldManager = flags.get('field-manager');
+  return session.request<KubeObject>({
+    method: 'POST',
+    path: `/api/v1/namespaces/${encodeURIComponent(session.namespace)}/services`,
+    query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...(fieldManager && { fieldManager }) },
+    body: flags.on('save-config') ? typedWithLastApplied(service) : service,
+  });
 }
 
 const isOver = ({ status }: Pod): boolean => ['Succeeded', 'Failed'].includes(status?.phase ?? '');
@@ -84,6 +96,7 @@ async function follow(session: Session, { metadata }: Pod): Promise<void> {
       method: 'GET',
       path: `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log`,
       query: { container },
+      client: 'stream',
     });
     if (typeof text === 'string') session.stdout += text;
   };
@@ -96,7 +109,7 @@ async function follow(session: Session, { metadata }: Pod): Promise<void> {
     try {
       await attachTo(session, pod, container);
     } catch (error) {
-      if (error instanceof ExitError || !(error instanceof CommandError)) throw error;
+      if (!isFailure(error)) throw error;
       session.stderr += `warning: couldn't attach to pod/${metadata.name}, falling back to streaming logs: ${error.message}\n`;
       await printLog();
     }
@@ -117,14 +130,16 @@ function endAs(session: Session, { metadata, status }: Pod): void {
   const pod = `pod ${metadata.namespace}/${metadata.name}`;
   const ended = status?.containerStatuses?.[0]?.state?.terminated;
   if (!ended?.exitCode) throw new CommandError(`${pod} failed with unknown exit code`);
-  session.stderr += `${pod} terminated (${ended.reason ?? ''})\n${ended.message ?? ''}`;
+  session.stderr += `${pod} terminated (${ended.reason ?? ''})\n${ended.message ?? ''}`.replace(/\n?$/, '\n');
   throw new ExitError(ended.exitCode);
 }
 
 /** `--rm`. */
-async function remove(session: Session, { metadata }: Pod): Promise<void> {
+async function remove(session: Session, { kind, metadata }: KubeObject): Promise<void> {
   const { name, namespace } = metadata;
-  const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+  const path = `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
+  // Stop ends the session, but kubectl still cleans up.
+  session.interrupted = false;
   try {
     await session.request({ method: 'GET', path });
     await session.request({
@@ -132,9 +147,9 @@ async function remove(session: Session, { metadata }: Pod): Promise<void> {
       path,
       body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' },
     });
-    if (!session.flags.on('quiet')) session.stdout += `pod "${name}" deleted from ${namespace} namespace\n`;
+    if (!session.flags.on('quiet'))
+      session.stdout += `${kind.toLowerCase()} "${name}" deleted from ${namespace} namespace\n`;
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    if (error.status.code !== 404) session.stderr += describeError(error);
   }
 }

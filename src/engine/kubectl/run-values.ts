@@ -1,16 +1,24 @@
 /** Values of flags that few `kubectl run` lines have: labels, annotations, variables, a port. */
+
 import { CommandError } from './errors.ts';
 import { quote } from './flags.ts';
+import { parsePairs } from './pairs.ts';
 
-/** `key=value` as a map in Go's order. */
-export function pairs(specs: readonly string[], complaint: string): Record<string, string> {
-  const entries = specs.map((spec): [string, string] => {
-    const equals = spec.indexOf('=');
-    if (equals < 1) throw new CommandError(complaint + spec);
-    return [spec.slice(0, equals), spec.slice(equals + 1)];
-  });
-  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
-}
+const inGoOrder = (entries: (readonly [string, string])[]): Record<string, string> =>
+  Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
+
+export const parseLabels = (list: string): Record<string, string> =>
+  inGoOrder(
+    list.split(',').map((spec) => {
+      const [key, value, ...more] = spec.split('=');
+      if (value === undefined || more.length > 0) throw new CommandError(`unexpected label spec: ${spec}`);
+      if (!key) throw new CommandError('unexpected empty label key');
+      return [key, value];
+    }),
+  );
+
+export const parseAnnotations = (specs: readonly string[]): Record<string, string> =>
+  inGoOrder(Object.entries(parsePairs(specs, 'annotations', false).changes));
 
 /** kubectl is stricter than the API server, which takes any printable name. Source: apimachinery, `IsEnvVarName`. */
 export const isVariableName = (name: string): boolean =>
@@ -19,7 +27,7 @@ export const isVariableName = (name: string): boolean =>
 export function parseEnv(spec: string): { name: string; value?: string } {
   const equals = spec.indexOf('=');
   const name = spec.slice(0, equals);
-  if (!isVariableName(name)) throw new CommandError(`invalid env: ${spec}`);
+  if (equals < 0 || !isVariableName(name)) throw new CommandError(`invalid env: ${spec}`);
   const value = spec.slice(equals + 1);
   return { name, ...(value && { value }) };
 }
@@ -28,5 +36,8 @@ export function parseEnv(spec: string): { name: string; value?: string } {
 export function parsePort(text: string): number {
   if (!/^[-+]?\d+$/.test(text))
     throw new CommandError(`strconv.Atoi: parsing ${quote(text)}: invalid syntax`);
-  return Number(text) | 0;
+  const port = BigInt(text);
+  if (BigInt.asIntN(64, port) !== port)
+    throw new CommandError(`strconv.Atoi: parsing ${quote(text)}: value out of range`);
+  return Number(BigInt.asIntN(32, port));
 }

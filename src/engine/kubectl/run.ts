@@ -8,10 +8,9 @@ import { onDemand } from '../sim/on-demand.ts';
 import { type DryRun, dryRunNote } from './dry-run.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
-import { printerFor } from './output.ts';
+import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
-import { accept, type Session } from './session.ts';
+import type { Session } from './session.ts';
 
 export const runFlags: FlagSpecs = {
   ...outputFlags,
@@ -54,43 +53,27 @@ export async function run(session: Session): Promise<void> {
   const dryRun = await dryRunOf(session);
   const printer = await printerFor(session, {});
   const { sim } = session.environment;
-  const more = needsCheck(session)
-    ? (await sim.load(() => import('./run-check.ts'))).checkRun(session, dryRun)
-    : undefined;
+  const more = needsMore(session) ? await sim.load(() => import('./run-check.ts')) : undefined;
+  more?.checkRun(session, dryRun);
   const { namespace } = session;
   const generated = await sim.complete(() => buildPod(flags));
-  const finish = more?.(generated);
-  const built = flags.get('overrides')
-    ? (await sim.load(() => import('./overrides.ts'))).overridden(generated, flags)
-    : generated;
-  const pod = deepFreeze(
-    flags.on('save-config')
-      ? (await sim.load(() => import('./last-applied.ts'))).typedWithLastApplied(built)
-      : built,
-  );
+  const pod = deepFreeze(more ? await more.completed(session, generated, dryRun) : generated);
   session.emit('object.built', { object: pod });
   const manager = flags.get('field-manager');
   // region: answer
   const created =
     dryRun === 'client'
-      ? within(flags.get('namespace'), pod)
+      ? pod
       : await session.request<KubeObject>({
           method: 'POST',
           path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods`,
           query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...(manager && { fieldManager: manager }) },
-          accept: accept.created,
           body: pod,
         });
+  if (more?.goesOn(flags)) return more.finishRun(session, created, dryRun, printer);
   const object = created as unknown as Printable;
   session.stdout += printer ? printer(object) : `${nameOf(object)} created${dryRunNote[dryRun]}\n`;
   // endregion
-  await finish?.(created);
-}
-
-/** The path says the namespace; where nothing is sent, the object does, if a flag named one. */
-function within(namespace: string, pod: Readonly<Record<string, unknown>>): object {
-  const { name, ...metadata } = pod.metadata as { readonly name: string };
-  return namespace ? { ...pod, metadata: { name, namespace, ...metadata } } : pod;
 }
 
 /** Source: `cmdutil.GetDryRunStrategy`. */
@@ -101,14 +84,15 @@ export async function dryRunOf(session: Session): Promise<DryRun> {
   return oddDryRun(session, value);
 }
 
-/** What may be wrong with a line that is more than a name and a plain image. */
-const checked = 'attach expose image-pull-policy pod-running-timeout restart rm stdin tty'.split(' ');
-const plainImage = /^[a-z0-9]+(?:[./-][a-z0-9]+)*(?::[\w.]+)?$/;
+const plainFlags = /^(annotations|command|dry-run|env|image|labels|output|port)$/;
+const plainImage = /^[a-z0-9]+(?:[./-][a-z0-9]+)*(?::\w[\w.]{0,127})?$/;
 
-const needsCheck = ({ flags }: Session): boolean =>
+/** Whether the line may be wrong, or asks for more than the generator does. */
+const needsMore = ({ flags, isPlain }: Session): boolean =>
+  !isPlain ||
   flags.args.length === 0 ||
   !plainImage.test(flags.get('image')) ||
-  checked.some((name) => flags.changed(name));
+  !flags.names.every((name) => plainFlags.test(name));
 
 /** The Pod as it is sent, its fields in the order of the API's Go structs. */
 function buildPod(flags: Flags): Readonly<Record<string, unknown>> {
@@ -116,7 +100,7 @@ function buildPod(flags: Flags): Readonly<Record<string, unknown>> {
   const [name = '', ...words] = flags.args;
   if (!name) throw new CommandError('Parameter: name is required');
   const labels = parseLabels(flags.get('labels')) ?? { run: name };
-  const annotations = pairs(flags.all('annotations'), 'invalid annotations format: ');
+  const annotations = parseAnnotations(flags.all('annotations'));
   const env = flags.all('env').map(parseEnv);
   const port = flags.get('port');
   const pullPolicy = flags.get('image-pull-policy');
@@ -134,21 +118,23 @@ function buildPod(flags: Flags): Readonly<Record<string, unknown>> {
     kind: 'Pod',
     apiVersion: 'v1',
     metadata: { name, labels, ...(annotations && { annotations }) },
-    spec: { containers: [container], restartPolicy: flags.get('restart'), dnsPolicy: 'ClusterFirst' },
+    spec: {
+      containers: [container],
+      restartPolicy: flags.get('restart') || 'Always',
+      dnsPolicy: 'ClusterFirst',
+    },
     status: {},
   };
   // endregion
 }
 
-const parseLabels = (spec: string): Record<string, string> | undefined =>
-  pairs(spec === '' ? [] : spec.split(','), 'unexpected label spec: ');
-
 /** Few lines have any of these. */
 const values = onDemand(() => import('./run-values.ts'));
 
-/** `key=value` as a map in Go's order, or undefined for none. */
-const pairs = (specs: readonly string[], complaint: string): Record<string, string> | undefined =>
-  specs.length === 0 ? undefined : values().pairs(specs, complaint);
+const parseLabels = (spec: string) => (spec ? values().parseLabels(spec) : undefined);
+
+const parseAnnotations = (specs: readonly string[]) =>
+  specs.length > 0 ? values().parseAnnotations(specs) : undefined;
 
 const parseEnv = (spec: string) => values().parseEnv(spec);
 

@@ -1,12 +1,15 @@
 /** `kubectl scale`. Source: k8s.io/kubectl/pkg/cmd/scale/scale.go, pkg/scale/scale.go. */
+
 import type { KubeObject } from '../api/object.ts';
 import { millis, seconds } from '../sim/time.ts';
 import { fileFlags, type Info, infosOf } from './builder.ts';
-import { changedAt } from './changes.ts';
+import { recorded } from './change-cause.ts';
+import { changedAt, patchObject } from './changes.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { forEach, reportingOf, writingFlags } from './reporting.ts';
 import { resourcePath } from './resources.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import { patienceUntil } from './still-waiting.ts';
 
@@ -37,9 +40,11 @@ export async function scale(session: Session): Promise<void> {
   if (flags.get('resource-version') && infos.length > 1)
     throw new CommandError('cannot use --resource-version with multiple resources');
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to scale');
+  session.accept = accept.any;
   await forEach(infos, errors, async (info) => {
     if (dryRun !== 'client') await scaleTo(session, info, replicas, dryRun === 'server');
     if (dryRun === 'none' && flags.micros('timeout') > 0) await untilScaled(session, info, replicas);
+    if (flags.on('record') && dryRun === 'none') await patchObject(session, info, recorded(session, {}), {});
     const { group } = info.type;
     const spec = (value: object) => ({ ...value, replicas });
     const scaled = ['', 'apps'].includes(group)

@@ -1,12 +1,12 @@
 /** One run of kubectl: its flags, what it has printed, and its way to the API server. */
-import type { ApiRequest, Transport, Watch } from '../api/client.ts';
-import type { KubeObject } from '../api/object.ts';
-import { type ApiStatus, StatusError } from '../api/status.ts';
+
+import type { ApiRequest, ApiResponse, Transport, Watch } from '../api/client.ts';
 import type { Simulation } from '../sim/simulation.ts';
+import type { Micros } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
-import { CommandError, ExitError, INTERRUPTED } from './errors.ts';
 import type { Flags } from './flags.ts';
 import type { Kubeconfig } from './kubeconfig.ts';
+import type { Machine } from './machine.ts';
 import type { CommandOptions, CommandResult } from './terminal.ts';
 
 export interface KubectlEnvironment extends CommandOptions {
@@ -18,32 +18,37 @@ export interface KubectlEnvironment extends CommandOptions {
   readonly kubeconfig: Kubeconfig;
   /** Where the API server answers, such as `172.18.0.2:6443`; if left out, where `kubeconfig` says. */
   readonly addresses?: readonly string[];
+  /** Another machine than the one that `kubeconfig` and `addresses` describe. */
+  readonly machine?: Machine;
   /** Runs a line that only a shell understands, such as one with a pipe. */
   shell(line: string): Promise<CommandResult>;
   /** Why an object is not what `wait` waits for, in the cluster's words; stands behind kubectl's own line. */
   explain?(plural: string, namespace: string, name: string): Promise<string | undefined>;
 }
 
-interface KubectlRequest extends ApiRequest {
+export interface KubectlRequest extends ApiRequest {
   readonly accept?: string;
+  /** Whose request it is, if it isn't about objects. Such a client doesn't decode what it gets. */
+  readonly client?: 'discovery' | 'stream';
+}
+
+/** Sends requests with everything that a kubeconfig can ask for (rest/rest-client.ts). */
+export interface Client {
+  /** @param first the response to a first attempt, or what that threw */
+  request(request: KubectlRequest, first?: ApiResponse | Error): Promise<unknown>;
+  watch(request: KubectlRequest): Promise<Watch>;
 }
 
 export const userAgent = 'kubectl/v1.36.4 (linux/amd64) kubernetes/bb826b1';
 
-/** Kinds of answers that kubectl asks for. */
-export const accept = {
-  json: 'application/json',
-  created: 'application/json, */*',
-  table:
-    'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json',
-} as const;
-
 export class Session {
   stdout = '';
-  stderr = '';
+  #stderr = '';
+  /** The lengths of stdout and stderr after each write to stderr. A screen shows both in that order. */
+  readonly turns: [stdout: number, stderr: number][] = [];
   /** Files that the command has written, by name. */
   files: Readonly<Record<string, string>> | undefined;
-  environment: KubectlEnvironment;
+  readonly environment: KubectlEnvironment;
   readonly flags: Flags;
   /** `kubectl run`. */
   readonly command: string;
@@ -52,29 +57,43 @@ export class Session {
   interrupted = false;
   /** The verb goes on until it is interrupted, and shows what it prints at once. */
   streams = false;
-  readonly #watches: Watch<KubeObject>[] = [];
-  #transport: Transport | undefined;
+  /** What the verb's requests accept, unless they say otherwise (rest/media-types.ts). */
+  accept = 'application/json, */*';
+  /** It's `kubectl run` with the administrator's kubeconfig. If that succeeds, the whole client is never loaded. */
+  isPlain = false;
+  transport: Transport | undefined;
+  connectedAt: Micros | undefined;
+  readonly warnings: Set<string> = new Set();
+  /** Works out the kubeconfig when it is not the environment's (clientcmd/client-config.ts). */
+  clientConfig: (() => Kubeconfig) | undefined;
+  readonly #watches: Watch[] = [];
   #config: Kubeconfig | undefined;
-  #warnings = 0;
-  readonly #headers: Readonly<Record<string, string>>;
+  #client: Client | undefined;
+  readonly #loadClient: (session: Session) => Promise<Client>;
+  readonly #id: string;
 
-  constructor(environment: KubectlEnvironment, command: string, flags: Flags, emit: Emit) {
+  constructor(
+    environment: KubectlEnvironment,
+    { command, flags }: Pick<Session, 'command' | 'flags'>,
+    emit: Emit,
+    loadClient: (session: Session) => Promise<Client>,
+  ) {
     this.environment = environment;
     this.command = command;
     this.flags = flags;
     this.emit = emit;
-    this.#headers = {
-      'accept-encoding': 'gzip',
-      'kubectl-command': command,
-      'kubectl-session': environment.sim.random('kubectl').uuid(),
-      'user-agent': userAgent,
-      ...(flags.changed('as') && { 'impersonate-user': flags.get('as') }),
-      ...(flags.changed('as-uid') && { 'impersonate-uid': flags.get('as-uid') }),
-    };
+    this.#loadClient = loadClient;
+    this.#id = environment.sim.random('kubectl').uuid();
   }
 
-  /** Works out the kubeconfig when it is not the environment's (clientcmd/client-config.ts). */
-  clientConfig: (() => Kubeconfig) | undefined;
+  get stderr(): string {
+    return this.#stderr;
+  }
+
+  set stderr(text: string) {
+    this.#stderr = text;
+    this.turns.push([this.stdout.length, text.length]);
+  }
 
   /** The kubeconfig, read when it is first needed. Throws a CommandError for one that can't be used. */
   get config(): Kubeconfig {
@@ -92,30 +111,33 @@ export class Session {
   }
 
   /** Sends a request and returns the answer's body. Rejects with a StatusError when the server refuses. */
-  async request<T>(request: KubectlRequest, attempt = 0): Promise<T> {
-    const response = await (await this.#connected()).roundTrip(this.#complete(request));
-    const { status, headers, body } = response;
-    const { sim } = this.environment;
-    if (status < 400 && !headers.warning) return body as T;
-    const { warningLines, waitAfter } = await sim.load(() => import('./unexpected-answers.ts'));
-    const lines = warningLines(headers.warning);
-    this.stderr += lines.join('');
-    this.#warnings += lines.length;
-    if (status < 400) return body as T;
-    const { kind, code = status, reason = '', message = '', details } = (body ?? {}) as Partial<ApiStatus>;
-    if (kind === 'Status') throw new StatusError(code, reason, message, details);
-    await sim.sleep(waitAfter(request, response, attempt));
-    return this.request(request, attempt + 1);
+  async request<T>(request: KubectlRequest): Promise<T> {
+    let first: ApiResponse | Error | undefined;
+    if (this.isPlain && !this.transport) {
+      try {
+        this.transport = await this.environment.connect(this.config);
+        first = await this.transport.roundTrip(this.withHeaders(request));
+        if (first.status === 201 && !first.headers.warning) return first.body as T;
+      } catch (error) {
+        first = error as Error;
+      }
+    }
+    this.#client ??= await this.#loadClient(this);
+    return this.#client.request(request, first) as Promise<T>;
   }
 
   async watch(
     path: string,
     query: Readonly<Record<string, string>>,
-    kind: string = accept.json,
-  ): Promise<Watch<KubeObject>> {
-    const watch = await (await this.#connected()).watch(
-      this.#complete({ method: 'GET', path, accept: kind, query: { ...query, watch: 'true' } }),
-    );
+    accept: string = this.accept,
+  ): Promise<Watch> {
+    this.#client ??= await this.#loadClient(this);
+    const watch = await this.#client.watch({
+      method: 'GET',
+      path,
+      accept,
+      query: { ...query, watch: 'true' },
+    });
     this.#watches.push(watch);
     return watch;
   }
@@ -126,49 +148,26 @@ export class Session {
     for (const watch of this.#watches) watch.stop();
   }
 
-  /** Throws if there were warnings and `--warnings-as-errors` is set. */
-  countWarnings(): void {
-    if (this.#warnings === 0 || !this.flags.on('warnings-as-errors')) return;
-    throw new CommandError(`${this.#warnings} warning${this.#warnings > 1 ? 's' : ''} received`);
-  }
-
-  async #connected(): Promise<Transport> {
-    if (this.interrupted) throw new ExitError(INTERRUPTED);
-    const { config } = this;
-    const { kubeconfig, sim, addresses = [addressOf(kubeconfig.server)] } = this.environment;
-    // There is one server; nothing listens anywhere else.
-    if (!addresses.includes(addressOf(config.server)))
-      throw (await sim.load(() => import('./unexpected-answers.ts'))).refused(config.server);
-    this.#transport ??= await this.environment.connect(config);
-    return this.#transport;
-  }
-
-  #complete({ accept: kind = accept.json, ...request }: KubectlRequest): ApiRequest {
-    const timeout = this.flags.get('request-timeout');
-    const hasTimeout = timeout !== '' && timeout !== '0';
-    const { headers, groups = [] } = this.config;
-    const asGroups = this.flags.changed('as-group') ? this.flags.all('as-group') : groups;
+  /** With the headers that every request has. */
+  withHeaders({ accept = this.accept, client: _, ...request }: KubectlRequest): ApiRequest {
     return {
-      ...request,
       managedFields: showsManagedFields(this.flags),
-      ...(asGroups.length > 0 && { repeatedHeaders: { 'impersonate-group': asGroups } }),
-      ...(hasTimeout && { query: { ...request.query, timeout } }),
+      ...request,
       headers: {
-        accept: kind,
+        accept,
         ...(request.body !== undefined && { 'content-type': 'application/json' }),
-        ...headers,
-        ...this.#headers,
+        'accept-encoding': 'gzip',
+        'kubectl-command': this.command,
+        'kubectl-session': this.#id,
+        'user-agent': userAgent,
         ...request.headers,
       },
     };
   }
 }
 
-const addressOf = (server: string): string => server.replace(/^[a-z]+:\/\//, '');
-
 /** Tables and names have none of them, JSON and YAML only if they are asked for. */
-function showsManagedFields(flags: Flags): boolean {
-  return (
-    flags.on('show-managed-fields') || flags.changed('raw') || /^(jsonpath|custom-)/.test(flags.get('output'))
-  );
-}
+const showsManagedFields = (flags: Flags): boolean =>
+  flags.on('show-managed-fields') ||
+  flags.int('v') > 7 ||
+  /jsonpath|custom-|template/.test(flags.get('output'));

@@ -1,10 +1,13 @@
 /** `kubectl set env`: variables of the containers in a Pod template. Source: k8s.io/kubectl/pkg/cmd/set/set_env.go. */
-import type { EnvVar } from '../api/core-v1.ts';
+
+import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
+import type { ConfigMap, EnvVar } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { infosOf } from './builder.ts';
 import { changeEach, withPodSpec } from './changes.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { accept } from './rest/media-types.ts';
 import { isVariableName } from './run-values.ts';
 import type { Session } from './session.ts';
 import { matchesContainer, requireResources, setImageFlags, withContainers } from './set.ts';
@@ -18,7 +21,7 @@ export const setEnvFlags: FlagSpecs = {
   list: { kind: 'bool' },
   overwrite: { kind: 'bool', initial: 'true' },
   prefix: { kind: 'string' },
-  resolve: { kind: 'bool', refused: 'later' },
+  resolve: { kind: 'bool' },
 };
 
 interface Variables {
@@ -43,6 +46,7 @@ export async function setEnv(session: Session): Promise<void> {
   const prefix = flags.get('prefix');
   const all = [...set, ...(await fromSource(session))].map((one) => ({ ...one, name: prefix + one.name }));
   const found = await infosOf(session, resources);
+  const listings: [KubeObject, container: string, env: readonly EnvVar[]][] = [];
   await changeEach(session, found, {
     operation: 'env updated',
     failure: 'failed to patch env update to pod template: ',
@@ -54,13 +58,14 @@ export async function setEnv(session: Session): Promise<void> {
             const before = (container['env'] ?? []) as readonly EnvVar[];
             if (!flags.on('overwrite')) refuseOverwrites(before, all);
             const env = updated(before, { set: all, removed });
-            if (flags.on('list')) list(session, info.object, container.name, env);
+            if (flags.on('list')) listings.push([info.object, container.name, env]);
             return env.length === 0 && !container['env'] ? container : { ...container, env };
           }).spec,
       );
       return flags.on('list') ? info.object : changed;
     },
   });
+  for (const listing of listings) await list(session, ...listing);
 }
 
 /** `KEY=VALUE`, `KEY-`, or `-` for those on stdin. */
@@ -126,10 +131,39 @@ function refuseOverwrites(before: readonly EnvVar[], set: readonly EnvVar[]): vo
   }
 }
 
-function list(session: Session, object: KubeObject, container: string, env: readonly EnvVar[]): void {
+async function list(
+  session: Session,
+  object: KubeObject,
+  container: string,
+  env: readonly EnvVar[],
+): Promise<void> {
   session.stdout += `# ${object.kind} ${object.metadata.name}, container ${container}\n`;
-  for (const { name, value = '', valueFrom } of env)
-    session.stdout += valueFrom ? `# ${name} from ${sourceText(valueFrom)}\n` : `${name}=${value}\n`;
+  for (const { name, value = '', valueFrom } of env) {
+    const found =
+      valueFrom && session.flags.on('resolve') ? await resolve(session, object, valueFrom) : undefined;
+    session.stdout +=
+      valueFrom && found === undefined
+        ? `# ${name} from ${sourceText(valueFrom)}\n`
+        : `${name}=${found ?? value}\n`;
+  }
+}
+
+/** The value in a ConfigMap, a Secret or the object's metadata. */
+async function resolve(
+  session: Session,
+  { metadata }: KubeObject,
+  { configMapKeyRef, secretKeyRef, fieldRef }: NonNullable<EnvVar['valueFrom']>,
+): Promise<string | undefined> {
+  const field = (['name', 'namespace', 'uid'] as const).find(
+    (name) => fieldRef?.fieldPath === `metadata.${name}`,
+  );
+  const reference = configMapKeyRef ?? secretKeyRef;
+  if (!reference) return field && metadata[field];
+  const path = `/api/v1/namespaces/${metadata.namespace}/${secretKeyRef ? 'secrets' : 'configmaps'}/${reference.name}`;
+  const value = (await session.request<ConfigMap>({ method: 'GET', path, accept: accept.protobuf })).data?.[
+    reference.key
+  ];
+  return value && secretKeyRef ? fromUtf8(fromBase64(value)) : value;
 }
 
 function sourceText(from: NonNullable<EnvVar['valueFrom']>): string {

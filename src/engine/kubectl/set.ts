@@ -16,7 +16,7 @@ const commonFlags: FlagSpecs = {
   ...writingFlags('kubectl-set'),
   ...fileFlags,
   all: { kind: 'bool' },
-  local: { kind: 'bool', refused: 'later' },
+  local: { kind: 'bool' },
   selector: { kind: 'string', short: 'l' },
 };
 

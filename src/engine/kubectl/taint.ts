@@ -1,4 +1,5 @@
 /** `kubectl taint`. Source: k8s.io/kubectl/pkg/cmd/taint. */
+
 import type { Node, Taint } from '../api/core-v1.ts';
 import { labelValueFaults, qualifiedNameFaults } from '../api/name-faults.ts';
 import type { KubeObject } from '../api/object.ts';
@@ -6,6 +7,7 @@ import { type Info, infosOf } from './builder.ts';
 import { differences, patchObject } from './changes.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { fieldValidation } from './manifests.ts';
 import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { findType } from './resources.ts';
 import type { Session } from './session.ts';
@@ -54,7 +56,13 @@ export async function taint(session: Session): Promise<void> {
     const wanted = { ...info.object, spec: { ...spec, taints } } as KubeObject;
     if (dryRun === 'client') return report(wanted, operation);
     const patch = await differences(session, info, wanted);
-    report(await patchObject(session, info, patch, writeQuery(session, dryRun)), operation);
+    report(
+      await patchObject(session, info, patch, {
+        ...writeQuery(session, dryRun),
+        fieldValidation: fieldValidation(session),
+      }),
+      operation,
+    );
   });
 }
 

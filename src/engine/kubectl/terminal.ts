@@ -50,8 +50,8 @@ export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
-  /** The step of the book that says more about what this kubectl can't do. */
-  readonly step?: number;
+  /** stdout and stderr as a `terminal` shows them, if that isn't stdout followed by stderr. */
+  readonly screen?: string;
   /** The text of each file that the command has written, by name. */
   readonly files?: Readonly<Record<string, string>>;
   /** Variables that a shell line has set. */

@@ -30,7 +30,8 @@ function patchOf(original: Json, modified: Json, current: Json, schema: PatchSch
     if (isMap(wanted) && isMap(now)) {
       const before = original[key];
       const nested = patchOf(isMap(before) ? before : {}, wanted, now, schema.below(key));
-      if (Object.keys(nested).length > 0) patch[key] = nested;
+      const retained = withRetainKeys(key, nested, wanted, now, schema);
+      if (Object.keys(retained).length > 0) patch[key] = retained;
     } else if (Array.isArray(wanted) && Array.isArray(now)) {
       const before = original[key];
       patchList(patch, key, Array.isArray(before) ? before : [], wanted, now, schema);
@@ -39,6 +40,17 @@ function patchOf(original: Json, modified: Json, current: Json, schema: PatchSch
     }
   }
   return Object.fromEntries(Object.entries(patch).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** These are unions. A patch names the fields to keep, so that the server drops those of the other variant. */
+const unions = ['strategy', 'volumes', 'resourceClaims'];
+
+function withRetainKeys(key: string, patch: Json, modified: Json, current: Json, schema: PatchSchema): Json {
+  const kept = Object.keys(modified).filter((name) => modified[name] !== null);
+  const matters = Object.keys(patch).length > 0 || Object.keys(current).some((name) => !(name in modified));
+  return unions.includes(key) && schema.isTyped && kept.length > 0 && matters
+    ? { $retainKeys: kept.sort(), ...patch }
+    : patch;
 }
 
 function patchList(
@@ -69,7 +81,8 @@ function patchList(
   const changes = wanted.flatMap((item) => {
     const now = named(current, item[mergeKey]);
     if (!now) return [item];
-    const change = patchOf(named(original, item[mergeKey]) ?? {}, item, now, schema.below(key));
+    const nested = patchOf(named(original, item[mergeKey]) ?? {}, item, now, schema.below(key));
+    const change = withRetainKeys(key, nested, item, now, schema);
     if (Object.keys(change).length === 0) return [];
     const whole = { ...change, [mergeKey]: item[mergeKey] };
     return [Object.fromEntries(Object.entries(whole).sort(([a], [b]) => (a < b ? -1 : 1)))];
@@ -77,9 +90,10 @@ function patchList(
   const gone = (original as readonly Json[])
     .filter((item) => !named(wanted, item[mergeKey]))
     .map((item) => ({ $patch: 'delete', [mergeKey]: item[mergeKey] }));
-  if (changes.length + gone.length === 0) return;
+  const order = (items: readonly unknown[]): unknown[] => items.map((item) => (item as Json)[mergeKey]);
+  if (changes.length + gone.length === 0 && deepEqual(order(wanted), order(current))) return;
   patch[`$setElementOrder/${key}`] = wanted.map((item) => ({
     [mergeKey]: item[mergeKey],
   }));
-  patch[key] = [...changes, ...gone];
+  if (changes.length + gone.length > 0) patch[key] = [...changes, ...gone];
 }

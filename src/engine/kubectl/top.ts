@@ -11,7 +11,7 @@ import { alignColumns } from './table.ts';
 const commonFlags: FlagSpecs = {
   'no-headers': { kind: 'bool' },
   selector: { kind: 'string', short: 'l' },
-  'show-swap': { kind: 'bool', refused: 'later' },
+  'show-swap': { kind: 'bool' },
   'sort-by': { kind: 'string' },
   'use-protocol-buffers': { kind: 'bool', initial: 'true' },
 };
@@ -126,6 +126,11 @@ export async function topPod(session: Session): Promise<void> {
         [...blank, cpuText(all), memoryText(all)],
       ]
     : [];
+  // No node here has swap.
+  if (flags.on('show-swap')) {
+    header.push('SWAP(bytes)');
+    for (const row of [...rows, ...sum]) row.push(row === sum[0] ? '________' : '0Mi');
+  }
   session.stdout += lines(session, header, [...rows, ...sum]);
 }
 
@@ -156,7 +161,19 @@ export async function topNode(session: Session): Promise<void> {
       share(quantityMillis(usage.cpu ?? '0'), quantityMillis(has['cpu'] ?? '0')),
       memoryText(usage),
       share(quantityValue(usage.memory ?? '0'), quantityValue(has['memory'] ?? '0')),
+      ...(session.flags.on('show-swap') ? ['<unknown>', '<unknown>'] : []),
     ];
   });
-  session.stdout += lines(session, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], rows);
+  session.stdout += lines(
+    session,
+    [
+      'NAME',
+      'CPU(cores)',
+      'CPU(%)',
+      'MEMORY(bytes)',
+      'MEMORY(%)',
+      ...(session.flags.on('show-swap') ? ['SWAP(bytes)', 'SWAP(%)'] : []),
+    ],
+    rows,
+  );
 }

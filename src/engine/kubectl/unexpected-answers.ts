@@ -2,15 +2,22 @@
  * Answers with warnings, and those that say too little: from a server that has too much to do, or from something in front of the API server.
  * Source: k8s.io/apimachinery/pkg/api/errors, `NewGenericServerResponse`; k8s.io/client-go/rest/with_retry.go.
  */
+
 import type { ApiRequest, ApiResponse } from '../api/client.ts';
-import { StatusError } from '../api/status.ts';
+import { type ApiStatus, StatusError } from '../api/status.ts';
+import { TransportError } from '../api/transport-error.ts';
 import { type Micros, seconds } from '../sim/time.ts';
 import { CommandError } from './errors.ts';
+import { quote } from './flags.ts';
+import { PrintedError } from './printed-error.ts';
+import { parseServer, requestTarget } from './rest/request-text.ts';
+import type { KubectlRequest, Session } from './session.ts';
 
 /** Nothing listens at the server's address. */
-export const refused = (server: string): CommandError =>
-  new CommandError(
+export const refused = (server: string, message?: string): CommandError =>
+  new PrintedError(
     `The connection to the server ${server.replace(/^[a-z]+:\/\//, '')} was refused - did you specify the right host or port?`,
+    message,
   );
 
 const RETRIES_MAX = 10;
@@ -31,29 +38,81 @@ const texts: Readonly<Record<number, readonly [reason: string, message: string]>
   ],
 };
 
-/** How long to wait before the request is sent again. Throws a StatusError if that's no use. */
-export function waitAfter(
-  { method, path }: ApiRequest,
-  { status, headers, body }: ApiResponse,
+/** How long to wait before the request is sent again, or undefined if that's no use. */
+export function retryAfter(
+  { method }: ApiRequest,
+  outcome: ApiResponse | Error,
   attempt: number,
-): Micros {
+): Micros | undefined {
+  if (attempt >= RETRIES_MAX) return undefined;
+  // A write may have arrived, so only reads are repeated.
+  if (outcome instanceof Error)
+    return method === 'GET' &&
+      outcome instanceof TransportError &&
+      /EOF$|connection reset/.test(outcome.message)
+      ? seconds(1)
+      : undefined;
+  const { status, headers } = outcome;
   const wait = Number(headers['retry-after'] ?? Number.NaN);
-  if ((status === 429 || status >= 500) && wait >= 0 && attempt < RETRIES_MAX) return seconds(wait);
-  const [reason, message] = texts[status] ?? [
-    status >= 500 ? 'InternalError' : '',
-    status >= 500
-      ? `an error on the server (${JSON.stringify(String(body ?? 'unknown').trim())}) has prevented the request from succeeding`
-      : `the server responded with the status code ${status} but did not return more information`,
-  ];
-  const [, group = '', resource, name] =
-    /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/[^/]+(?=\/))?\/([^/]+)(?:\/([^/]+))?/.exec(path) ?? [];
-  const what = [method.toLowerCase(), group ? `${resource}.${group}` : resource, name].filter(Boolean);
-  throw new StatusError(status, reason, resource ? `${message} (${what.join(' ')})` : message);
+  return (status === 429 || status >= 500) && wait >= 0 ? seconds(wait) : undefined;
 }
 
-/** Of the header's values, such as `299 - "use apps/v1"`. */
-export const warningLines = (header: string | readonly string[] = []): string[] =>
-  [header].flat().map((warning) => {
-    const text = /^\d{3} \S+ "((?:\\.|[^"\\])*)"/.exec(warning)?.[1]?.replace(/\\(.)/g, '$1');
-    return `Warning: ${text ?? warning}\n`;
-  });
+/** Go's `url.Error` for a request without a response. Other errors stay as they are. */
+export function unanswered({ config }: Session, request: ApiRequest, error: Error): Error {
+  if (!(error instanceof TransportError)) return error;
+  const { origin } = parseServer(config.server);
+  const method = request.method[0] + request.method.slice(1).toLowerCase();
+  const message = `${method} ${quote(origin + requestTarget(request))}: ${error.message}`;
+  if (error.message.includes('connection refused')) return refused(origin, message);
+  return new PrintedError(`Unable to connect to the server: ${error.message}`, message);
+}
+
+/** Why a response isn't the object that was asked for. */
+export async function errorOf(request: KubectlRequest, response: ApiResponse): Promise<Error> {
+  const { status, headers, body } = response;
+  const { kind, code = status, reason = '', message = '', details } = (body ?? {}) as Partial<ApiStatus>;
+  if (kind === 'Status' && request.client !== 'discovery')
+    return new StatusError(code, reason, message, details);
+  const [type = ''] = String(headers['content-type'] ?? '').split(';');
+  if (status >= 300)
+    return genericError(
+      request,
+      status,
+      typeof body === 'string' && /^(text\/|$)/.test(type) ? body.trim() : 'unknown',
+    );
+  if (type && type !== 'application/json')
+    return new CommandError(`serializer for ${headers['content-type']} doesn't exist`);
+  const text = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
+  (await import('./json-input.ts')).jsonOrFault(text, "couldn't get version/kind; json parse error: ");
+  return new CommandError(`Object 'Kind' is missing in '${text}'`);
+}
+
+function genericError({ method, path, client }: KubectlRequest, status: number, text: string): StatusError {
+  const known: typeof texts = { ...texts, 403: ['Forbidden', text], 415: ['UnsupportedMediaType', text] };
+  const [reason, message] =
+    known[status] ??
+    (status >= 500
+      ? ['InternalError', `an error on the server (${quote(text)}) has prevented the request from succeeding`]
+      : ['', `the server responded with the status code ${status} but did not return more information`]);
+  const [, group = '', kind = '', name = ''] =
+    /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/[^/]+(?=\/))?\/([^/]+)(?:\/([^/]+))?/.exec(path) ?? [];
+  const what = [method.toLowerCase(), group ? `${kind}.${group}` : kind, name].filter(Boolean);
+  return new StatusError(
+    status,
+    status === 409 && method === 'POST' ? 'AlreadyExists' : reason,
+    kind && client !== 'discovery' ? `${message} (${what.join(' ')})` : message,
+    { kind, name, causes: [{ reason: 'UnexpectedServerResponse', message: text }] },
+  );
+}
+
+/** The header's values look like `299 - "use apps/v1"`. Each warning is printed once. */
+export function printWarnings(session: Session, { headers }: ApiResponse): void {
+  for (const [, code, quoted = ''] of String(headers.warning ?? '').matchAll(
+    /(\d{3}) \S+ "((?:\\.|[^"\\])*)"/g,
+  )) {
+    const text = quoted.replace(/\\(.)/g, '$1');
+    if (code !== '299' || session.warnings.has(text)) continue;
+    session.warnings.add(text);
+    session.stderr += `Warning: ${text}\n`;
+  }
+}

@@ -1,23 +1,63 @@
-/** What kubectl says of a command that it does not have. */
-import { CommandError } from './errors.ts';
-import { quote } from './flags.ts';
-import { isCommand, subcommands } from './help.ts';
-import { notHere } from './not-here.ts';
+/** What kubectl says when a line names no verb. */
 
-export function unknownCommand(name: string, verbs: readonly string[]): CommandError {
-  if (!isCommand(name.replace(/ .*/, '')))
-    return new CommandError(`unknown command ${quote(name)} for "kubectl"${suggestions(name)}`);
-  const { words, step } = notHere(name) ?? {
-    words: `kubectl ${name} doesn't work on this page. You can use ${verbs.join(', ')}.`,
+import { findCommand, verbIndex } from './command-path.ts';
+import { CommandError, ExitError, usageError } from './errors.ts';
+import { quote } from './flags.ts';
+import { globalFlags } from './global-flags.ts';
+import { helpOf, isCommand } from './help.ts';
+import { notHere } from './not-here.ts';
+import { PrintedError } from './printed-error.ts';
+import type { Verb } from './verb.ts';
+
+/** kubectl itself, or a group of commands such as `rollout`. It prints its help. */
+export function group(name: string, rest: readonly string[]): Verb {
+  const word = rest[verbIndex(rest, globalFlags)];
+  const isKnown = word === undefined || word === 'help' || isCommand(word);
+  if (!name && !isKnown) throw unknownCommand(word, rest);
+  return {
+    flags: {},
+    async body(session) {
+      const { command, flags } = session;
+      const lacking = notHere(name || (word ?? ''));
+      if (lacking) throw new CommandError(lacking);
+      if (name && word) throw usageError(command, `unknown command ${quote(flags.args.join(' '))}`);
+      if (name) {
+        session.stderr += helpOf(name.split(' '));
+        throw new ExitError(1);
+      }
+      const topic = word === 'help' ? flags.args.slice(1) : flags.args;
+      const found = findCommand(topic).name;
+      if (topic[0] && !isCommand(topic[0]))
+        session.stderr += `Unknown help topic [${topic.map((each) => `\`${each}\``).join(' ')}]\n${helpOf([]).replace(/^.*?(?=\n\nBasic)/s, '')}`;
+      else session.stdout += helpOf(found ? found.split(' ') : topic);
+    },
   };
-  return new CommandError(words, step);
 }
+
+function unknownCommand(word: string, [first = '']: readonly string[]): CommandError {
+  // kubectl takes an unknown word for a plugin.
+  if (first.startsWith('-'))
+    return new PrintedError(`Error: flags cannot be placed before plugin name: ${first}`);
+  return new CommandError(`unknown command ${quote(word)} for "kubectl"${suggestions(word)}`);
+}
+
+/** What other programs call these commands. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  delete: ['rm', 'remove'],
+  describe: ['inspect'],
+  get: ['list', 'ls'],
+  top: ['stats'],
+};
 
 /** Source: github.com/spf13/cobra, `SuggestionsFor`. */
 function suggestions(typed: string): string {
-  const names = subcommands('').map(({ name }) => name);
+  const names = helpOf([]).match(/(?<=^ {2})[a-z-]+(?= {2})/gm) ?? [];
   const near = names.filter((name) => {
-    return distance(typed.toLowerCase(), name) <= 2 || name.startsWith(typed.toLowerCase());
+    return (
+      distance(typed.toLowerCase(), name) <= 2 ||
+      name.startsWith(typed.toLowerCase()) ||
+      otherNames[name]?.includes(typed)
+    );
   });
   return near.length === 0 ? '' : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join('')}`;
 }

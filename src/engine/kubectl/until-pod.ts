@@ -1,11 +1,13 @@
 /** Waits for a Pod's state. Source: k8s.io/kubectl/pkg/cmd/run/run.go, `waitForPod`. */
+
 import type { Watch } from '../api/client.ts';
 import type { Pod } from '../api/core-v1.ts';
 import { StatusError } from '../api/status.ts';
-import type { Micros } from '../sim/time.ts';
+import { formatDuration, type Micros, seconds } from '../sim/time.ts';
 import { CommandError, ExitError } from './errors.ts';
 import { quote } from './flags.ts';
 import { klog } from './klog.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
 /** Watches the Pod for as long as `--pod-running-timeout` says, or as long as `span`. */
@@ -23,12 +25,15 @@ export async function untilPod(
     fieldSelector: `metadata.name=${name}`,
     resourceVersionMatch: 'NotOlderThan',
     sendInitialEvents: 'true',
+    timeout: formatDuration(seconds(timeout)),
     timeoutSeconds: String(timeout),
   });
   const cancel = sim.after(span, () => watch.events.close());
   try {
     for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
-      if (event.type === 'DELETED') throw new StatusError(404, 'NotFound', 'pods "" not found');
+      if (event.type === 'DELETED') {
+        throw new StatusError(404, 'NotFound', 'pods "" not found');
+      }
       const pod = event.object as unknown as Pod;
       if (event.type !== 'BOOKMARK' && done(pod)) return pod;
     }
@@ -48,7 +53,7 @@ async function watchOf(
   query: Readonly<Record<string, string>>,
 ): Promise<Watch> {
   try {
-    return await session.watch(path, query);
+    return await session.watch(path, query, accept.protobuf);
   } catch (refused) {
     if (!(refused instanceof StatusError)) throw refused;
     const { fieldSelector = '' } = query;
@@ -57,6 +62,7 @@ async function watchOf(
         method: 'GET',
         path,
         query: { fieldSelector, limit: '500', resourceVersion: '0' },
+        accept: accept.protobuf,
       });
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;

@@ -1,9 +1,16 @@
-import type { FlagSpecs } from './flags.ts';
+import type { FlagSpecs, Flags } from './flags.ts';
 import type { Session } from './session.ts';
 
 /** A command of kubectl, such as `get` or `rollout status`. */
 export interface Verb {
   readonly flags: FlagSpecs;
-  /** @param words the command line behind `kubectl`, for what the flags don't say */
-  readonly body: (session: Session, words: readonly string[]) => Promise<void>;
+  readonly body: (session: Session) => Promise<void>;
+}
+
+/** A command line that has been read. */
+export interface Invocation {
+  /** `kubectl rollout status`. */
+  readonly command: string;
+  readonly flags: Flags;
+  readonly body: Verb['body'];
 }

@@ -1,16 +1,9 @@
 /** The verbs but `run`, which most programs do without, and how to load each. */
 import { creatable } from './creatable.ts';
-import { parseFlags } from './flags.ts';
-import { globalFlags } from './global-flags.ts';
 import { run, runFlags } from './run.ts';
 import type { Verb } from './verb.ts';
 
 type Loaders = Readonly<Record<string, () => Promise<Verb>>>;
-
-/** A command below one that works. */
-const lacks = (name: string) => async (): Promise<Verb> => {
-  throw (await import('./unknown-command.ts')).unknownCommand(name, []);
-};
 
 /** By the words of the command, one or two. */
 const loaders: Loaders = {
@@ -19,8 +12,16 @@ const loaders: Loaders = {
     import('./api-resources.ts').then((file) => ({ flags: file.apiResourcesFlags, body: file.apiResources })),
   'api-versions': () => import('./api-resources.ts').then((file) => ({ flags: {}, body: file.apiVersions })),
   apply: () => import('./apply.ts').then((file) => ({ flags: file.applyFlags, body: file.apply })),
-  'apply edit-last-applied': lacks('apply edit-last-applied'),
-  'apply set-last-applied': lacks('apply set-last-applied'),
+  'apply edit-last-applied': () =>
+    import('./set-last-applied.ts').then((file) => ({
+      flags: file.editLastAppliedFlags,
+      body: file.editLastApplied,
+    })),
+  'apply set-last-applied': () =>
+    import('./set-last-applied.ts').then((file) => ({
+      flags: file.setLastAppliedFlags,
+      body: file.setLastApplied,
+    })),
   'apply view-last-applied': () =>
     import('./view-last-applied.ts').then((file) => ({
       flags: file.viewLastAppliedFlags,
@@ -28,6 +29,8 @@ const loaders: Loaders = {
     })),
   attach: () => import('./exec.ts').then((file) => ({ flags: file.attachFlags, body: file.attach })),
   'auth can-i': () => import('./auth.ts').then((file) => ({ flags: file.canIFlags, body: file.canI })),
+  'auth reconcile': () =>
+    import('./reconcile.ts').then((file) => ({ flags: file.reconcileFlags, body: file.reconcile })),
   'auth whoami': () => import('./auth.ts').then((file) => ({ flags: file.whoAmIFlags, body: file.whoAmI })),
   autoscale: () =>
     import('./autoscale.ts').then((file) => ({ flags: file.autoscaleFlags, body: file.autoscale })),
@@ -36,7 +39,8 @@ const loaders: Loaders = {
   'certificate deny': () =>
     import('./certificate.ts').then((file) => ({ flags: file.certificateFlags, body: file.deny })),
   'cluster-info': () => import('./cluster-info.ts').then((file) => ({ flags: {}, body: file.clusterInfo })),
-  'cluster-info dump': lacks('cluster-info dump'),
+  'cluster-info dump': () =>
+    import('./cluster-info-dump.ts').then((file) => ({ flags: file.dumpFlags, body: file.dump })),
   'config current-context': () =>
     import('./config.ts').then((file) => ({ flags: file.currentContextFlags, body: file.currentContext })),
   'config get-contexts': () =>
@@ -51,7 +55,11 @@ const loaders: Loaders = {
   'config get-users': () => import('./config.ts').then((file) => ({ flags: {}, body: file.getUsers })),
   'config rename-context': () =>
     import('./config-set.ts').then((file) => ({ flags: {}, body: file.renameContext })),
-  'config set': () => import('./config-set.ts').then((file) => ({ flags: {}, body: file.setProperty })),
+  'config set': () =>
+    import('./config-set.ts').then((file) => ({
+      flags: { 'set-raw-bytes': { kind: 'bool' } },
+      body: file.setProperty,
+    })),
   'config set-cluster': () =>
     import('./config-set.ts').then((file) => ({ flags: file.setClusterFlags, body: file.setCluster })),
   'config set-context': () =>
@@ -62,11 +70,11 @@ const loaders: Loaders = {
       body: file.setCredentials,
     })),
   'config unset': () => import('./config-set.ts').then((file) => ({ flags: {}, body: file.unsetProperty })),
-  'config use': () => import('./config-set.ts').then((file) => ({ flags: {}, body: file.useContext })),
   'config use-context': () =>
     import('./config-set.ts').then((file) => ({ flags: {}, body: file.useContext })),
   'config view': () => import('./config.ts').then((file) => ({ flags: file.viewFlags, body: file.view })),
   cordon: () => import('./cordon.ts').then((file) => ({ flags: file.cordonFlags, body: file.cordon })),
+  cp: () => import('./cp.ts').then((file) => ({ flags: file.cpFlags, body: file.cp })),
   create: () => import('./create.ts').then((file) => ({ flags: file.createFlags, body: file.create })),
   ...Object.fromEntries(
     Array.from(creatable, ([words, kind]) => [
@@ -89,9 +97,17 @@ const loaders: Loaders = {
   explain: () => import('./explain.ts').then((file) => ({ flags: file.explainFlags, body: file.explain })),
   expose: () => import('./expose.ts').then((file) => ({ flags: file.exposeFlags, body: file.expose })),
   get: () => import('./get.ts').then((file) => ({ flags: file.getFlags, body: file.get })),
+  'kuberc set': () =>
+    import('./kuberc-set.ts').then((file) => ({ flags: file.kubercSetFlags, body: file.kubercSet })),
+  'kuberc view': () =>
+    import('./kuberc-set.ts').then((file) => ({ flags: file.kubercViewFlags, body: file.kubercView })),
+  kustomize: () =>
+    import('./kustomize/build.ts').then((file) => ({ flags: file.kustomizeFlags, body: file.kustomize })),
   label: () => import('./label.ts').then((file) => ({ flags: file.labelFlags, body: file.label })),
   logs: () => import('./logs.ts').then((file) => ({ flags: file.logsFlags, body: file.logs })),
   patch: () => import('./patch.ts').then((file) => ({ flags: file.patchFlags, body: file.patch })),
+  'port-forward': () =>
+    import('./port-forward.ts').then((file) => ({ flags: file.portForwardFlags, body: file.portForward })),
   proxy: () => import('./proxy.ts').then((file) => ({ flags: file.proxyFlags, body: file.proxy })),
   replace: () => import('./replace.ts').then((file) => ({ flags: file.replaceFlags, body: file.replace })),
   'rollout history': () =>
@@ -112,8 +128,6 @@ const loaders: Loaders = {
   'set image': () => import('./set.ts').then((file) => ({ flags: file.setImageFlags, body: file.setImage })),
   'set resources': () =>
     import('./set.ts').then((file) => ({ flags: file.setResourcesFlags, body: file.setResources })),
-  'set sa': () =>
-    import('./set.ts').then((file) => ({ flags: file.setServiceAccountFlags, body: file.setServiceAccount })),
   'set selector': () =>
     import('./set.ts').then((file) => ({ flags: file.setSelectorFlags, body: file.setSelector })),
   'set serviceaccount': () =>
@@ -121,18 +135,8 @@ const loaders: Loaders = {
   'set subject': () =>
     import('./set.ts').then((file) => ({ flags: file.setSubjectFlags, body: file.setSubject })),
   taint: () => import('./taint.ts').then((file) => ({ flags: file.taintFlags, body: file.taint })),
-  ...Object.fromEntries(
-    ['node', 'nodes', 'no'].map((word) => [
-      `top ${word}`,
-      () => import('./top.ts').then((file) => ({ flags: file.topNodeFlags, body: file.topNode })),
-    ]),
-  ),
-  ...Object.fromEntries(
-    ['pod', 'pods', 'po'].map((word) => [
-      `top ${word}`,
-      () => import('./top.ts').then((file) => ({ flags: file.topPodFlags, body: file.topPod })),
-    ]),
-  ),
+  'top node': () => import('./top.ts').then((file) => ({ flags: file.topNodeFlags, body: file.topNode })),
+  'top pod': () => import('./top.ts').then((file) => ({ flags: file.topPodFlags, body: file.topPod })),
   uncordon: () => import('./cordon.ts').then((file) => ({ flags: file.cordonFlags, body: file.uncordon })),
   version: () => import('./version.ts').then((file) => ({ flags: file.versionFlags, body: file.version })),
   wait: () => import('./wait.ts').then((file) => ({ flags: file.waitFlags, body: file.wait })),
@@ -145,26 +149,9 @@ export const verbNames: readonly string[] = [
 
 export const hasVerb = (name: string): boolean => Object.hasOwn(loaders, name);
 
-/** Of a verb that `verbAt` has found. */
+/** Of a name that `hasVerb` knows. */
 export const loadVerb = (name: string): Promise<Verb> => (loaders[name] as () => Promise<Verb>)();
 
-/**
- * The verb whose first word stands at `at` (`auth can-i` has two), or help, which is asked for in many ways: `kubectl`,
- * `kubectl --help`, `kubectl help`, `kubectl help run`, `kubectl options`. Throws a CommandError for any other word.
- */
-export async function verbAt(words: readonly string[], at: number): Promise<string | { help: string }> {
-  const first = words[at] ?? '';
-  const whole = `${first} ${words[at + 1] ?? ''}`;
-  for (const name of [`${whole} ${words[at + 2] ?? ''}`, whole, first]) if (hasVerb(name)) return name;
-  const { helpOf, isCommand, subcommands } = await import('./help.ts');
-  const asked = first === 'help' ? words.slice(at + 1) : words.slice(Math.max(0, at));
-  const asks = first === 'help' || words.includes('--help') || words.includes('-h');
-  if (at < 0 && words.every((word) => word === '-h' || word === '--help')) return { help: helpOf([]) };
-  if (at < 0) parseFlags(words, globalFlags, 'kubectl');
-  const isGroup = subcommands(first).length > 0 && words.length === at + 1;
-  if (isCommand(first) ? asks || first === 'options' || isGroup : first === 'help')
-    return { help: helpOf(asked) };
-  const { unknownCommand } = await import('./unknown-command.ts');
-  const below = Object.keys(loaders).filter((name) => name.startsWith(`${first} `));
-  throw below.length > 0 ? unknownCommand(whole.trim(), below) : unknownCommand(first, verbNames);
-}
+/** Whether the words name a verb, or a group of verbs such as `rollout`. */
+export const leadsToVerb = (words: string): boolean =>
+  Object.keys(loaders).some((name) => `${name} `.startsWith(`${words} `));

@@ -11,17 +11,17 @@ import {
   fileFlags,
   inFiles,
   infoOf,
+  MISSING,
   namesFiles,
   namespaceOf,
   readTarget,
   selectionFlags,
 } from './builder.ts';
 import { targetsOf } from './discovery.ts';
-import { aggregate, CommandError, usageError } from './errors.ts';
-import type { FlagSpecs } from './flags.ts';
-import { outputFlags } from './global-flags.ts';
+import { aggregate, CommandError } from './errors.ts';
+import { type FlagSpecs, quote } from './flags.ts';
 import { JsonPath, relaxed, splitOutsideQuotes } from './jsonpath.ts';
-import { printerFor } from './output.ts';
+import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import type { Session } from './session.ts';
@@ -31,8 +31,8 @@ export const waitFlags: FlagSpecs = {
   ...outputFlags,
   ...fileFlags,
   ...selectionFlags,
-  for: { kind: 'string' },
-  local: { kind: 'bool', refused: 'later' },
+  for: { kind: 'strings' },
+  local: { kind: 'bool' },
   timeout: { kind: 'duration', initial: '30s' },
 };
 
@@ -51,29 +51,32 @@ export interface Subject {
 type Condition = (object: KubeObject) => boolean;
 
 export async function wait(session: Session): Promise<void> {
-  const { flags, command } = session;
-  if (flags.args.length === 0 && !namesFiles(session))
-    throw usageError(command, 'you must provide one or more resources');
-  const condition = conditionOf(flags.get('for'), flags.changed('for'));
+  const { flags } = session;
+  if (flags.args.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
+  const conditions = flags.all('for').map(conditionOf);
+  if (conditions.length === 0) throw new CommandError('unrecognized condition: []');
+  const deletes = conditions.includes('delete');
   const printer = await printerFor(session, { sorted: true });
   const errors: Error[] = [];
   const targets = namesFiles(session)
     ? await inFiles(session, flags.args, errors)
     : await targetsOf(session, flags.args);
   const deadline = deadlineAfter(session, flags.micros('timeout'));
-  if (condition === 'create') await untilCreated(session, targets, deadline);
+  if (conditions.includes('create')) await untilCreated(session, targets, deadline);
   let visited = 0;
-  for (const { object, type } of await visit(session, targets, errors, condition === 'delete')) {
+  for await (const { object, type } of visit(session, targets, errors, deletes)) {
     visited++;
     try {
       const { uid } = object.metadata;
       const { name, namespace } = infoOf(type, object);
       const subject = { type, name, namespace, ...(uid && { uid }) };
       let met = object;
-      if (condition === 'delete') await untilGone(session, subject, deadline);
-      else if (condition !== 'create') met = await untilMet(session, subject, condition, deadline);
-      const printable = met as unknown as Printable;
-      session.stdout += printer ? printer(printable) : `${nameOf(printable)} condition met\n`;
+      for (const condition of conditions) {
+        if (condition === 'delete') await untilGone(session, subject, deadline);
+        else if (condition !== 'create') met = await untilMet(session, subject, condition, deadline);
+        const printable = met as unknown as Printable;
+        session.stdout += printer ? printer(printable) : `${nameOf(printable)} condition met\n`;
+      }
     } catch (error) {
       if (!(error instanceof CommandError || error instanceof StatusError)) throw error;
       errors.push(error);
@@ -81,7 +84,7 @@ export async function wait(session: Session): Promise<void> {
   }
   const failure = aggregate(errors);
   if (failure) throw failure;
-  if (visited === 0 && condition !== 'delete') throw new CommandError('no matching resources found');
+  if (visited === 0 && !deletes) throw new CommandError('no matching resources found');
 }
 
 /** Undefined for a time-out of zero, which means "look once". */
@@ -89,21 +92,24 @@ export const deadlineAfter = (session: Session, timeout: Micros): Patience | und
   timeout === 0 ? undefined : patienceUntil(session, timeout);
 
 /** The objects that the words name, read once. */
-async function visit(session: Session, targets: readonly Target[], errors: Error[], ignoreNotFound: boolean) {
-  const found: { type: ResourceType; object: KubeObject }[] = [];
+async function* visit(
+  session: Session,
+  targets: readonly Target[],
+  errors: Error[],
+  ignoreNotFound: boolean,
+) {
   for (const target of targets) {
     try {
       for (const object of await readTarget(session, target, namespaceOf(target)))
-        found.push({ type: target.type, object });
+        yield { type: target.type, object };
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       if (!(ignoreNotFound && error.status.code === 404)) errors.push(error);
     }
   }
-  return found;
 }
 
-function conditionOf(text: string, given: boolean): Condition | 'delete' | 'create' {
+function conditionOf(text: string): Condition | 'delete' | 'create' {
   const lower = text.toLowerCase();
   if (lower === 'delete' || lower === 'create') return lower;
   if (text.startsWith('condition=')) {
@@ -111,7 +117,7 @@ function conditionOf(text: string, given: boolean): Condition | 'delete' | 'crea
     return (object) => conditionStatus(object, type)?.toLowerCase() === status.toLowerCase();
   }
   if (text.startsWith('jsonpath=')) return jsonPathCondition(text.slice('jsonpath='.length));
-  throw new CommandError(`unrecognized condition: ${given ? `"${text}"` : '[]'}`);
+  throw new CommandError(`unrecognized condition: ${quote(text)}`);
 }
 
 /** The status of a condition that is not older than the object's spec. */
@@ -154,7 +160,7 @@ function jsonPathCondition(input: string): Condition {
     if (typeof value === 'object' && value !== null) {
       throw new CommandError('jsonpath leads to a nested object or list which is not supported');
     }
-    return goText(value).trim() === expected.trim();
+    return goText(value).trim() === expected.trim().replace(/^['"]+|['"]+$/g, '');
   };
 }
 
@@ -173,8 +179,9 @@ async function untilCreated(
   const { sim } = session.environment;
   for (;;) {
     try {
-      for (const target of targets) await readTarget(session, target, namespaceOf(target));
-      return;
+      let count = 0;
+      for (const target of targets) count += (await readTarget(session, target, namespaceOf(target))).length;
+      if (count > 0) return;
     } catch (error) {
       if (!(error instanceof StatusError) || error.status.code !== 404) throw error;
     }

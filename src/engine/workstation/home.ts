@@ -6,7 +6,6 @@ import {
   directory,
   type FileNode,
   file,
-  find,
   makeDirectories,
   place,
 } from '../linux/files.ts';
@@ -37,16 +36,20 @@ export function machineWith(programs: readonly string[], files: Files): Director
 
 export function writeFiles(root: Directory, files: Files): void {
   for (const [name, text] of Object.entries(files))
-    place(root, absolutePath(name.replace(/^~/, HOME), WORK), file(text));
+    place(
+      root,
+      absolutePath(name.replace(/^~/, HOME), WORK),
+      file(text, text.startsWith('#!') ? 0o755 : 0o644),
+    );
 }
 
-/** `pod.yaml`, `~/.kube/config`: all files of the home directory. */
+/** `pod.yaml`, `~/.kube/config`: all files but the machine's own. */
 export function filesAtHome(root: Directory): Record<string, string> {
   const found: Record<string, string> = {};
   const visit = (node: FileNode, path: string): void => {
     if (node.kind === 'file') found[path.replace(`${WORK}/`, '').replace(HOME, '~')] = node.text;
     if (node.kind === 'directory') for (const [name, entry] of node.entries) visit(entry, `${path}/${name}`);
   };
-  visit(find(root, HOME).node, HOME);
+  for (const [name, node] of root.entries) if (name !== 'bin') visit(node, `/${name}`);
   return found;
 }

@@ -1,26 +1,32 @@
 /** kubectl as a program of a shell: it reads what is piped into it, and writes for the next one. */
+
 import { kubectl } from '../kubectl/kubectl.ts';
 import type { KubectlEnvironment } from '../kubectl/session.ts';
+import { shellQuoted } from '../kubectl/shell-words.ts';
 import type { CommandProgress, Terminal } from '../kubectl/terminal.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { SIGINT } from '../linux/signals.ts';
 import { filesAtHome, writeFiles } from './home.ts';
 
 /** `-f -`, `--from-file=-`, and what makes `exec` and `run` read. */
-const readsInput = /^(-f=?|--\S+=)?-$|^-[a-z]*i[a-z]*$|^--stdin/;
+const readsInput = /^(-f=?|--\S+=)?-$|^-[a-z]*i[a-z]*$|^--(stdin|interactive)/;
 
-/** @param isTyped whether it reads what a person types, and not a pipe or a file */
+/**
+ * @param isTyped whether it reads what a person types, and not a pipe or a file
+ * @param onStream called when it turns out to run until it's stopped, as `get -w` does
+ */
 export async function runKubectl(
   process: LinuxProcess,
   args: readonly string[],
   environment: Omit<KubectlEnvironment, 'terminal' | 'interruptAfter'>,
   isTyped: boolean,
   outer: Terminal | undefined,
+  onStream: () => void,
 ): Promise<number> {
   const { input, output, errors, wait, group } = process;
   let stdin = '';
-  if (args.some((word) => readsInput.test(word)))
-    for (let text = await input.read(wait); text; text = await input.read(wait)) stdin += text;
+  const reads = args.some((word) => readsInput.test(word));
+  if (reads) for (let text = await input.read(wait); text; text = await input.read(wait)) stdin += text;
   let stopped = false;
   process.handlers.set(SIGINT, () => {
     stopped = true;
@@ -32,6 +38,7 @@ export async function runKubectl(
   const pace: Terminal['pace'] = async (progress: CommandProgress) => {
     if (progress.opens && outer) return outer.pace(progress);
     const { stdout, stderr } = progress;
+    if (progress.streams && !reads) onStream();
     shown.stdout += stdout.length;
     shown.stderr += stderr.length;
     if (stdout) await output.write(stdout, wait);
@@ -44,19 +51,20 @@ export async function runKubectl(
     }
     return stopped ? 'interrupt' : 'go on';
   };
-  const { stdout, stderr, exitCode, files } = await kubectl(['kubectl', ...args.map(quoted)].join(' '), {
-    ...environment,
-    env: Object.fromEntries(process.environment),
-    files: filesAtHome(group.files.root),
-    ...(!isTyped && { stdin }),
-    terminal: { pace, edits: outer?.edits ?? false, types: outer?.types ?? false },
-  });
+  const { stdout, stderr, exitCode, files, screen } = await kubectl(
+    ['kubectl', ...args.map(shellQuoted)].join(' '),
+    {
+      ...environment,
+      env: Object.fromEntries(process.environment),
+      files: filesAtHome(group.files.root),
+      ...(!isTyped && { stdin }),
+      terminal: { pace, edits: outer?.edits ?? false, types: outer?.types ?? false },
+    },
+  );
   if (files) writeFiles(group.files.root, files);
-  await errors.write(stderr.slice(shown.stderr), wait);
+  const complain = () => errors.write(stderr.slice(shown.stderr), wait);
+  if (screen) await complain();
   await process.print(stdout.slice(shown.stdout));
+  if (!screen) await complain();
   return exitCode;
 }
-
-/** A word as kubectl reads it off a line. */
-const quoted = (word: string): string =>
-  /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;

@@ -1,6 +1,11 @@
 /** The network of the machine in front of the cluster: its own ports, and what the nodes let in from outside. */
 import { localPorts } from '../kubectl/local-ports.ts';
-import { type ClusterNetwork, ConnectionError, type NetworkNamespace } from '../linux/network.ts';
+import {
+  type ClusterNetwork,
+  ConnectionError,
+  type HttpRequest,
+  type NetworkNamespace,
+} from '../linux/network.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { seconds } from '../sim/time.ts';
 
@@ -16,14 +21,17 @@ export function workstationNetwork(sim: Simulation): NetworkNamespace {
   const isOwn = (address: string): boolean => address === ADDRESS || address.startsWith('127.');
   return {
     address: ADDRESS,
-    ports,
+    ports: new Map(),
     resolve: async (name) => {
       if (name === 'localhost') return { name, addresses: ['127.0.0.1'] };
       return /^\d+(\.\d+){3}$/.test(name) ? { name, addresses: [name] } : undefined;
     },
     connect: async (address, port, wait) => {
-      const own = isOwn(address) ? ports.get(port) : undefined;
-      if (own) return own;
+      const own = isOwn(address) ? await ports.get(port)?.() : undefined;
+      const http = own?.http;
+      // At the other end of a port-forward, a connection comes from the Pod itself.
+      const fromHere = (request: HttpRequest): HttpRequest => ({ ...request, client: '127.0.0.1' });
+      if (own) return { ...own, ...(http && { http: (request) => http(fromHere(request)) }) };
       const network = await clusterNetworkOf(sim);
       if (isOwn(address)) throw new ConnectionError('refused');
       // The addresses of Pods and Services only mean something in the cluster.

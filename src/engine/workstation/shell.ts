@@ -2,8 +2,10 @@
  * Runs a command line that only a shell can: `kubectl get pods | grep web`, `>`, `&&`, `$NAME`. It runs on the machine
  * in front of the cluster, where kubectl is one of the programs and the others are those of the containers.
  */
+
 import { pace } from '../kubectl/pacing.ts';
-import type { KubectlEnvironment } from '../kubectl/session.ts';
+import { withScreen } from '../kubectl/screen.ts';
+import type { KubectlEnvironment, Session } from '../kubectl/session.ts';
 import { PATIENCE_MICROS } from '../kubectl/still-waiting.ts';
 import type { CommandResult } from '../kubectl/terminal.ts';
 import { verbNames } from '../kubectl/verbs.ts';
@@ -13,6 +15,7 @@ import { SIGINT } from '../linux/signals.ts';
 import { Collected, TextInput } from '../linux/streams.ts';
 import { execute } from '../userland/execute.ts';
 import { Shell } from '../userland/shell/shell.ts';
+import { diff } from './diff.ts';
 import { filesAtHome, HOME, machineWith, WORK } from './home.ts';
 import { jq } from './jq.ts';
 import { runKubectl } from './kubectl-process.ts';
@@ -20,14 +23,29 @@ import { minikube } from './minikube.ts';
 import { workstationNetwork } from './network.ts';
 
 const programs =
-  'awk base64 basename cat cp curl cut date dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printf pwd rev rm sed seq sh sleep sort stat tac tail tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
+  'awk base64 basename cat chmod cp curl cut date diff dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printf pwd rev rm sed seq sh sleep sort stat tac tail tar tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
     ' ',
   );
+
+/** The word `kubectl` can be left out. Where a program has the same name as a verb, the arguments decide. */
+function isVerb([name = '', ...args]: readonly string[]): boolean {
+  if (name === 'cp') return args.some((word) => word.includes(':'));
+  if (name === 'diff') return args.some((word) => /^(-[fk]|--)/.test(word));
+  return verbNames.includes(name);
+}
 
 export async function runInShell(line: string, environment: KubectlEnvironment): Promise<CommandResult> {
   const { sim, files = {}, env = {}, stdin = '', terminal, interruptAfter, ...others } = environment;
   const root = machineWith(programs, files);
-  const [output, errors] = [new Collected(), new Collected()];
+  const output = new Collected();
+  const turns: Session['turns'] = [];
+  const errors = {
+    text: '',
+    write(text: string): void {
+      this.text += text;
+      turns.push([output.text.length, this.text.length]);
+    },
+  };
   // Signals don't end the first process of a machine.
   const pids = new PidNamespace();
   pids.skip(1);
@@ -41,17 +59,20 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     execute: (process) => {
       const { name, argv } = process;
       const words = ['kubectl', 'k'].includes(name) ? argv.slice(1) : argv;
-      const isKubectl = words !== argv || (verbNames.includes(name) && !programs.includes(name));
+      const isKubectl = words !== argv || isVerb(argv);
       const hasTerminal = terminal !== undefined && environment.stdin === undefined;
       const runs = (args: readonly string[]): Promise<number> => {
         const isTyped = hasTerminal && process.input === shell.input;
         const env = Object.fromEntries(process.environment);
         const inner = { sim, ...others, files: filesAtHome(root), env };
         const editing = { ...inner, shell: (script: string) => runInShell(script, inner) };
-        return runKubectl(process, args, editing, isTyped, terminal);
+        return runKubectl(process, args, editing, isTyped, terminal, () => {
+          paced.streams = true;
+        });
       };
       if (isKubectl) return runs(words);
       if (name === 'minikube') return minikube(process, runs);
+      if (name === 'diff') return diff(process);
       return name === 'jq' ? jq(process) : execute(process);
     },
     memoryLimit: undefined,
@@ -90,23 +111,25 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
         });
   const runner = new Shell(shell, 'sh');
   const exitCode = await shell.run(async () => {
-    const status = await runner.runScript(
-      verbNames.includes(line.split(/\s/)[0] ?? '') ? `kubectl ${line}` : line,
-    );
+    const status = await runner.runScript(isVerb(line.split(/\s/)) ? `kubectl ${line}` : line);
     // What's in the background has started when a person types the next line.
     if (runner.jobs.some((job) => job.status === undefined)) await shell.sleep('1s');
     return status;
   });
   over();
   const written = Object.entries(filesAtHome(root)).filter(([name, text]) => files[name] !== text);
+  // To kubectl, an empty variable is the same as one that `unset` has removed.
+  for (const name of Object.keys(env))
+    if (!environmentVariables.has(name)) environmentVariables.set(name, '');
   const set = [...environmentVariables, ...runner.variables].filter(
     ([name, value]) => value !== env[name] && !['HOME', 'PATH'].includes(name),
   );
-  return {
+  const result = {
     stdout: output.text,
     stderr: errors.text + (late ? 'The line was still running after 10 minutes, so it was stopped.\n' : ''),
     exitCode,
     ...(written.length > 0 && { files: Object.fromEntries(written) }),
     ...(set.length > 0 && { env: Object.fromEntries(set) }),
   };
+  return terminal ? withScreen(result, turns) : result;
 }

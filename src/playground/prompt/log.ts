@@ -68,15 +68,13 @@ export class Answer {
     this.#scroll();
   }
 
-  finish({ stdout, stderr, exitCode, step }: CommandResult, interrupted: boolean): void {
-    const whole = `${stdout}${stderr}`.trimEnd();
+  finish({ stdout, stderr, exitCode, screen }: CommandResult, interrupted: boolean): void {
+    const whole = (screen ?? stdout + stderr).trimEnd();
     const text =
       whole ||
       (exitCode === exitCodes.ok || interrupted ? '(no output)' : `(no output, exit code ${exitCode})`);
     this.#show(interrupted ? `${whole}\n^C`.trimStart() : text);
     this.element.dataset['exitCode'] = String(interrupted ? exitCodes.ok : exitCode);
-    const link = step !== undefined && linkToStep(step);
-    if (link) (this.element.lastElementChild ?? this.element).append(' ', link);
     this.#scroll();
   }
 
@@ -98,16 +96,6 @@ export class Answer {
   #scroll(): void {
     this.#log.scrollTop = this.#log.scrollHeight;
   }
-}
-
-/** The bar of the page has a link to each step. */
-function linkToStep(step: number): HTMLAnchorElement | undefined {
-  const known = document.querySelector<HTMLAnchorElement>(`a[data-to-step="${step}"]`);
-  if (!known) return undefined;
-  const link = document.createElement('a');
-  link.href = known.href;
-  link.textContent = `Step ${step}: ${known.title} →`;
-  return link;
 }
 
 function entry(kind: string, text: string): HTMLElement {

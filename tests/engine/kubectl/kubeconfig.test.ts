@@ -50,7 +50,9 @@ test('of two entries with one name the first is taken, and nothing is added to i
       cluster,
     );
   expect(await whoami('b:a')).toBe('jane');
-  expect(await whoami('a:b')).toContain('User "system:anonymous"');
+  expect(await said('get pods', { ...options, env: { KUBECONFIG: 'a:b' } }, cluster)).toContain(
+    'User "system:anonymous"',
+  );
 });
 
 test.each([
@@ -75,8 +77,8 @@ test('in a Pod the token of its ServiceAccount takes the place of a kubeconfig',
   expect(await said('get pods', options, cluster)).toContain(
     'User "system:serviceaccount:default:default" cannot list resource "pods"',
   );
-  expect(await said('get pods', { ...options, env: {} }, cluster)).toBe(
-    'The connection to the server localhost:8080 was refused - did you specify the right host or port?\n',
+  expect(await said('get pods', { ...options, env: {} }, cluster)).toMatch(
+    /^(E.* memcache.go.*\n){5}The connection to the server localhost:8080 was refused - did you specify the right host or port\?\n$/,
   );
 });
 
@@ -117,11 +119,48 @@ test.each([
   ['kind: Pod', 'no kind "Pod" is registered for version "v1"'],
 ])('%j is refused in the words of clientcmd', async (kc, why) => {
   expect(await said('get pods --kubeconfig kc', { files: { kc } })).toContain(
-    `error: error loading config file "/home/user/work/kc": ${why}`,
+    `error: error loading config file "kc": ${why}`,
   );
 });
 
 test('a kubeconfig may come from Windows', async () => {
   const kc = `\ufeff${'contexts:\n- name: dev\n  context: {namespace: web}\ncurrent-context: dev\n'.replaceAll('\n', '\r\n')}`;
   expect(await said('config get-contexts -o name --kubeconfig kc', { files: { kc } })).toBe('dev\n');
+});
+
+test('a v1beta1 plugin needs no interactiveMode, and gets its arguments and variables', async () => {
+  const cluster = new Cluster();
+  const token = (await said('create token default', {}, cluster)).trim();
+  const apiVersion = 'client.authentication.k8s.io/v1beta1';
+  const files = {
+    kc: fileOf({
+      exec: { apiVersion, command: './login', args: [apiVersion], env: [{ name: 'TOKEN', value: token }] },
+    }),
+    login: `#!/bin/sh\nprintf '{"apiVersion":"%s","kind":"ExecCredential","status":{"token":"%s"}}' $1 $TOKEN`,
+  };
+  expect(await said('auth whoami --kubeconfig kc', { files }, cluster)).toContain(
+    'system:serviceaccount:default:default',
+  );
+});
+
+test('two clusters with the same name in one file are an error', async () => {
+  const kc = 'clusters: [{name: c, cluster: {server: a}}, {name: c, cluster: {server: b}}]';
+  expect(await said('config view --kubeconfig kc', { files: { kc } })).toBe(
+    'error: error loading config file "kc": error converting *[]NamedCluster into *map[string]*api.Cluster: duplicate name "c" in list: [{c {a  false  []  false []}} {c {b  false  []  false []}}]\n',
+  );
+});
+
+test('a change is only written to the file that has the entry', async () => {
+  const files = { a: fileOf({ token: 'a' }), b: fileOf({ token: 'b' }) };
+  const result = await new Cluster().kubectl('config set-credentials u --token new', {
+    files,
+    env: { KUBECONFIG: 'a:b' },
+  });
+  expect(result.files).toEqual({ a: expect.stringContaining('token: new') });
+});
+
+test('an empty cache is filled once', async () => {
+  const cluster = new Cluster();
+  expect(await said('get pods --cache-dir /tmp/cache -v=6', {}, cluster)).toContain('/apis?timeout=32s');
+  expect(await said('get pods --cache-dir /tmp/cache -v=6', {}, cluster)).not.toContain('/apis?timeout=32s');
 });

@@ -29,6 +29,7 @@ class FakeServer implements Transport {
     this.requests.push(request);
     await this.sim.sleep('1ms');
     const headers = this.warning ? { warning: this.warning } : {};
+    if (request.path === '/apis') return { status: 200, headers, body: { items: [] } };
     try {
       const answer = this.answers[`${request.method} ${request.path}`];
       if (!answer) throw notFound({ group: '', resource: 'pods' }, request.path.split('/').at(-1) ?? '');
@@ -159,10 +160,7 @@ describe('kubectl run', () => {
       'run nginx --image nginx --dry-run=maybe',
       'error: Invalid dry-run value (maybe). Must be "none", "server", or "client".\n',
     ],
-    [
-      'run nginx --image nginx --context nope',
-      'Error in configuration: context was not found for specified context: nope\n',
-    ],
+    ['run nginx --image nginx --context nope', 'error: context "nope" does not exist\n'],
     [
       'run nginx --image nginx --expose',
       "error: --port must be set when exposing a service\nSee 'kubectl run -h' for help and examples\n",
@@ -173,13 +171,11 @@ describe('kubectl run', () => {
     expect(await alone(line)).toEqual({ stdout: '', stderr, exitCode: 1 });
   });
 
-  test('a command that it lacks: what the real one does, and the step that is about it', async () => {
-    expect(await alone('auth reconcile -f roles.yaml')).toEqual({
+  test('a command that makes no sense in a page says so', async () => {
+    expect(await alone('plugin list')).toEqual({
       stdout: '',
-      stderr:
-        'error: kubectl auth reconcile adds missing rules and subjects to roles and bindings. Try kubectl apply instead.\n',
+      stderr: 'error: kubectl plugin looks for programs on your own machine, and this page has none.\n',
       exitCode: 1,
-      step: 6,
     });
   });
 });
@@ -265,7 +261,7 @@ describe('kubectl get', () => {
     ],
     ['get pods -o jsonpath={.items[', 'error: error parsing jsonpath {.items[, unterminated array\n', 1],
     [
-      'get pods --sort-by={.x',
+      'get pods -o name --sort-by={.x',
       "error: unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'\n",
       1,
     ],
@@ -366,6 +362,7 @@ test('-v logs requests: from 7 with headers, from 8 with bodies', async () => {
     'url="https://172.18.0.2:6443/api/v1/namespaces?fieldManager=kubectl-create&fieldValidation=Strict"';
   expect(six).toContain(`round_trippers.go:632] "Response" verb="POST" ${url} status="201 Created" \n`);
   expect(seven).toContain(`round_trippers.go:527] "Request" verb="POST" ${url} headers=<\n\tAccept: `);
-  expect(eight).toContain('helper.go:246] "Request Body" body=<\n\t{"kind":"Namespace",');
+  expect(eight).toContain('type.go:213] "Request Body" body=<\n\t00000000  6b 38 73 00 ');
+  expect(await log(9)).toContain('curl -v -XPOST  -H "Accept: ');
   expect(await log(0)).toBe('');
 });

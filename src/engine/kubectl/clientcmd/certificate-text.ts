@@ -5,15 +5,6 @@
 import type { ClientCertificate } from '../../api/client.ts';
 import { CommandError } from '../errors.ts';
 
-export function certificateText({ commonName, organizations, issuer, notAfter }: ClientCertificate): string {
-  return [
-    `subject=${[...organizations.map((name) => `O=${name}`), `CN=${commonName}`].join(', ')}`,
-    ...(issuer ? [`issuer=CN=${issuer}`] : []),
-    ...(notAfter ? [`notAfter=${notAfter}`] : []),
-    '',
-  ].join('\n');
-}
-
 /** Throws a CommandError for a text without a subject. */
 export function parseCertificate(text: string): ClientCertificate {
   const line = (name: string): string => new RegExp(`^${name} *= *(.+)$`, 'm').exec(text)?.[1]?.trim() ?? '';
@@ -39,3 +30,17 @@ const attributes = (name: string, key: string): string[] =>
     .split(',')
     .map((part) => part.split('=').map((word) => word.trim()))
     .flatMap(([found, value]) => (found === key && value ? [value] : []));
+
+export const isPem = (text: string): boolean => text.includes('-----BEGIN CERTIFICATE-----');
+
+/** The common name in the line `subject=`. */
+export const subjectOf = (text: string): string | undefined =>
+  attributes(/^subject *=(.+)$/m.exec(text)?.[1] ?? '', 'CN')[0];
+
+/** A key fits any certificate, unless it says whose it is: `key=CN=jane`. */
+export function keyPairFault(certificate: string, key: string): string | undefined {
+  const subject = subjectOf(certificate);
+  if (!subject && !isPem(certificate)) return 'tls: failed to find any PEM data in certificate input';
+  const [owner = subject] = attributes(/^key *=(.+)$/m.exec(key)?.[1] ?? '', 'CN');
+  return owner === subject ? undefined : 'tls: private key does not match public key';
+}

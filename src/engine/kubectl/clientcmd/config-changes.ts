@@ -2,11 +2,14 @@
  * Changes kubeconfigs. An entry is written to the file that it came from, and a new one to the first file that is there.
  * Source: k8s.io/client-go/tools/clientcmd/config.go, `ModifyConfig`.
  */
+
+import { deepEqual } from '../../api/object.ts';
 import { toYaml } from '../../api/yaml.ts';
 import type { Session } from '../session.ts';
 import { type Config, emptyConfig } from './config-file.ts';
 import { configObject } from './config-object.ts';
-import { Files, loadConfig } from './loader.ts';
+import { absolute, Files, loadConfig, shownPath } from './loader.ts';
+import { pathFields } from './overrides.ts';
 
 const kinds = ['clusters', 'users', 'contexts'] as const;
 
@@ -26,46 +29,43 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
     flags.get('kubeconfig') || listed.find((name) => files.has(name)) || listed.at(-1) || '~/.kube/config';
   return {
     config,
-    path: target.replace(/^~/, '/home/user'),
+    path: shownPath(target),
     write(changed) {
-      const before = new Map(names.map((name, index) => [name, configs[index] ?? emptyConfig]));
-      if (!before.has(target)) before.set(target, emptyConfig);
-      const written: Record<string, string> = {};
-      for (const [name, old] of before) {
-        const others = new Set([...before.keys()].filter((other) => other !== name));
-        const entries = Object.fromEntries(
-          kinds.map((kind) => [kind, ownEntries(kind, { name, target, before, others, changed })]),
-        );
-        const setsContext = old.currentContext !== '' || (name === target && !config.currentContext);
-        const currentContext = setsContext ? changed.currentContext : '';
-        written[name] = toYaml(configObject({ ...emptyConfig, ...entries, currentContext }));
-      }
-      session.files = written;
+      const written = new Map<string, Config>();
+      const change = (name: string, edit: (old: Config) => Partial<Config>): void => {
+        const old = written.get(name) ?? configs[names.indexOf(name)] ?? emptyConfig;
+        written.set(name, { ...old, ...edit(old) });
+      };
+      const fileWith = (has: (each: Config) => unknown): string => names[configs.findIndex(has)] ?? target;
+      const { currentContext } = changed;
+      if (currentContext !== config.currentContext)
+        change(currentContext ? target : fileWith((each) => each.currentContext), () => ({ currentContext }));
+      for (const kind of kinds)
+        for (const name of new Set([...config[kind].keys(), ...changed[kind].keys()])) {
+          const entry = changed[kind].get(name);
+          if (deepEqual(entry, config[kind].get(name))) continue;
+          const file = fileWith((each) => each[kind].has(name));
+          change(file, (old) => {
+            const entries = new Map<string, object>(old[kind]);
+            if (entry) entries.set(name, relativeTo(file, entry));
+            else entries.delete(name);
+            return { [kind]: entries };
+          });
+        }
+      session.files = Object.fromEntries(
+        Array.from(written, ([name, each]) => [name, toYaml(configObject(each))]),
+      );
     },
   };
 }
 
-/** The entries of a kind that belong to a file: those that it had and that are left, and for the target, the new ones. */
-function ownEntries(
-  kind: (typeof kinds)[number],
-  {
-    name,
-    target,
-    before,
-    others,
-    changed,
-  }: {
-    readonly name: string;
-    readonly target: string;
-    readonly before: ReadonlyMap<string, Config>;
-    readonly others: ReadonlySet<string>;
-    readonly changed: Config;
-  },
-): ReadonlyMap<string, object> {
-  const has = (file: string, entry: string): boolean => before.get(file)?.[kind].has(entry) ?? false;
-  return new Map<string, object>(
-    [...changed[kind]].filter(
-      ([entry]) => has(name, entry) || (name === target && ![...others].some((other) => has(other, entry))),
-    ),
+/** Paths below the folder of a kubeconfig are written without that folder. */
+function relativeTo(file: string, entry: object): object {
+  const folder = `${absolute(`${file}/..`)}/`;
+  return Object.fromEntries(
+    Object.entries(entry).map(([field, value]) => [
+      field,
+      pathFields.includes(field) && value.startsWith(folder) ? value.slice(folder.length) : value,
+    ]),
   );
 }

@@ -1,70 +1,116 @@
 /** The fields of a kubeconfig as what they name. Source: k8s.io/client-go/tools/clientcmd/api/latest/latest.go. */
-import { decodeAs } from '../../api/go-json/go-decoder.ts';
+
+import { fromBase64 } from '../../api/base64-text.ts';
+import { decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
+import { printedAs } from '../../api/go-json/go-printer.ts';
 import { goType } from '../../api/go-types/every-type.ts';
+import { goText } from '../../api/go-values.ts';
+import { CommandError } from '../errors.ts';
 import { quote } from '../flags.ts';
 import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file.ts';
 
-/** The fields in the order of Go's structs; all others are dropped without a word. */
-const fields = {
-  cluster: [
-    'server',
-    'tls-server-name',
-    'insecure-skip-tls-verify',
-    'certificate-authority',
-    'certificate-authority-data',
-    'proxy-url',
-  ],
-  user: [
-    'client-certificate',
-    'client-certificate-data',
-    'client-key',
-    'client-key-data',
-    'token',
-    'tokenFile',
-    'as',
-    'as-uid',
-    'as-groups',
-    'username',
-    'password',
-    'auth-provider',
-    'exec',
-  ],
-  context: ['cluster', 'user', 'namespace'],
-} as const;
-
-/** Fields that name a file, which lies beside the kubeconfig unless the path is absolute. */
-const paths: readonly string[] = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];
-
 type Json = Readonly<Record<string, unknown>>;
 
-/**
- * @param value what the text holds
- * @param resolve makes a path of the file absolute
- * @throws Error with Go's words for a value that isn't a kubeconfig
- */
-export function parseConfig(value: unknown, resolve: (path: string) => string): Config {
-  const file = decodeAs(goType('clientcmd.Config'), value).value as Json;
-  const apiVersion = file.apiVersion || 'v1';
-  const kind = file.kind || 'Config';
+/** Throws a CommandError with Go's words for a text that isn't a kubeconfig. */
+export async function parseConfig(path: string, text: string): Promise<Config> {
+  try {
+    return configOf(await readValue(text));
+  } catch (error) {
+    throw new CommandError(`error loading config file "${path}": ${(error as Error).message}`);
+  }
+}
+
+/** JSON, as programs write it, doesn't need the library for YAML. */
+async function readValue(text: string): Promise<unknown> {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return (await import('../../api/go-yaml/read-yaml.ts')).readYaml(text).value;
+  }
+}
+
+/** What Go says when it looks for the kind of a value that isn't an object. */
+export const noKindIn = (value: unknown): string =>
+  `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
+
+function configOf(value: unknown): Config {
+  if (jsonKind(value ?? {}) !== 'object') throw new Error(noKindIn(value));
+  const type = goType('clientcmd.Config');
+  const file = printedAs(type, decodeAs(type, value).value, 'whole') as Json;
+  const {
+    apiVersion = 'v1',
+    kind = 'Config',
+    clusters,
+    users,
+    contexts,
+    'current-context': current,
+    preferences,
+    extensions,
+  } = file;
   if (apiVersion !== 'v1' || kind !== 'Config') {
     throw new Error(
       `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50"`,
     );
   }
-  const entries = <T>(list: unknown, key: keyof typeof fields): ReadonlyMap<string, T> =>
-    new Map(
-      ((list ?? []) as readonly Json[]).map((item) => {
-        const given = (item[key] ?? {}) as Json;
-        const known = fields[key]
-          .filter((field) => given[field] !== undefined && given[field] !== null && given[field] !== '')
-          .map((field) => [field, paths.includes(field) ? resolve(String(given[field])) : given[field]]);
-        return [String(item.name ?? ''), Object.fromEntries(known) as T];
-      }),
-    );
   return {
-    clusters: entries<ClusterEntry>(file.clusters, 'cluster'),
-    users: entries<AuthInfo>(file.users, 'user'),
-    contexts: entries<ContextEntry>(file.contexts, 'context'),
-    currentContext: String(file['current-context'] ?? ''),
+    clusters: byName<ClusterEntry>(clusters, 'cluster'),
+    users: new Map(Array.from(byName<AuthInfo>(users, 'user'), ([name, user]) => [name, withDefaults(user)])),
+    contexts: byName<ContextEntry>(contexts, 'context'),
+    currentContext: String(current ?? ''),
+    kept: {
+      ...((preferences as Json | undefined)?.colors === true && { preferences }),
+      ...(Array.isArray(extensions) && { extensions }),
+    },
   };
 }
+
+/** Only v1 makes a plugin say whether it needs a terminal. */
+function withDefaults(user: AuthInfo): AuthInfo {
+  const { exec } = user;
+  if (!exec || exec.interactiveMode || !/\/v1(alpha|beta)1$/.test(exec.apiVersion ?? '')) return user;
+  return { ...user, exec: { ...exec, interactiveMode: 'IfAvailable' } };
+}
+
+/** Go's name for each kind of entry, and its fields with what `%v` prints for them when they're missing. */
+const structs = {
+  cluster: [
+    'Cluster',
+    'server tls-server-name insecure-skip-tls-verify=false certificate-authority certificate-authority-data=[] proxy-url disable-compression=false',
+  ],
+  user: [
+    'AuthInfo',
+    'client-certificate client-certificate-data=[] client-key client-key-data=[] token tokenFile as as-uid as-groups=[] as-user-extra=map[] username password auth-provider=<nil> exec=<nil>',
+  ],
+  context: ['Context', 'cluster user namespace'],
+} as const;
+
+function byName<T>(list: unknown, key: keyof typeof structs): ReadonlyMap<string, T> {
+  const [type, fields] = structs[key];
+  const entries = ((list ?? []) as readonly Json[]).map(
+    (item) => [String(item.name), item[key] as Json] as const,
+  );
+  const found = new Map<string, T>();
+  for (const [name, entry] of entries) {
+    if (found.has(name)) {
+      const all = entries.map(([each, value]) => `{${each} {${printedFields(value, fields)} []}}`).join(' ');
+      throw new Error(
+        `error converting *[]Named${type} into *map[string]*api.${type}: duplicate name ${quote(name)} in list: [${all}]`,
+      );
+    }
+    found.set(name, entry as T);
+  }
+  return found;
+}
+
+const printedFields = (entry: Json, fields: string): string =>
+  fields
+    .split(' ')
+    .map((field) => {
+      const [name = '', zero = ''] = field.split('=');
+      const value = entry[name];
+      if (value === undefined) return zero;
+      return goText(
+        name.endsWith('-data') ? Array.from(fromBase64(String(value)), (byte) => byte.charCodeAt(0)) : value,
+      );
+    })
+    .join(' ');

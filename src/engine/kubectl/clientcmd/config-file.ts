@@ -6,9 +6,11 @@ export interface Config {
   readonly users: ReadonlyMap<string, AuthInfo>;
   readonly contexts: ReadonlyMap<string, ContextEntry>;
   readonly currentContext: string;
+  /** `preferences` and `extensions`, which kubectl only keeps. */
+  readonly kept?: object;
 }
 
-/** Where to. Paths are absolute. */
+/** Where to. Paths are relative to the file that has the entry. */
 export interface ClusterEntry {
   readonly server?: string;
   readonly 'tls-server-name'?: string;
@@ -16,6 +18,8 @@ export interface ClusterEntry {
   readonly 'certificate-authority'?: string;
   readonly 'certificate-authority-data'?: string;
   readonly 'proxy-url'?: string;
+  readonly 'disable-compression'?: boolean;
+  readonly extensions?: readonly { readonly name: string; readonly extension: unknown }[];
 }
 
 /** As whom. */
@@ -29,9 +33,13 @@ export interface AuthInfo {
   readonly as?: string;
   readonly 'as-uid'?: string;
   readonly 'as-groups'?: readonly string[];
+  readonly 'as-user-extra'?: Readonly<Record<string, readonly string[]>>;
   readonly username?: string;
   readonly password?: string;
-  readonly 'auth-provider'?: { readonly name?: string };
+  readonly 'auth-provider'?: {
+    readonly name?: string;
+    readonly config?: Readonly<Record<string, string>> | null;
+  };
   readonly exec?: ExecConfig;
 }
 
@@ -39,6 +47,9 @@ export interface AuthInfo {
 export interface ExecConfig {
   readonly apiVersion?: string;
   readonly command?: string;
+  readonly args?: readonly string[] | null;
+  readonly env?: readonly { readonly name: string; readonly value: string }[] | null;
+  readonly provideClusterInfo?: boolean;
   readonly interactiveMode?: string;
   readonly installHint?: string;
 }

@@ -8,6 +8,7 @@ export const configObject = (
 ): Readonly<Record<string, unknown>> => ({
   kind: 'Config',
   apiVersion: 'v1',
+  ...config.kept,
   clusters: listed(config.clusters, 'cluster', (cluster) => shown({ server: '', ...cluster })),
   users: listed(config.users, 'user', shown),
   contexts: listed(config.contexts, 'context', (context) => ({ cluster: '', user: '', ...context })),

@@ -3,12 +3,10 @@
  * `ClientConfigLoadingRules.Load`, and merge.go.
  */
 import { base64 } from '../../api/base64.ts';
-import type { Simulation } from '../../sim/simulation.ts';
 import { CommandError } from '../errors.ts';
 import type { Kubeconfig } from '../kubeconfig.ts';
 import type { KubectlEnvironment, Session } from '../session.ts';
-import { certificateText } from './certificate-text.ts';
-import { type Config, emptyConfig } from './config-file.ts';
+import type { Config } from './config-file.ts';
 
 const HOME = '/home/user';
 const WORKING_DIRECTORY = `${HOME}/work`;
@@ -34,7 +32,7 @@ export class Files {
   }
 }
 
-function absolute(path: string, folder = WORKING_DIRECTORY): string {
+export function absolute(path: string, folder: string = WORKING_DIRECTORY): string {
   const from = path.startsWith('~/')
     ? HOME + path.slice(1)
     : path.startsWith('/')
@@ -84,24 +82,10 @@ async function readConfig(
   { kubeconfig, sim }: KubectlEnvironment,
 ): Promise<Config | undefined> {
   const path = absolute(name);
-  if (!files.has(path)) return path === HOME_FILE ? configOf(kubeconfig) : undefined;
-  const folder = path.slice(0, path.lastIndexOf('/'));
-  const { parseConfig } = await sim.load(() => import('./config-decoding.ts'));
-  try {
-    return parseConfig(await readValue(files.read(path), sim), (reference) => absolute(reference, folder));
-  } catch (error) {
-    throw new CommandError(`error loading config file "${path}": ${(error as Error).message}`);
-  }
-}
-
-/** JSON, as programs write it, doesn't need the library for YAML. */
-async function readValue(text: string, sim: Simulation): Promise<unknown> {
-  try {
-    return JSON.parse(text);
-  } catch {
-    const { readYaml } = await sim.load(() => import('../../api/go-yaml/read-yaml.ts'));
-    return readYaml(text).value;
-  }
+  if (!files.has(path)) return path === HOME_FILE && kubeconfig.context ? configOf(kubeconfig) : undefined;
+  return sim.load(async () =>
+    (await import('./config-decoding.ts')).parseConfig(shownPath(name), files.read(path)),
+  );
 }
 
 // region: merge
@@ -120,7 +104,6 @@ function merge(configs: readonly Config[]): Config {
 
 /** What stands in `~/.kube/config` unless the reader puts another there. */
 function configOf({ context, cluster, server, user, certificate }: Kubeconfig): Config {
-  if (!context) return emptyConfig;
   return {
     clusters: new Map([
       [cluster, { server, 'certificate-authority-data': base64('subject=CN=kubernetes\n') }],
@@ -130,7 +113,9 @@ function configOf({ context, cluster, server, user, certificate }: Kubeconfig): 
         user,
         certificate
           ? {
-              'client-certificate-data': base64(certificateText(certificate)),
+              'client-certificate-data': base64(
+                `subject=O=${certificate.organizations.join(', O=')}, CN=${certificate.commonName}\n`,
+              ),
               'client-key-data': base64('of the certificate beside it\n'),
             }
           : {},
@@ -140,3 +125,6 @@ function configOf({ context, cluster, server, user, certificate }: Kubeconfig): 
     currentContext: context,
   };
 }
+
+/** A file's name as messages have it. */
+export const shownPath = (name: string): string => name.replace(/^~/, HOME);

@@ -1,6 +1,8 @@
 /** What makes a kubeconfig unusable. Source: k8s.io/client-go/tools/clientcmd/validation.go. */
+
 import { CommandError } from '../errors.ts';
 import { quote } from '../flags.ts';
+import { PrintedError } from '../printed-error.ts';
 import type { AuthInfo, Chosen, ClusterEntry, Config } from './config-file.ts';
 import type { Files } from './loader.ts';
 
@@ -8,7 +10,7 @@ import type { Files } from './loader.ts';
 export function checkUsable(config: Config, chosen: Chosen, files: Files): void {
   const { contextName, clusterName, userName } = chosen;
   if (contextName && !config.contexts.has(contextName)) {
-    throw new CommandError(
+    throw new PrintedError(
       `Error in configuration: context was not found for specified context: ${contextName}`,
     );
   }
@@ -18,7 +20,7 @@ export function checkUsable(config: Config, chosen: Chosen, files: Files): void 
   ];
   const [first] = faults;
   if (faults.length > 1)
-    throw new CommandError(`Error in configuration: \n${faults.map((fault) => `* ${fault}\n`).join('')}`);
+    throw new PrintedError(`Error in configuration: \n${faults.map((fault) => `* ${fault}\n`).join('')}`);
   if (first) throw new CommandError(first);
 }
 
@@ -31,30 +33,48 @@ function userFaults(name: string, user: AuthInfo, files: Files): string[] {
     ...(user.username || user.password ? ['basicAuth'] : []),
   ];
   return [
+    ...(certificate && user['client-certificate-data']
+      ? [`client-cert-data and client-cert are both specified for ${name}. client-cert-data will override.`]
+      : []),
+    ...(hasCertificate && key && user['client-key-data']
+      ? [`client-key-data and client-key are both specified for ${name}; client-key-data will override`]
+      : []),
     ...(hasCertificate && !key && !user['client-key-data']
       ? [
           `client-key-data or client-key must be specified for ${name} to use the clientCert authentication method.`,
         ]
       : []),
     ...unreadable('client-cert', certificate, name, files),
-    ...unreadable('client-key', key, name, files),
-    ...(user.exec && !user.exec.command
-      ? [`command must be specified for ${name} to use exec authentication plugin`]
-      : []),
-    ...(user.exec && !user.exec.apiVersion
-      ? [`apiVersion must be specified for ${name} to use exec authentication plugin`]
-      : []),
-    ...(user.exec && !user.exec.interactiveMode
-      ? [`interactiveMode must be specified for ${name} to use exec authentication plugin`]
-      : []),
+    ...unreadable('client-key', hasCertificate && key, name, files),
+    ...pluginFaults(name, user),
     ...(methods.length > 1
       ? [
           `more than one authentication method found for ${name}; found [${methods.join(' ')}], only one is allowed`,
         ]
       : []),
-    ...((user['as-uid'] || user['as-groups']?.length) && !user.as
+    ...((user['as-uid'] || user['as-groups']?.length || user['as-user-extra']) && !user.as
       ? [`requesting uid, groups or user-extra for ${name} without impersonating a user`]
       : []),
+  ];
+}
+
+function pluginFaults(name: string, { exec, 'auth-provider': provider }: AuthInfo): string[] {
+  if (!exec) return [];
+  const { command, apiVersion, env, interactiveMode = '' } = exec;
+  const required = {
+    command,
+    apiVersion,
+    'env variable name': (env ?? []).every((variable) => variable.name),
+    interactiveMode,
+  };
+  return [
+    ...(provider ? [`authProvider cannot be provided in combination with an exec plugin for ${name}`] : []),
+    ...Object.entries(required)
+      .filter(([, value]) => !value)
+      .map(([field]) => `${field} must be specified for ${name} to use exec authentication plugin`),
+    ...(['', 'Never', 'IfAvailable', 'Always'].includes(interactiveMode)
+      ? []
+      : [`invalid interactiveMode for ${name}: ${quote(interactiveMode)}`]),
   ];
 }
 
@@ -69,14 +89,16 @@ function clusterFaults(name: string, cluster: ClusterEntry, files: Files): strin
           `invalid 'proxy-url' ${quote(proxy)} for cluster ${quote(name)}: unsupported scheme ${quote(scheme ?? '')}, must be http, https, or socks5`,
         ]
       : []),
-    ...unreadable('certificate-authority', authority, name, files),
-    ...(authority && cluster['insecure-skip-tls-verify']
-      ? ['specifying a root certificates file with the insecure flag is not allowed']
+    ...(authority && cluster['certificate-authority-data']
+      ? [
+          `certificate-authority-data and certificate-authority are both specified for ${name}. certificate-authority-data will override.`,
+        ]
       : []),
+    ...unreadable('certificate-authority', authority, name, files),
   ];
 }
 
 const unreadable = (what: string, path: string | undefined, name: string, files: Files): string[] =>
-  path === undefined || files.has(path)
+  !path || files.has(path)
     ? []
     : [`unable to read ${what} ${path} for ${name} due to open ${path}: no such file or directory`];

@@ -1,0 +1,130 @@
+/** Runs the program that a kubeconfig names for credentials. Source: k8s.io/client-go/plugin/pkg/client/auth/exec. */
+
+import { base64 } from '../../api/base64.ts';
+import { jsonKind } from '../../api/go-json/go-decoder.ts';
+import { SyntaxFault } from '../../api/go-json/json-values.ts';
+import { readYaml } from '../../api/go-yaml/read-yaml.ts';
+import { TransportError } from '../../api/transport-error.ts';
+import { CommandError } from '../errors.ts';
+import { quote } from '../flags.ts';
+import { jsonOrFault } from '../json-input.ts';
+import type { Credentials, TlsConfig } from '../kubeconfig.ts';
+import { loadPreference } from '../kuberc-file.ts';
+import type { Session } from '../session.ts';
+import { shellQuoted } from '../shell-words.ts';
+import { keyPairFault, parseCertificate } from './certificate-text.ts';
+import { noKindIn } from './config-decoding.ts';
+import type { ClusterEntry, ExecConfig } from './config-file.ts';
+import { Files } from './loader.ts';
+
+interface ExecCredential {
+  readonly apiVersion?: string;
+  readonly status?: {
+    readonly token?: string;
+    readonly clientCertificateData?: string;
+    readonly clientKeyData?: string;
+  };
+}
+
+const COMMAND_NOT_FOUND = 127;
+
+const advice = `It looks like you are trying to use a client-go credential plugin that is not installed.
+
+To learn more about this feature, consult the documentation available at:
+      https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins`;
+
+const failed = (why: string): TransportError => new TransportError(`getting credentials: ${why}`);
+
+/** The plugin is a shell script, or a program of the prompt's shell such as `cat`. */
+export async function pluginCredentials(
+  session: Session,
+  exec: ExecConfig,
+  cluster: ClusterEntry,
+  tls: TlsConfig,
+): Promise<Credentials> {
+  const { environment } = session;
+  const { command = '', apiVersion = '', interactiveMode, installHint } = exec;
+  const hasTerminal = environment.terminal?.types === true && environment.stdin === undefined;
+  if (interactiveMode === 'Always' && !hasTerminal)
+    throw failed('exec plugin cannot support interactive mode: standard input is not a terminal');
+  checkPolicy(session, command);
+  const spec = {
+    ...(exec.provideClusterInfo && { cluster: clusterInfo(cluster, tls) }),
+    interactive: hasTerminal && interactiveMode !== 'Never',
+  };
+  const info = `${JSON.stringify({ kind: 'ExecCredential', apiVersion, spec })}\n`;
+  const variables = [...(exec.env ?? []), { name: 'KUBERNETES_EXEC_INFO', value: info }];
+  const isScript = command.includes('/') && new Files(environment.files).has(command);
+  const words = [
+    'env',
+    ...variables.map(({ name, value }) => `${name}=${value}`),
+    ...(isScript ? ['sh'] : []),
+    command,
+    ...(exec.args ?? []),
+  ];
+  const { stdout, stderr, exitCode, files } = await environment.shell(words.map(shellQuoted).join(' '));
+  if (exitCode === COMMAND_NOT_FOUND && !isScript) {
+    if (command.includes('/')) throw failed(`exec: fork/exec ${command}: no such file or directory`);
+    throw failed([`exec: executable ${command} not found`, advice, installHint].filter(Boolean).join('\n\n'));
+  }
+  session.stderr += stderr;
+  if (files) session.files = { ...session.files, ...files };
+  if (exitCode !== 0) throw failed(`exec: executable ${command} failed with exit code ${exitCode}`);
+  return credentialsIn(decoded(stdout), apiVersion);
+}
+
+/** A kuberc file can forbid plugins. */
+function checkPolicy({ flags, environment }: Session, command: string): void {
+  const { preference } = loadPreference(flags.get('kuberc'), environment);
+  const policy = preference?.credentialPluginPolicy;
+  if (policy === 'DenyAll') throw failed(`plugin ${quote(command)} not allowed: policy set to "DenyAll"`);
+  if (
+    policy === 'Allowlist' &&
+    !preference?.credentialPluginAllowlist?.some((entry) => entry.command === command)
+  )
+    throw failed(`${quote(command)} is not permitted by the credential plugin allowlist`);
+}
+
+const clusterInfo = (cluster: ClusterEntry, { serverName, insecure, authority }: TlsConfig): object => ({
+  server: cluster.server,
+  'tls-server-name': serverName,
+  ...(insecure && { 'insecure-skip-tls-verify': true }),
+  ...(authority && { 'certificate-authority-data': base64(authority) }),
+  'proxy-url': cluster['proxy-url'],
+  config:
+    cluster.extensions?.find(({ name }) => name === 'client.authentication.k8s.io/exec')?.extension ?? null,
+});
+
+function decoded(stdout: string): ExecCredential {
+  try {
+    const value = /^\s*\{/.test(stdout)
+      ? jsonOrFault(stdout, "couldn't get version/kind; json parse error: ")
+      : (readYaml(stdout).value ?? {});
+    if (jsonKind(value) !== 'object') throw new CommandError(noKindIn(value));
+    return value as ExecCredential;
+  } catch (error) {
+    throw error instanceof SyntaxFault || error instanceof CommandError
+      ? failed(`decoding stdout: ${error.message}`)
+      : error;
+  }
+}
+
+function credentialsIn(
+  { apiVersion = 'client.authentication.k8s.io/__internal', status }: ExecCredential,
+  wanted: string,
+): Credentials {
+  if (apiVersion !== wanted)
+    throw failed(
+      `exec plugin is configured to use API version ${wanted}, plugin returned version ${apiVersion}`,
+    );
+  if (!status) throw failed("exec plugin didn't return a status field");
+  const { token, clientCertificateData: certificate, clientKeyData: key } = status;
+  if (!token && !certificate && !key) throw failed("exec plugin didn't return a token or cert/key pair");
+  if (!certificate !== !key) throw failed('exec plugin returned only certificate or key, not both');
+  const fault = certificate && keyPairFault(String(certificate), String(key));
+  if (fault) throw failed(`failed parsing client key/certificate: ${fault}`);
+  return {
+    ...(token && { headers: { authorization: `Bearer ${token}` } }),
+    ...(certificate && { certificate: parseCertificate(certificate) }),
+  };
+}

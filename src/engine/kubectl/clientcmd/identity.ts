@@ -1,0 +1,157 @@
+/** Who kubectl says it is, and whom it trusts. Source: k8s.io/client-go/transport, `TLSConfigFor` and `HTTPWrappersForConfig`. */
+
+import { base64 } from '../../api/base64.ts';
+import { fromBase64, fromUtf8 } from '../../api/base64-text.ts';
+import { TransportError } from '../../api/transport-error.ts';
+import { CommandError } from '../errors.ts';
+import { quote } from '../flags.ts';
+import { klog, verbose } from '../klog.ts';
+import type { Kubeconfig, TlsConfig } from '../kubeconfig.ts';
+import { PrintedError } from '../printed-error.ts';
+import type { Session } from '../session.ts';
+import { isPem, keyPairFault, parseCertificate, subjectOf } from './certificate-text.ts';
+import type { AuthInfo, Chosen, ClusterEntry } from './config-file.ts';
+import type { Files } from './loader.ts';
+
+type Identity = Pick<Kubeconfig, 'headers' | 'repeatedHeaders' | 'tls' | 'credentials'>;
+
+/** Over plain HTTP, the server is only told whom to impersonate. */
+export function identityOf(session: Session, server: string, chosen: Chosen, files: Files): Identity {
+  const { user, cluster } = chosen;
+  const impersonated = impersonation(user);
+  if (!server.startsWith('https://')) return impersonated;
+  const authorization = authorizationOf(user, files);
+  const tls = tlsOf(cluster, files);
+  let credentials = certificateOf(session, user, files);
+  const { exec } = user;
+  if (exec) {
+    if (!/^client\.authentication\.k8s\.io\/v1(beta1)?$/.test(exec.apiVersion ?? ''))
+      throw new CommandError(`exec plugin: invalid apiVersion ${quote(exec.apiVersion ?? '')}`);
+    if (!authorization)
+      credentials ??= async () => {
+        const { pluginCredentials } = await session.environment.sim.load(() => import('./exec-plugin.ts'));
+        return pluginCredentials(session, exec, cluster, tls);
+      };
+  }
+  // A kubectl that has no kubeconfig is who its environment says.
+  const { context, certificate } = session.environment.kubeconfig;
+  if (!context && certificate) credentials ??= async () => ({ certificate });
+  const header = authorization || (credentials ? '' : prompted(session));
+  return {
+    ...impersonated,
+    headers: { ...(header && { authorization: header }), ...impersonated.headers },
+    tls,
+    ...(credentials && { credentials }),
+  };
+}
+
+function impersonation(user: AuthInfo): Identity {
+  const extra = Object.entries(user['as-user-extra'] ?? {}).map(([key, values]) => [
+    `impersonate-extra-${encodeURIComponent(key).toLowerCase()}`,
+    values,
+  ]);
+  return {
+    headers: {
+      ...(user.as && { 'impersonate-user': user.as }),
+      ...(user['as-uid'] && { 'impersonate-uid': user['as-uid'] }),
+    },
+    repeatedHeaders: {
+      ...(user['as-groups'] && { 'impersonate-group': user['as-groups'] }),
+      ...Object.fromEntries(extra),
+    },
+  };
+}
+
+const basic = (username: string, password = ''): string => `Basic ${base64(`${username}:${password}`)}`;
+
+function authorizationOf(user: AuthInfo, files: Files): string {
+  const { tokenFile, username, password, 'auth-provider': provider } = user;
+  const provided = provider && providedToken(provider);
+  const token =
+    tokenFile && (!user.token || files.has(tokenFile)) ? files.read(tokenFile) : (user.token ?? provided);
+  if (token) return `Bearer ${token.trim()}`;
+  return username ? basic(username, password) : '';
+}
+
+/** Without any credentials, kubectl asks for some. */
+function prompted(session: Session): string {
+  const typed = (session.environment.stdin ?? '').trim();
+  session.stdout += 'Please enter Username: ';
+  if (!typed) throw new CommandError('EOF');
+  session.stdout += 'Please enter Password: ';
+  throw new CommandError('error reading input for Password');
+}
+
+/** What to use instead of the providers that were built into kubectl, and where to read about it. */
+const removedProviders = new Map([
+  [
+    'azure',
+    [
+      'https://github.com/Azure/kubelogin',
+      'https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins',
+    ],
+  ],
+  [
+    'gcp',
+    [
+      '"gke-gcloud-auth-plugin"',
+      'https://cloud.google.com/blog/products/containers-kubernetes/kubectl-auth-changes-in-gke',
+    ],
+  ],
+]);
+
+function providedToken({ name = '', config }: NonNullable<AuthInfo['auth-provider']>): string {
+  const [plugin, page] = removedProviders.get(name) ?? [];
+  if (plugin)
+    throw new CommandError(
+      `The ${name} auth plugin has been removed.\nPlease use the ${plugin} kubectl/client-go credential plugin instead.\nSee ${page} for further details`,
+    );
+  if (name !== 'oidc') throw new CommandError(`no Auth Provider found for name ${quote(name)}`);
+  const missing = ['idp-issuer-url', 'client-id'].find((key) => !config?.[key]);
+  if (missing) throw new CommandError(`Must provide ${missing}`);
+  const token = config?.['id-token'];
+  if (token) return token;
+  throw new PrintedError(
+    'Unable to connect to the server: No valid id-token, and cannot refresh without refresh-token',
+  );
+}
+
+/** What a kubeconfig has itself, or else the file that it names. */
+function contentOf(data: string | undefined, path: string | undefined, files: Files): string {
+  if (data) return fromUtf8(fromBase64(data));
+  return path ? files.read(path) : '';
+}
+
+function tlsOf(cluster: ClusterEntry, files: Files): TlsConfig {
+  const authority = contentOf(cluster['certificate-authority-data'], cluster['certificate-authority'], files);
+  const { 'insecure-skip-tls-verify': insecure = false, 'tls-server-name': serverName } = cluster;
+  if (authority && insecure)
+    throw new CommandError('specifying a root certificates file with the insecure flag is not allowed');
+  if (authority && !isPem(authority) && !subjectOf(authority))
+    throw new CommandError(
+      `unable to load root certificates: ${/^(-----BEGIN|key=)/.test(authority) ? 'no valid certificate authority data seen' : 'unable to parse bytes as PEM block'}`,
+    );
+  return { authority, insecure, ...(serverName && { serverName }) };
+}
+
+/** Files are read again for each connection, so that they can be replaced. Their faults only show then. */
+function certificateOf(session: Session, user: AuthInfo, files: Files): Kubeconfig['credentials'] {
+  const { 'client-certificate': path, 'client-certificate-data': data } = user;
+  if (!path && !data) return undefined;
+  const text = contentOf(data, path, files);
+  const fault = keyPairFault(text, contentOf(user['client-key-data'], user['client-key'], files));
+  if (path && user['client-key'])
+    verbose(
+      session,
+      3,
+      'cert_rotation.go:141',
+      '"Starting client certificate rotation controller" logger="tls-transport-cache"',
+    );
+  else if (fault) throw new CommandError(fault);
+  if (fault)
+    klog(session, 'E', 'cert_rotation.go:172', `"Loading client cert failed" err=${quote(fault)} key="key"`);
+  return async () => {
+    if (fault) throw new TransportError(fault);
+    return { certificate: parseCertificate(text) };
+  };
+}

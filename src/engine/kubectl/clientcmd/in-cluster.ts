@@ -1,0 +1,35 @@
+/** kubectl in a Pod uses the variables and the token that the kubelet has put there. Source: rest.InClusterConfig. */
+
+import { verbose } from '../klog.ts';
+import type { Kubeconfig } from '../kubeconfig.ts';
+import type { Session } from '../session.ts';
+import type { Files } from './loader.ts';
+export const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+
+export function inCluster(
+  { environment: { env = {} }, flags }: Session,
+  files: Files,
+): Kubeconfig | undefined {
+  const mounted = (name: string): string => {
+    const path = `${SERVICE_ACCOUNT}/${name}`;
+    return files.has(path) ? files.read(path).trim() : '';
+  };
+  // region: in-cluster
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = env;
+  if (!host || !port || !mounted('token')) return undefined;
+  return {
+    path: SERVICE_ACCOUNT,
+    context: '',
+    cluster: '',
+    server: `https://${host}:${port}`,
+    user: '',
+    namespace: env.POD_NAMESPACE || mounted('namespace') || 'default',
+    headers: { authorization: `Bearer ${flags.get('token') || mounted('token')}` },
+    tls: { authority: mounted('ca.crt') },
+  };
+  // endregion
+}
+
+/** kubectl says so for each client that it builds. */
+export const logInCluster = (session: Session): void =>
+  verbose(session, 4, 'merged_client_builder.go:122', 'Using in-cluster configuration');

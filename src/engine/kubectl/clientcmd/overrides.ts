@@ -1,0 +1,84 @@
+/** The context, cluster and user that a command uses, as its flags change them. Source: clientcmd, client_config.go. */
+
+import type { Session } from '../session.ts';
+import type { AuthInfo, Chosen, ClusterEntry } from './config-file.ts';
+import { absolute, type Loaded } from './loader.ts';
+export function choose(session: Session, loaded: Loaded): Chosen {
+  const { config } = loaded;
+  const flag = (name: string): string => flagOf(session, name);
+  const contextName = flag('context') || config.currentContext;
+  const context = config.contexts.get(contextName) ?? {};
+  const clusterName = flag('cluster') || (context.cluster ?? '');
+  const userName = flag('user') || (context.user ?? '');
+  const isLost = flag('cluster') !== '' && !config.clusters.has(clusterName);
+  const cluster: ClusterEntry = resolved(loaded, 'clusters', clusterName);
+  return {
+    contextName,
+    clusterName,
+    userName,
+    context,
+    cluster: isLost
+      ? {}
+      : { ...cluster, server: cluster.server || defaultServer(session), ...clusterFlags(session) },
+    user: { ...resolved(loaded, 'users', userName), ...userFlags(session) },
+  };
+}
+
+/** The --user of `create rolebinding` and `set subject` is somebody to bind. */
+export const flagOf = ({ command, flags }: Session, name: string): string =>
+  name === 'user' && /(rolebinding|subject)$/.test(command) ? '' : flags.get(name);
+
+/** Where a kubectl without a kubeconfig looks. */
+export const defaultServer = ({ environment: { kubeconfig, env } }: Session): string =>
+  env?.KUBERNETES_MASTER || (kubeconfig.context ? 'http://localhost:8080' : kubeconfig.server);
+
+/** The fields that name a file. */
+export const pathFields: readonly string[] = [
+  'certificate-authority',
+  'client-certificate',
+  'client-key',
+  'tokenFile',
+];
+
+/** An entry with absolute paths. In a kubeconfig, they start from its folder. */
+export function resolved({ names, configs }: Loaded, kind: 'clusters' | 'users', name: string): object {
+  const at = configs.findIndex((config) => config[kind].has(name));
+  const folder = absolute(`${names[at]}/..`);
+  const fields = Object.entries(configs[at]?.[kind].get(name) ?? {}).map(([field, value]) => {
+    if (pathFields.includes(field)) return [field, absolute(value, folder)];
+    const isPath = field === 'exec' && value.command.includes('/');
+    return [field, isPath ? { ...value, command: absolute(value.command, folder) } : value];
+  });
+  return Object.fromEntries(fields);
+}
+
+function clusterFlags({ flags }: Session): ClusterEntry {
+  const [server, serverName] = [flags.get('server'), flags.get('tls-server-name')];
+  const [authority, insecure] = [flags.get('certificate-authority'), flags.on('insecure-skip-tls-verify')];
+  return {
+    ...(server && { server }),
+    ...((server || serverName) && { 'tls-server-name': serverName }),
+    ...((authority || insecure) && {
+      'certificate-authority': authority,
+      'certificate-authority-data': '',
+      'insecure-skip-tls-verify': insecure,
+    }),
+    ...(flags.on('disable-compression') && { 'disable-compression': true }),
+  };
+}
+
+function userFlags({ flags }: Session): AuthInfo {
+  const user: Record<string, unknown> = {};
+  for (const name of ['as', 'as-uid', 'token', 'username', 'password', 'client-certificate', 'client-key'])
+    if (flags.get(name)) user[name] = flags.get(name);
+  for (const name of ['client-certificate', 'client-key']) if (user[name]) user[`${name}-data`] = '';
+  if (user.token) user.tokenFile = '';
+  if (flags.changed('as-group')) user['as-groups'] = flags.all('as-group');
+  const extra = new Map<string, string[]>();
+  for (const pair of flags.all('as-user-extra')) {
+    const [key = '', value] = pair.split(/=(.*)/s);
+    if (value !== undefined) extra.set(key, [...(extra.get(key) ?? []), value]);
+  }
+  if (extra.size > 0) user['as-user-extra'] = Object.fromEntries(extra);
+  return user;
+}

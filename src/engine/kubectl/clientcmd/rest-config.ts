@@ -1,0 +1,92 @@
+/** Where requests go, for a kubeconfig of the reader's. Source: k8s.io/client-go/tools/clientcmd, `ClientConfig`. */
+
+import { type Micros, parseDuration } from '../../sim/time.ts';
+import { CommandError } from '../errors.ts';
+import { quote } from '../flags.ts';
+import { verbose } from '../klog.ts';
+import type { Kubeconfig } from '../kubeconfig.ts';
+import type { Session } from '../session.ts';
+import type { Config } from './config-file.ts';
+import { identityOf } from './identity.ts';
+import { inCluster, logInCluster } from './in-cluster.ts';
+import { type Files, type Loaded, shownPath } from './loader.ts';
+import { choose, defaultServer, flagOf } from './overrides.ts';
+import { checkUsable } from './validation.ts';
+
+const gates = {
+  AtomicFIFO: true,
+  ClientsAllowCARotation: true,
+  ClientsAllowCBOR: false,
+  ClientsAllowTLSCacheGC: true,
+  ClientsPreferCBOR: false,
+  InOrderInformers: true,
+  InOrderInformersBatchProcess: true,
+  InformerResourceVersion: true,
+  UnlockWhileProcessingFIFO: true,
+  WatchListClient: true,
+};
+
+/** Throws a CommandError in kubectl's words for what can't be used. */
+export function restConfig(session: Session, files: Files, loaded: Loaded): Kubeconfig {
+  const { names, config } = loaded;
+  for (const name of names)
+    verbose(session, 6, 'loader.go:407', `Config loaded from file:  ${shownPath(name)}`);
+  const chosen = choose(session, loaded);
+  const missing = missingByName(session, config);
+  // Most verbs ask for the namespace first. If a flag names it, other faults are found first.
+  if (missing && (session.flags.get('namespace') || session.command === 'kubectl run')) throw missing;
+  checkUsable(config, chosen, files);
+  if (missing) throw missing;
+  const { contextName, clusterName, userName, context, cluster } = chosen;
+  const timeout = timeoutOf(session.flags.get('request-timeout'));
+  const inPod = inCluster(session, files);
+  if (inPod && !context.namespace && !session.flags.get('namespace'))
+    verbose(session, 4, 'merged_client_builder.go:165', 'Using in-cluster namespace');
+  const usesPod = inPod && cluster.server === defaultServer(session) && !timeout && !chosen.user.as;
+  if (usesPod) logInCluster(session);
+  for (const [gate, enabled] of Object.entries(gates))
+    verbose(session, 1, 'envvar.go:195', `"Feature gate default state" feature="${gate}" enabled=${enabled}`);
+  if (usesPod) return inPod;
+  const server = serverOf(cluster.server ?? '');
+  return {
+    path: names.join(':'),
+    context: contextName,
+    cluster: clusterName,
+    server,
+    user: userName,
+    namespace: context.namespace || inPod?.namespace || 'default',
+    timeout,
+    proxy: cluster['proxy-url'] ?? '',
+    // Plain HTTP uses Go's default transport, which ignores the setting.
+    uncompressed: server.startsWith('https:') && cluster['disable-compression'] === true,
+    ...identityOf(session, server, chosen, files),
+  };
+}
+
+function missingByName(session: Session, config: Config): CommandError | undefined {
+  const named = [
+    ['auth info', flagOf(session, 'user'), config.users],
+    ['context', flagOf(session, 'context'), config.contexts],
+    ['cluster', flagOf(session, 'cluster'), config.clusters],
+  ] as const;
+  const lost = named.find(([, name, entries]) => name !== '' && !entries.has(name));
+  return lost && new CommandError(`${lost[0]} ${quote(lost[1])} does not exist`);
+}
+
+function timeoutOf(text: string): Micros {
+  try {
+    return parseDuration(/^[-+]?\d*$/.test(text) ? `${text || 0}s` : text);
+  } catch {
+    throw new CommandError(
+      'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
+    );
+  }
+}
+
+/** With a scheme, and without a slash at the end. */
+function serverOf(host: string): string {
+  const bare = host.replace(/\/+$/, '');
+  if (/^[a-z]+:\/\/[^/]/.test(bare)) return bare;
+  if (bare.includes('/')) throw new CommandError(`host must be a URL or a host:port pair: ${quote(host)}`);
+  return `http://${bare}`;
+}

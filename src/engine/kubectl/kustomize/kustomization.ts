@@ -1,0 +1,110 @@
+/** The fields of kustomization.yaml that work here. Source: sigs.k8s.io/kustomize/api/types. */
+
+import { jsonKind } from '../../api/go-json/go-decoder.ts';
+import type { Files } from '../clientcmd/loader.ts';
+import { valuesOf } from '../documents.ts';
+import { CommandError } from '../errors.ts';
+
+type Pairs = Readonly<Record<string, string>>;
+
+interface GeneratorOptions {
+  readonly disableNameSuffixHash?: boolean;
+  readonly labels?: Pairs;
+  readonly annotations?: Pairs;
+}
+
+export interface DataGenerator {
+  readonly name?: string;
+  readonly type?: string;
+  readonly behavior?: string;
+  readonly literals?: readonly string[];
+  readonly files?: readonly string[];
+  readonly envs?: readonly string[];
+  readonly options?: GeneratorOptions;
+}
+
+export interface KustomizePatch {
+  readonly path?: string;
+  readonly patch?: string;
+  readonly target?: { readonly kind?: string; readonly name?: string };
+}
+
+export interface Kustomization {
+  readonly resources?: readonly string[];
+  readonly namespace?: string;
+  readonly namePrefix?: string;
+  readonly nameSuffix?: string;
+  readonly commonLabels?: Pairs;
+  readonly commonAnnotations?: Pairs;
+  readonly labels?: readonly {
+    readonly pairs?: Pairs;
+    readonly includeSelectors?: boolean;
+    readonly includeTemplates?: boolean;
+  }[];
+  readonly images?: readonly {
+    readonly name?: string;
+    readonly newName?: string;
+    readonly newTag?: string;
+    readonly digest?: string;
+  }[];
+  readonly replicas?: readonly { readonly name?: string; readonly count?: number }[];
+  readonly configMapGenerator?: readonly DataGenerator[];
+  readonly secretGenerator?: readonly DataGenerator[];
+  readonly generatorOptions?: GeneratorOptions;
+  readonly patches?: readonly KustomizePatch[];
+}
+
+const pairs = { '*': '' };
+const options = { disableNameSuffixHash: true, labels: pairs, annotations: pairs };
+const generators = [{ name: '', type: '', behavior: '', literals: [''], files: [''], envs: [''], options }];
+
+/** An example of every field. `*` stands for any key. */
+const shape = {
+  apiVersion: '',
+  kind: '',
+  metadata: { name: '' },
+  resources: [''],
+  namespace: '',
+  namePrefix: '',
+  nameSuffix: '',
+  commonLabels: pairs,
+  commonAnnotations: pairs,
+  labels: [{ pairs, includeSelectors: true, includeTemplates: true }],
+  images: [{ name: '', newName: '', newTag: '', digest: '' }],
+  replicas: [{ name: '', count: 0 }],
+  configMapGenerator: generators,
+  secretGenerator: generators,
+  generatorOptions: options,
+  patches: [{ path: '', patch: '', target: { group: '', version: '', kind: '', name: '' } }],
+};
+
+export function readKustomization(files: Files, folder: string): Kustomization {
+  const path = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+    .map((name) => `${folder}/${name}`)
+    .find((name) => files.has(name));
+  if (!path)
+    throw new CommandError(
+      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
+    );
+  const [value] = valuesOf(path, files.read(path));
+  if (!value) throw new CommandError('kustomization.yaml is empty');
+  check(value, shape, 'Kustomization');
+  return value;
+}
+
+function check(value: unknown, example: unknown, path: string): void {
+  if (jsonKind(value) !== jsonKind(example))
+    throw new CommandError(
+      `invalid Kustomization: ${path} must be of type ${jsonKind(example)}, not ${jsonKind(value)}`,
+    );
+  if (typeof example !== 'object' || example === null) return;
+  const fields = new Map(Object.entries(example));
+  for (const [key, each] of Object.entries(value as object)) {
+    const expected = fields.get(Array.isArray(example) ? '0' : key) ?? fields.get('*');
+    if (expected === undefined)
+      throw new CommandError(
+        `${path}.${key} doesn't work on this page. You can use ${[...fields.keys()].join(', ')}.`,
+      );
+    check(each, expected, `${path}.${key}`);
+  }
+}

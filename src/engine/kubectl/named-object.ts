@@ -1,0 +1,25 @@
+/** Objects that a command names. Source: k8s.io/cli-runtime/pkg/resource, `Builder.visitByName` and `Info.Get`. */
+
+import { CommandError } from './errors.ts';
+import { isNotFound } from './printed-error.ts';
+import type { Target } from './resources.ts';
+import type { KubectlRequest, Session } from './session.ts';
+/** A name doesn't go with flags that choose objects. */
+export function checkNamed({ flags }: Session, { type }: Target): void {
+  if (flags.get('selector') || flags.get('field-selector') || flags.on('all'))
+    throw new CommandError('name cannot be provided when a selector is specified');
+  if (type.namespaced && flags.on('all-namespaces'))
+    throw new CommandError('a resource cannot be retrieved by name across all namespaces');
+}
+
+/** If the object is missing because its namespace is, the error says that. */
+export async function getNamed<T>(session: Session, request: KubectlRequest, namespace: string): Promise<T> {
+  try {
+    return await session.request<T>(request);
+  } catch (error) {
+    if (!isNotFound(error) || namespace === '' || namespace === 'default') throw error;
+    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
+    const second = await session.request({ ...request, path }).catch((reason: unknown) => reason);
+    throw isNotFound(second) ? second : error;
+  }
+}

@@ -1,0 +1,10 @@
+/** Names that would change the meaning of a URL. Source: k8s.io/client-go/rest, `IsValidPathSegmentName`. */
+
+import { CommandError } from './errors.ts';
+import { quote } from './flags.ts';
+export function checkSegment(what: 'namespace' | 'resource name', name: string): void {
+  const faults = /^\.\.?$/.test(name)
+    ? [`may not be '${name}'`]
+    : ['/', '%'].filter((char) => name.includes(char)).map((char) => `may not contain '${char}'`);
+  if (faults.length > 0) throw new CommandError(`invalid ${what} ${quote(name)}: [${faults.join(' ')}]`);
+}

@@ -1,0 +1,78 @@
+/** What can go wrong before a request is sent. Source: Go's net, net/http and crypto/x509. */
+
+import type { ApiResponse } from '../../api/client.ts';
+import { TransportError } from '../../api/transport-error.ts';
+import { rfc3339 } from '../../sim/time.ts';
+import { isPem, subjectOf } from '../clientcmd/certificate-text.ts';
+import { quote } from '../flags.ts';
+import { verbose } from '../klog.ts';
+import type { ServerCertificate } from '../machine.ts';
+import type { Session } from '../session.ts';
+import { machineOf } from './local-machine.ts';
+import { addressOf, parseServer, type ServerUrl } from './request-text.ts';
+
+const DIAL_TIMEOUT = '30s';
+
+const isAddress = (host: string): boolean => /^\d+(\.\d+){3}$/.test(host);
+
+/** What Go's TLS server answers to plain HTTP. */
+const wantsTls: ApiResponse = {
+  status: 400,
+  headers: {},
+  body: 'Client sent an HTTP request to an HTTPS server.\n',
+};
+
+/** Rejects with a TransportError. Returns a response if the server gives the same one to every request. */
+export async function checkServer(session: Session): Promise<ApiResponse | undefined> {
+  const { server, proxy, tls = {} } = session.config;
+  const url = parseServer(server);
+  if (!/^https?$/.test(url.scheme))
+    throw new TransportError(`unsupported protocol scheme ${quote(url.scheme)}`);
+  if (proxy) await reach(session, parseServer(proxy), 'proxyconnect tcp: ');
+  const listener = await reach(session, proxy && url.scheme === 'http' ? parseServer(proxy) : url);
+  if (url.scheme === 'http') return listener === 'http' ? undefined : wantsTls;
+  if (listener === 'http') throw new TransportError('http: server gave HTTP response to HTTPS client');
+  const fault =
+    !tls.insecure && certificateFault(session, listener, tls.serverName || url.host, tls.authority);
+  if (fault) throw new TransportError(`tls: failed to verify certificate: x509: ${fault}`);
+  return undefined;
+}
+
+async function reach(session: Session, url: ServerUrl, prefix = ''): Promise<ServerCertificate | 'http'> {
+  const { servers } = machineOf(session);
+  const address = addressOf(url);
+  const listener = servers[address];
+  const place = `network="tcp" address="${address}"`;
+  if (listener) {
+    verbose(session, 9, 'round_trippers.go:562', `"HTTP Trace: Dial succeed" ${place}`);
+    return listener;
+  }
+  if (url.host !== 'localhost' && !isAddress(url.host))
+    throw new TransportError(`${prefix}dial tcp: lookup ${url.host}: no such host`);
+  const isUp =
+    address.startsWith('127.') || Object.keys(servers).some((known) => known.startsWith(`${url.host}:`));
+  if (!isUp) await session.environment.sim.sleep(DIAL_TIMEOUT);
+  const why = `dial tcp ${address}: ${isUp ? 'connect: connection refused' : 'i/o timeout'}`;
+  verbose(session, 9, 'round_trippers.go:560', `"HTTP Trace: Dial failed" ${place} err="${why}"`);
+  throw new TransportError(prefix + why);
+}
+
+function certificateFault(
+  session: Session,
+  { issuer, names, notAfter }: ServerCertificate,
+  host: string,
+  authority = '',
+): string | undefined {
+  const now = rfc3339(session.environment.sim.now);
+  if (notAfter && now > notAfter)
+    return `certificate has expired or is not yet valid: current time ${now} is after ${notAfter}`;
+  const alike = names.filter((name) => isAddress(name) === isAddress(host));
+  if (alike.length === 0)
+    return isAddress(host)
+      ? `cannot validate certificate for ${host} because it doesn't contain any IP SANs`
+      : `certificate is not valid for any names, but wanted to match ${host}`;
+  if (!alike.includes(host.toLowerCase())) return `certificate is valid for ${alike.join(', ')}, not ${host}`;
+  // Only certificates in the book's text form are compared.
+  const trusted = authority && !isPem(authority) ? [subjectOf(authority)] : machineOf(session).roots;
+  return trusted.includes(issuer) ? undefined : 'certificate signed by unknown authority';
+}

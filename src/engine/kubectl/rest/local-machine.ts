@@ -1,0 +1,45 @@
+/** The machine in front of the cluster. It trusts the cluster's authority, and kubectl has run on it before. */
+
+import type { Simulation } from '../../sim/simulation.ts';
+import type { DiskCache, Machine, ServerCertificate } from '../machine.ts';
+import type { Session } from '../session.ts';
+import { addressOf, parseServer } from './request-text.ts';
+
+const apiServerCertificate: ServerCertificate = {
+  issuer: 'kubernetes',
+  names:
+    'kubernetes kubernetes.default kubernetes.default.svc localhost control-plane 10.96.0.1 172.18.0.2 127.0.0.1'.split(
+      ' ',
+    ),
+};
+
+/** How the cache of resource types names a server. */
+export const cacheKey = (server: string): string => server.replace(/^https?:\/\/|\/+$/g, '');
+
+export function machineOf({ environment }: Session): Machine {
+  const { sim, machine, kubeconfig, addresses = [addressOf(parseServer(kubeconfig.server))] } = environment;
+  const listener = kubeconfig.server.startsWith('https:') ? apiServerCertificate : 'http';
+  const discovered = new Set([...addresses, cacheKey(kubeconfig.server)]);
+  return (
+    machine ?? {
+      servers: Object.fromEntries(addresses.map((address) => [address, listener])),
+      roots: [apiServerCertificate.issuer],
+      cache: kept(sim, '~/.kube/cache', { discovered, hasOpenApi: true, responses: new Map() }),
+    }
+  );
+}
+
+/** A folder that `--cache-dir` names starts out empty. */
+export function cacheOf(session: Session): DiskCache {
+  const { flags, environment } = session;
+  const folder = flags.get('cache-dir') || environment.env?.KUBECACHEDIR;
+  return folder
+    ? kept(environment.sim, folder, { discovered: new Set(), responses: new Map() })
+    : machineOf(session).cache;
+}
+
+function kept({ shared }: Simulation, folder: string, initial: DiskCache): DiskCache {
+  const key = `workstation/cache/${folder}`;
+  if (!shared.has(key)) shared.set(key, initial);
+  return shared.get(key) as DiskCache;
+}

@@ -1,0 +1,167 @@
+/** Sends kubectl's requests: credentials, protobuf, time limits, the cache and retries. Source: k8s.io/client-go/rest. */
+
+import type { ApiRequest, ApiResponse, Transport, Watch } from '../../api/client.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { ApiStatus } from '../../api/status.ts';
+import { TransportError } from '../../api/transport-error.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { formatDuration } from '../../sim/time.ts';
+import { ExitError, INTERRUPTED } from '../errors.ts';
+import type { Credentials } from '../kubeconfig.ts';
+import type { Client, KubectlRequest, Session } from '../session.ts';
+import { within } from './deadline.ts';
+import { cacheOf } from './local-machine.ts';
+import { accept, PROTOBUF } from './media-types.ts';
+import { parseServer } from './request-text.ts';
+
+export class RestClient implements Client {
+  readonly #session: Session;
+  readonly #sim: Simulation;
+  #credentials: Credentials | undefined;
+
+  constructor(session: Session) {
+    this.#session = session;
+    this.#sim = session.environment.sim;
+  }
+
+  async request(request: KubectlRequest, first?: ApiResponse | Error): Promise<unknown> {
+    const session = this.#session;
+    const sent = await this.#prepared(request);
+    const log = await this.#log();
+    log?.logRequestBody(session, request, sent);
+    for (let attempt = 0; ; attempt++) {
+      const outcome = (attempt === 0 && first) || (await this.#attempt(request, sent));
+      const isFine = !(outcome instanceof Error) && outcome.status < 300 && !outcome.headers.warning;
+      const unexpected = isFine ? undefined : await this.#unexpected();
+      const wait = unexpected?.retryAfter(sent, outcome, attempt);
+      if (wait !== undefined) {
+        await this.#sim.sleep(wait);
+        continue;
+      }
+      if (outcome instanceof Error) throw unexpected?.unanswered(session, sent, outcome);
+      log?.logResponseBody(session, request, outcome);
+      unexpected?.printWarnings(session, outcome);
+      const body = await this.#decoded(outcome.body);
+      const isObject = (body as KubeObject | undefined)?.kind && (body as ApiStatus).status !== 'Failure';
+      if (outcome.status < 300 && (isObject || request.client)) return body;
+      // A plugin gets the chance to log in again, for the next request.
+      if (outcome.status === 401)
+        this.#credentials = await session.config.credentials?.().catch(() => undefined);
+      throw await this.#sim.load(async () =>
+        (await import('../unexpected-answers.ts')).errorOf(request, { ...outcome, body }),
+      );
+    }
+  }
+
+  async watch(request: KubectlRequest): Promise<Watch> {
+    const session = this.#session;
+    const sent = await this.#prepared(request);
+    const done = (await this.#log())?.logRequest(session, sent);
+    try {
+      const transport = await this.#connected();
+      if ('status' in transport) throw new TransportError(String(transport.body).trim());
+      const watch = await transport.watch(this.#authorized(sent));
+      done?.({ status: 200, headers: {}, body: undefined });
+      const { timeout } = session.config;
+      if (timeout) this.#sim.after(timeout, () => watch.stop());
+      return watch;
+    } catch (error) {
+      throw (await this.#unexpected()).unanswered(session, sent, error as Error);
+    }
+  }
+
+  #unexpected() {
+    return this.#sim.load(() => import('../unexpected-answers.ts'));
+  }
+
+  async #log() {
+    return this.#session.flags.int('v') < 6 ? undefined : this.#sim.load(() => import('../request-log.ts'));
+  }
+
+  async #prepared(request: KubectlRequest): Promise<ApiRequest> {
+    const session = this.#session;
+    if (session.interrupted) throw new ExitError(INTERRUPTED);
+    const { server, timeout, uncompressed, repeatedHeaders } = session.config;
+    const plain = session.withHeaders(request);
+    const headers = { ...plain.headers, ...session.config.headers };
+    if (uncompressed || headers.upgrade) delete headers['accept-encoding'];
+    if (headers.upgrade) delete headers.accept;
+    const isTyped = headers.accept === accept.protobuf && headers['content-type'] === accept.json;
+    const bodyBytes = isTyped && (await this.#protobuf()).encodeObject(request.body as KubeObject);
+    if (bodyBytes) headers['content-type'] = PROTOBUF;
+    return {
+      ...plain,
+      path: parseServer(server).prefix + request.path,
+      headers,
+      ...(bodyBytes && { bodyBytes }),
+      ...(repeatedHeaders && { repeatedHeaders }),
+      ...(timeout && timeout > 0 && { query: { ...request.query, timeout: formatDuration(timeout) } }),
+    };
+  }
+
+  #protobuf() {
+    return this.#sim.load(() => import('../../api/protobuf/envelope.ts'));
+  }
+
+  async #decoded(body: unknown): Promise<unknown> {
+    return body instanceof Uint8Array && body[0] === 'k'.charCodeAt(0)
+      ? (await this.#protobuf()).readObject(body).object
+      : body;
+  }
+
+  /** Returns what it would throw, because that may be a reason to try again. */
+  async #attempt({ client }: KubectlRequest, sent: ApiRequest): Promise<ApiResponse | Error> {
+    const session = this.#session;
+    const { timeout } = session.config;
+    const done = (await this.#log())?.logRequest(session, sent);
+    const send = (): Promise<ApiResponse> =>
+      client === 'discovery' && sent.query?.timeout ? this.#cached(sent) : this.#send(sent);
+    try {
+      const response = await (timeout && timeout > 0 ? within(this.#sim, timeout, send) : send());
+      done?.(response);
+      return response;
+    } catch (error) {
+      done?.();
+      if (error instanceof TransportError) session.transport = undefined;
+      return error as Error;
+    }
+  }
+
+  /** Asks whether the response from last time is still good. */
+  async #cached(request: ApiRequest): Promise<ApiResponse> {
+    const { responses } = cacheOf(this.#session);
+    const before = responses.get(request.path);
+    const { etag, 'last-modified': modified } = before?.headers ?? {};
+    const conditions = {
+      ...(etag && { 'if-none-match': String(etag) }),
+      ...(modified && { 'if-modified-since': String(modified) }),
+    };
+    const response = await this.#send({ ...request, headers: { ...request.headers, ...conditions } });
+    if (response.status === 200) responses.set(request.path, response);
+    return before && response.status === 304 ? before : response;
+  }
+
+  async #send(request: ApiRequest): Promise<ApiResponse> {
+    const transport = await this.#connected();
+    return 'status' in transport ? transport : transport.roundTrip(this.#authorized(request));
+  }
+
+  #authorized(request: ApiRequest): ApiRequest {
+    return { ...request, headers: { ...request.headers, ...this.#credentials?.headers } };
+  }
+
+  /** A server that doesn't speak kubectl's protocol has only one response. */
+  async #connected(): Promise<Transport | ApiResponse> {
+    const session = this.#session;
+    if (session.transport) return session.transport;
+    const { config, environment } = session;
+    this.#credentials ??= await config.credentials?.();
+    const refusal =
+      session.clientConfig && (await (await this.#sim.load(() => import('./dial.ts'))).checkServer(session));
+    if (refusal) return refusal;
+    const { certificate } = this.#credentials ?? {};
+    session.transport = await environment.connect({ ...config, ...(certificate && { certificate }) });
+    session.connectedAt = this.#sim.now;
+    return session.transport;
+  }
+}

@@ -1,0 +1,47 @@
+/** Turns a request into a stream: a WebSocket, or SPDY if the server doesn't want one. Source: client-go/tools/remotecommand. */
+
+import { BASE64_DIGITS } from '../api/base64.ts';
+import type { ApiRequest } from '../api/client.ts';
+import { StatusError } from '../api/status.ts';
+import { CommandError } from './errors.ts';
+import { wrapped } from './printed-error.ts';
+import type { Session } from './session.ts';
+
+/** The protocol of a WebSocket, and those that kubectl offers over SPDY. */
+type Protocols = readonly [webSocket: string, spdy: string];
+
+const channels: Protocols = [
+  'v5.channel.k8s.io',
+  'v5.channel.k8s.io, v4.channel.k8s.io, v3.channel.k8s.io, v2.channel.k8s.io, channel.k8s.io',
+];
+
+export async function upgrade<T>(
+  session: Session,
+  request: Pick<ApiRequest, 'path' | 'query' | 'repeatedQuery'>,
+  [webSocket, spdy]: Protocols = channels,
+): Promise<T> {
+  const send = (method: 'GET' | 'POST', headers: object): Promise<T> =>
+    session.request<T>({
+      ...request,
+      method,
+      client: 'stream',
+      headers: { connection: 'Upgrade', ...headers },
+    });
+  try {
+    const key = `${session.environment.sim.random('kubectl websocket').text(21, BASE64_DIGITS)}A==`;
+    return await send('GET', {
+      upgrade: 'websocket',
+      'sec-websocket-key': key,
+      'sec-websocket-protocol': webSocket,
+      'sec-websocket-version': '13',
+    });
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    // The API server only asked the kubelet once the WebSocket was open.
+    if (error.status.code === 500) throw new CommandError(error.message);
+  }
+  return wrapped(
+    'unable to upgrade connection: ',
+    send('POST', { upgrade: 'SPDY/3.1', 'x-stream-protocol-version': spdy }),
+  );
+}

@@ -1,0 +1,133 @@
+/** Whatever a reader types ends with an exit code and a message. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { flagsOf, subcommands } from '../../../src/engine/kubectl/help.ts';
+import { shellQuoted } from '../../../src/engine/kubectl/shell-words.ts';
+import { hasVerb, loadVerb } from '../../../src/engine/kubectl/verbs.ts';
+
+const LINES = process.env.SOAK ? 50_000 : 500;
+const LINES_PER_CLUSTER = 250;
+
+const below = (command: string): string[] =>
+  subcommands(command)
+    .map(({ name }) => `${command} ${name}`.trim())
+    .flatMap((name) => [name, ...below(name)]);
+
+const commands = below('');
+
+const files = {
+  'pod.yaml':
+    'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}',
+  'odd.yaml':
+    'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {template: {spec: {containers: [null, 1]}}}',
+  'broken.yaml': '{a: [',
+  'kustomization.yaml': 'resources: [pod.yaml]',
+};
+
+const value = fc.oneof(
+  fc.constantFrom(
+    ...Object.keys(files),
+    ...'web nginx default node-1 pods all 0 1 -1 80 99999999999 1s -1s true false client server a=b a- a=b,c=d cpu=1 * . .. / - % 8080:80'.split(
+      ' ',
+    ),
+    ...'web:/tmp /api /healthz {} [] null [{}] {.a .metadata.name .a[1] constructor __proto__ é a=b:NoSchedule condition=Ready delete'.split(
+      ' ',
+    ),
+    ...'json yaml kyaml name wide jsonpath={..name} go-template={{.a.b}} custom-columns=A:.a[9] jsonpath={.a[}=1'.split(
+      ' ',
+    ),
+  ),
+  fc.string({ maxLength: 6 }),
+);
+
+const objects = fc.constantFrom(
+  '',
+  'web',
+  'pods',
+  'pod web',
+  'deploy/web',
+  'svc/web',
+  'node node-1',
+  'node-1',
+  'all',
+  '-f pod.yaml',
+  '-f odd.yaml',
+);
+
+function linesOf(command: string): fc.Arbitrary<string> {
+  const flagOf = (name: string) =>
+    fc
+      .tuple(fc.constantFrom(...flagsOf(name)), value)
+      .map(([{ long, initial }, text]) => (initial === 'false' ? long : `${long}=${text}`));
+  const own = flagsOf(command).length > 0 ? flagOf(command) : value;
+  const word = fc.oneof({ arbitrary: own, weight: 6 }, { arbitrary: value, weight: 2 }, flagOf('options'));
+  const end = fc.oneof(
+    { arbitrary: fc.constant(''), weight: 12 },
+    fc.constantFrom('-- ls', '| wc -l', '| jq .', '&& echo $A', '"'),
+    fc.string({ maxLength: 4 }),
+  );
+  const image = flagsOf(command).some(({ long }) => long === '--image') ? '--image nginx' : '';
+  return fc
+    .tuple(objects, fc.array(word, { maxLength: 3 }), end)
+    .map(([named, words, rest]) => [command, named, image, ...words.map(shellQuoted), rest].join(' '));
+}
+
+async function clusterWithObjects(): Promise<Cluster> {
+  const cluster = new Cluster({ nodes: 1 });
+  for (const line of [
+    'run web --image nginx',
+    'create deploy web --image nginx',
+    'expose deploy web --port 80',
+  ])
+    await cluster.kubectl(line);
+  await cluster.until({ pod: 'web', condition: 'Ready' });
+  return cluster;
+}
+
+test(`${LINES} random command lines end with an exit code, and with a message if they fail`, {
+  timeout: 60_000 + 100 * LINES,
+}, async () => {
+  const lines = fc.sample(fc.oneof(...commands.map(linesOf)), { numRuns: LINES, seed: 19 });
+  const faults: string[] = [];
+  for (let first = 0; first < LINES; first += LINES_PER_CLUSTER) {
+    const cluster = await clusterWithObjects();
+    const config = (await cluster.kubectl('config view --raw -o json')).stdout;
+    for (const line of lines.slice(first, first + LINES_PER_CLUSTER)) {
+      try {
+        // A line may break the kubeconfig, so each one starts with the original.
+        const { stdout, stderr, exitCode } = await cluster.kubectl(line, {
+          files: { ...files, '~/.kube/config': config },
+          interruptAfter: '2s',
+        });
+        const maySayNothing = exitCode === 0 || exitCode === 130 || /--watch|--quiet|>/.test(line);
+        if (!Number.isInteger(exitCode) || !(stdout || stderr || maySayNothing))
+          faults.push(`${line}: no message`);
+      } catch (error) {
+        faults.push(`${line}: ${(error as Error).stack?.split('\n', 3).join('')}`);
+      }
+    }
+  }
+  expect(faults).toEqual([]);
+});
+
+test("every command in kubectl's help is there, with the flags that its help lists", async () => {
+  const missing: string[] = [];
+  const global = flagsOf('options').map(({ long }) => long);
+  for (const command of commands.filter((name) => hasVerb(name) || subcommands(name).length === 0)) {
+    if (!hasVerb(command)) missing.push(command);
+    else {
+      const { flags } = await loadVerb(command);
+      for (const { long } of flagsOf(command))
+        if (!flags[long.slice(2)] && !global.includes(long)) missing.push(`${command} ${long}`);
+    }
+  }
+  expect(missing).toEqual(['completion', 'plugin list']);
+});
+
+test('explain knows every kind that the server has', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  const names = (await cluster.kubectl('api-resources -o name')).stdout.trim().split('\n');
+  for (const name of names.filter((_, at) => process.env.SOAK || at % 12 === 0))
+    expect((await cluster.kubectl(`explain ${name}`)).stdout, name).toMatch(/^KIND: .*^FIELDS:/ms);
+}, 120_000);

@@ -1,0 +1,60 @@
+/** The machine that the recordings were made on, as their README describes it. */
+import type { ApiResponse } from '../../../../src/engine/api/client.ts';
+import type { Machine } from '../../../../src/engine/kubectl/machine.ts';
+import { referenced } from './recorded-server.ts';
+import type { KubectlCase } from './recording.ts';
+
+const certificate = { issuer: 'ca', names: ['127.0.0.1'] };
+
+export async function machineOf(recorded: KubectlCase, folder: string): Promise<Machine> {
+  const { discoveryCacheWarm, openapiCacheWarm, requests } = recorded;
+  const paths = [
+    ...(discoveryCacheWarm ? ['/api', '/apis'] : []),
+    ...(openapiCacheWarm ? ['/openapi/v3', '/openapi/v3/api/v1'] : []),
+  ];
+  const responses = new Map<string, ApiResponse>();
+  for (const path of paths) {
+    // The only record of a cached response's version is the request that asks whether it's still good.
+    const asked = requests.find((request) => request.path.startsWith(`${path}?`));
+    const { 'If-None-Match': etag, 'If-Modified-Since': modified } = asked?.headers ?? {};
+    const body = await referenced(folder, `discovery/${path.slice(1).replaceAll('/', '-')}.json`);
+    responses.set(path, {
+      status: 200,
+      headers: { ...(etag && { etag }), ...(modified && { 'last-modified': modified }) },
+      body,
+    });
+  }
+  return {
+    servers: {
+      '127.0.0.1:6443': certificate,
+      '127.0.0.1:8001': 'http',
+      '127.0.0.1:8443': certificate,
+      '127.0.0.1:8444': { ...certificate, notAfter: '2021-01-01T00:00:00Z' },
+      '127.0.0.1:8445': { ...certificate, names: ['10.96.0.1', '172.18.0.2', 'kubernetes'] },
+    },
+    roots: [],
+    cache: {
+      discovered: new Set(discoveryCacheWarm ? [8001, 8443, 9].map((port) => `127.0.0.1:${port}`) : []),
+      responses,
+    },
+  };
+}
+
+const inPod = {
+  '/var/run/secrets/kubernetes.io/serviceaccount/token': 'abcdef.0123456789abcdef',
+  '/var/run/secrets/kubernetes.io/serviceaccount/namespace': 'default',
+  '/var/run/secrets/kubernetes.io/serviceaccount/ca.crt': 'subject=CN=ca',
+};
+
+/** The files of a case, and those that the README says are beside them. */
+export const filesOf = ({ files = {}, kubeconfig, env = {}, name }: KubectlCase): Record<string, string> => ({
+  ...Object.fromEntries(
+    ['ca', 'other-ca', 'admin', 'jane', 'old-admin', 'stranger'].flatMap((owner) => [
+      [`~/.kube/pki/${owner}.crt`, `subject=CN=${owner}`],
+      [`~/.kube/pki/${owner}.key`, `key=CN=${owner}`],
+    ]),
+  ),
+  ...(env.KUBERNETES_SERVICE_HOST && !name.endsWith('-env-only') && inPod),
+  ...(kubeconfig !== undefined && { '~/.kube/config': kubeconfig }),
+  ...files,
+});

@@ -1,0 +1,167 @@
+/** Answers kubectl's requests as a recording does. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  type ApiRequest,
+  type ApiResponse,
+  statusError,
+  type Transport,
+  type Watch,
+} from '../../../../src/engine/api/client.ts';
+import type { KubeObject, WatchEvent } from '../../../../src/engine/api/object.ts';
+import type { OutputPiece, ProcessStream } from '../../../../src/engine/api/pod-streams.ts';
+import { TransportError } from '../../../../src/engine/api/transport-error.ts';
+import { builtIn } from '../../../../src/engine/apiserver/discovery/discovery.ts';
+import { Documents } from '../../../../src/engine/apiserver/open-api/documents.ts';
+import { requestBody, requestTarget } from '../../../../src/engine/kubectl/rest/request-text.ts';
+import { Channel } from '../../../../src/engine/sim/channel.ts';
+import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
+import type { Chunk, KubectlCase, RecordedRequest } from './recording.ts';
+import { steadyHeaders, steadyTarget } from './steady.ts';
+
+/** A request as it's compared. A body in protobuf is in base64. */
+export interface Seen {
+  readonly line: string;
+  readonly headers: readonly string[];
+  readonly body: string;
+}
+
+export const seen = ({ method, path, headers, body, bodyBase64 }: RecordedRequest): Seen => ({
+  line: `${method} ${steadyTarget(path)}`,
+  headers: steadyHeaders(headers),
+  body: body ?? bodyBase64 ?? '',
+});
+
+export class RecordedServer implements Transport {
+  readonly requests: Seen[] = [];
+  readonly #sim: Simulation;
+  readonly #folder: string;
+  readonly #left: RecordedRequest[];
+  /** Events that wait for a later request. */
+  readonly #waiting: { readonly requests: number; readonly send: () => void }[] = [];
+  /** Why an upgraded connection failed. The recordings have only what kubectl printed of it. */
+  readonly #streamError: string | undefined;
+  /** All headers of each response. The recordings have them only where `-v=8` printed them. */
+  readonly #logged: readonly string[];
+
+  constructor(sim: Simulation, { requests, stderr }: KubectlCase, folder: string) {
+    this.#sim = sim;
+    this.#folder = folder;
+    this.#left = [...requests];
+    this.#streamError = /Internal error occurred: error sending request: .*/.exec(stderr)?.[0];
+    this.#logged = Array.from(
+      stderr.matchAll(/"Response" .*headers=<\n((?:\t.*\n)*)/g),
+      ([, lines = '']) => lines,
+    );
+  }
+
+  async roundTrip(request: ApiRequest): Promise<ApiResponse> {
+    const recorded = this.#take(request);
+    const { status, injected = '', chunks } = recorded;
+    const delay = /delayed by ([\d.]+m?s)/.exec(injected)?.[1];
+    if (delay) await this.#sim.sleep(delay);
+    if (status === 0) throw new TransportError('EOF');
+    const headers = this.#headersOf(recorded);
+    if (status === 101 || chunks) return { status, headers, body: this.#stream(chunks ?? []) };
+    return { status, headers, body: await this.#sim.load(() => this.#bodyOf(recorded)) };
+  }
+
+  async #bodyOf({
+    responseBody = '',
+    responseBodyBase64,
+    responseContentType,
+  }: RecordedRequest): Promise<unknown> {
+    if (responseBodyBase64) return new Uint8Array(Buffer.from(responseBodyBase64, 'base64'));
+    if (typeof responseBody !== 'string') return referenced(this.#folder, responseBody.ref);
+    return responseContentType?.startsWith('text/') ? responseBody : json(responseBody);
+  }
+
+  #headersOf({ n, responseHeaders, responseContentType = '' }: RecordedRequest): ApiResponse['headers'] {
+    const logged = this.#logged[n - 1]
+      ?.matchAll(/\t(.*?): (.*)/g)
+      .map(([, name = '', value = '']) => [name, value] as const);
+    const headers: Record<string, string[]> = {};
+    for (const [name, value] of logged ??
+      Object.entries({ 'Content-Type': responseContentType, ...responseHeaders }))
+      (headers[name.toLowerCase()] ??= []).push(...[value].flat());
+    return headers;
+  }
+
+  async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
+    const { status, responseBody, responseBodyDecoded, chunks = [], closedBy } = this.#take(request);
+    if (status >= 400) throw statusError(json(String(responseBody ?? responseBodyDecoded)));
+    const events = new Channel<WatchEvent<T>>(this.#sim, 'recorded watch');
+    for (const { data, decoded = '', afterRequest = 0 } of chunks)
+      for (const line of (data ?? decoded).split('\n').filter(Boolean))
+        this.#waiting.push({ requests: afterRequest, send: () => events.send(JSON.parse(line)) });
+    if (closedBy === 'server') this.#waiting.push({ requests: 0, send: () => events.close() });
+    this.#release();
+    return { events, stop: () => events.close() };
+  }
+
+  /** In their order: what has to wait keeps back what comes after it. */
+  #release(): void {
+    while (this.#waiting[0] && this.#waiting[0].requests <= this.requests.length)
+      this.#waiting.shift()?.send();
+  }
+
+  #stream(chunks: readonly Chunk[]): ProcessStream {
+    const output = new Channel<OutputPiece>(this.#sim, 'recorded stream');
+    for (const { data = '' } of chunks) output.send({ stream: 'stdout', text: data });
+    output.close();
+    return {
+      output,
+      reads: new Channel(this.#sim, 'recorded reads'),
+      close: () => {},
+      write: () => {},
+      endInput: () => {},
+      exitCode: 0,
+      error: this.#streamError,
+    };
+  }
+
+  /** The first recorded request with this method and path. Its other parts are compared at the end. */
+  #take(request: ApiRequest): RecordedRequest {
+    const { method, path, headers, repeatedHeaders, bodyBytes } = request;
+    this.requests.push({
+      line: `${method} ${steadyTarget(requestTarget(request))}`,
+      headers: steadyHeaders({ ...headers, ...repeatedHeaders }),
+      body: bodyBytes ? Buffer.from(bodyBytes).toString('base64') : (requestBody(request) ?? ''),
+    });
+    this.#release();
+    const at = this.#left.findIndex(
+      (recorded) => recorded.method === method && recorded.path.split('?')[0] === path,
+    );
+    const [found] = at < 0 ? [] : this.#left.splice(at, 1);
+    return found ?? { n: 0, method, path, headers: {}, status: 599 };
+  }
+}
+
+const documents = new Map<string, unknown>();
+
+/**
+ * A response that the recordings share: from their folder, or else from this repository's. The OpenAPI documents are too
+ * large to keep here, so without them, the engine's own stand in.
+ */
+export async function referenced(folder: string, ref: string): Promise<unknown> {
+  const path = [folder, join(import.meta.dirname, '../../recordings/kubectl')]
+    .map((root) => join(root, ref))
+    .find(existsSync);
+  const key = path ?? ref;
+  if (!documents.has(key)) {
+    const name = /openapi-v3-(.*)\.json/.exec(ref)?.[1]?.replaceAll('-', '/');
+    documents.set(
+      key,
+      path ? json(readFileSync(path, 'utf8')) : name && (await new Documents(builtIn()).version3(name)),
+    );
+  }
+  return documents.get(key);
+}
+
+function json(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,61 @@
+/** Takes out what differs between two runs of the real kubectl. Both sides of a comparison go through it. */
+import type { KubectlCase } from './recording.ts';
+
+/** The random time limits of watches, and the order of the terms that select events. */
+export const steadyTarget = (target: string): string =>
+  (target.includes('sendInitialEvents')
+    ? target.replace(/(timeout(?:Seconds)?=)[^&"]*/g, '$1<random>')
+    : target
+  ).replace(/(?<=fieldSelector=)involvedObject[^&"]*/, (terms) => terms.split('%2C').sort().join('%2C'));
+
+/** Without those that frame the body, which is compared itself. */
+export function steadyHeaders(headers: Readonly<Record<string, string | readonly string[]>>): string[] {
+  return Object.entries(headers)
+    .map(([name, value]) => `${name.toLowerCase()}: ${[value].flat().join(', ')}`)
+    .filter((line) => !/^(content-length|transfer-encoding):/.test(line))
+    .map((line) => line.replace(/^(kubectl-session|sec-websocket-key):.*/, '$1'))
+    .sort();
+}
+
+/** The temporary files of `diff`. */
+export const steadyStdout = (stdout: string): string =>
+  stdout.replace(/\S*\/(LIVE|MERGED)-[^/]+(\S+)(\t.*)?/g, '$1$2');
+
+/** The recorder's authority isn't part of the recordings. */
+export const steadyFile = (text: string): string =>
+  text.replace(/("certificate-authority-data":)"[^"]*"/, '$1""');
+
+/** What a case's `unstable` may mention, and how that part of stderr is made steady. */
+const unstableParts: readonly (readonly [mention: string, part: RegExp, steady: string])[] = [
+  [
+    'reflector.go',
+    /^.reflector\.go.*(context deadline exceeded|context canceled|watch ended with error).*\n/gm,
+    '',
+  ],
+  ['Loading client cert failed', /^(.*Loading client cert failed.*\n)\1+/m, '$1'],
+  [
+    'Client.Timeout',
+    /(context deadline exceeded|net\/http: request canceled)( \(Client\.Timeout.*?\))?/g,
+    '<timeout>',
+  ],
+];
+
+export function steadyStderr(stderr: string, { unstable = '' }: KubectlCase): string {
+  const steady = stderr
+    .replace(/^([IWE])\d{4} [\d:.]{15}\s+\d+ /gm, '$1')
+    .replace(/(?<=illiseconds=)\d+/g, '0')
+    .replace(/current time \S+ is after/g, 'current time <now> is after')
+    .replace(/url="[^"]*"/g, steadyTarget)
+    // Go prints the headers of a curl command in the random order of a map.
+    .replace(/( -H "[^"]*")+/g, (headers) =>
+      headers
+        .split(/(?= -H ")/)
+        .sort()
+        .join(''),
+    );
+  return unstableParts.reduce(
+    (text, [mention, part, replacement]) =>
+      unstable.includes(mention) ? text.replace(part, replacement) : text,
+    steady,
+  );
+}
