@@ -24,6 +24,7 @@ kubectl create -f - <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name
 
 # runTests sets the variables that the suites need, and then calls this function.
 record_command() {
+  create_and_use_new_namespace
   "$suite"
   exit 0
 }

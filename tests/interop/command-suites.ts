@@ -84,6 +84,7 @@ function workspaceIn(parent: string): string {
   mkdirSync(join(folder, '_output/bin'), { recursive: true });
   for (const entry of readdirSync(source)) symlinkSync(join(source, entry), join(folder, entry));
   symlinkSync(pathOf('kubectl') as string, join(folder, '_output/bin/kubectl'));
+  symlinkSync(join(parent, 'ca.crt'), join(folder, 'apiserver.crt'));
   return folder;
 }
 

@@ -41,8 +41,11 @@ export interface RunningProgram {
 const OUTPUT_KEPT = 1_000_000;
 
 /** Starts a program that keeps running, by its name or its path. */
-export function start(name: string, args: readonly string[]): RunningProgram {
-  const child = spawn(pathOf(name) ?? name, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+export function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): RunningProgram {
+  const child = spawn(pathOf(name) ?? name, args, {
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
   const waiting = new Set<() => void>();
   let output = '';

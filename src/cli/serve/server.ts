@@ -14,6 +14,7 @@ import {
   createAuthority,
   type KeyPair,
   LOOPBACK_NAMES,
+  reissued,
   serverCertificate,
 } from '../server/certificates.ts';
 import { type Limits, listen } from '../server/listen.ts';
@@ -81,6 +82,11 @@ async function startCluster(options: ServeOptions, authority: KeyPair, { report,
   const path = data && join(data, 'cluster.journal');
   const state = (path && readJournal(path)) || (await newCluster(options, now));
   const journal = path ? new Journal(path, state, cannotSave) : undefined;
+  const sign = (certificate: string): Promise<string> =>
+    reissued(authority, certificate).catch((error: unknown) => {
+      report(error);
+      return '';
+    });
   const clients = await startStandalone({
     seed: randomSeed(),
     now,
@@ -91,6 +97,7 @@ async function startCluster(options: ServeOptions, authority: KeyPair, { report,
     scheduler: !without.includes('scheduler'),
     controllers: !without.includes('controllers'),
     disabledAdmissionPlugins,
+    sign,
     written: (write) => journal?.append(write),
     failed: report,
   });

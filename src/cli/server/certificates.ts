@@ -76,6 +76,22 @@ export function clientCertificate(
   return issue(subject, YEAR_MS, usage(x509.ExtendedKeyUsage.clientAuth), authority);
 }
 
+/** The same certificate, but issued by this authority. Both are PEM. */
+export async function reissued(authority: KeyPair, pem: string): Promise<string> {
+  const { subjectName, notBefore, notAfter, publicKey, extensions } = new x509.X509Certificate(pem);
+  const certificate = await x509.X509CertificateGenerator.create({
+    subject: subjectName,
+    issuer: new x509.X509Certificate(authority.cert).subjectName,
+    notBefore,
+    notAfter,
+    publicKey,
+    signingKey: await signingKeyOf(authority),
+    signingAlgorithm: ALGORITHM,
+    extensions: extensions.filter((each) => !(each instanceof x509.AuthorityKeyIdentifierExtension)),
+  });
+  return `${certificate.toString('pem')}\n`;
+}
+
 const usage = (purpose: x509.ExtendedKeyUsage): x509.Extension[] => [
   new x509.BasicConstraintsExtension(false, undefined, true),
   new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),

@@ -4,6 +4,7 @@
  */
 import { base64 } from '../api/base64.ts';
 import type { CertificateSigningRequest } from '../api/certificates-v1.ts';
+import type { Simulation } from '../sim/simulation.ts';
 import { rfc3339 } from '../sim/time.ts';
 import { signedCertificate } from './certificate-authority.ts';
 import { type CertificateRequest, kubeletFault, parseRequest } from './certificate-request.ts';
@@ -28,6 +29,17 @@ function clientFault(usages: readonly string[]): string | undefined {
   return usages.includes('client auth')
     ? undefined
     : 'missing required usage for client certificate: client auth';
+}
+
+/** Gives a certificate a real signature, which real clients need. Both are PEM. It never rejects. */
+export type OutsideSigner = (certificate: string) => Promise<string>;
+
+/** Its key in `sim.shared`. Only `one-pod serve` has one. */
+export const OUTSIDE_SIGNER = 'outside signer';
+
+function forRealClients(sim: Simulation, certificate: string): string | Promise<string> {
+  const sign = sim.shared.get(OUTSIDE_SIGNER) as OutsideSigner | undefined;
+  return sign ? sim.arrival('a signature', () => sign(certificate)) : certificate;
 }
 
 export function startCertificateSigning({ sim, client, watch, queue }: ControllerContext): void {
@@ -57,7 +69,12 @@ export function startCertificateSigning({ sim, client, watch, queue }: Controlle
     const outcome = fault
       ? { conditions: [...conditions, failed] }
       : {
-          certificate: base64(signedCertificate(sim, request, spec.usages ?? [], spec.expirationSeconds)),
+          certificate: base64(
+            await forRealClients(
+              sim,
+              signedCertificate(sim, request, spec.usages ?? [], spec.expirationSeconds),
+            ),
+          ),
         };
     await client.update(`${REQUESTS}/${name}/status`, { ...object, status: { ...status, ...outcome } });
   }

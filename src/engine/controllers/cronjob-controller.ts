@@ -117,6 +117,11 @@ export function startCronJobController({ sim, client, events, watch, queue }: Co
     }
     const times = parseCronSchedule(spec.schedule);
     const now = EPOCH_SECONDS + sim.now / 1_000_000 + offset;
+    if (nextTime(times, now) === undefined) {
+      const message = `invalid schedule: ${spec.schedule} : time difference between two schedules is less than 1 second`;
+      events.event(cronJob, 'Warning', 'InvalidSchedule', message);
+      return undefined;
+    }
     const local = (time: string | null | undefined): number =>
       EPOCH_SECONDS + timeOf(time) / 1_000_000 + offset;
     const since = local(status.lastScheduleTime ?? metadata.creationTimestamp);

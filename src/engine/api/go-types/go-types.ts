@@ -19,6 +19,8 @@ export type GoType =
       readonly kind: 'struct';
       readonly name: string;
       readonly fields: ReadonlyMap<string, GoField>;
+      /** The type of all other fields, in a custom resource that keeps them. */
+      readonly others?: GoType | undefined;
       /** Server-side apply takes it as one value. */
       readonly atomic: boolean;
     }

@@ -3,6 +3,7 @@
  * treat both alike. Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/builder, kube-openapi pkg/schemaconv.
  */
 import { type GoField, type GoType, goType } from '../../api/go-types/go-types.ts';
+import { deduced } from '../managed-fields/schema.ts';
 import { additionalOf, itemsOf, keepsUnknown, type Schema } from './schema.ts';
 
 const any: GoType = { kind: 'any', name: 'any' };
@@ -15,8 +16,13 @@ export function customType(kind: string, schema: Schema): GoType {
   ]);
   for (const [name, own] of Object.entries(schema.properties ?? {}))
     if (!fields.has(name)) fields.set(name, fieldOf(name, own));
-  return { kind: 'struct', name: kind, fields, atomic: false };
+  return { kind: 'struct', name: kind, fields, others: othersOf(schema), atomic: false };
 }
+
+const othersOf = (schema: Schema): GoType | undefined =>
+  keepsUnknown(schema) || schema.additionalProperties === true || schema['x-kubernetes-embedded-resource']
+    ? deduced
+    : undefined;
 
 export function isMetadataField(name: string): boolean {
   const type = goType('meta.ObjectMeta');
@@ -45,11 +51,11 @@ function fieldOf(name: string, schema: Schema): GoField {
 function typeOf(schema: Schema): GoType {
   const items = itemsOf(schema);
   if (schema.type === 'array' && items) return { kind: 'list', name: '[]any', item: typeOf(items) };
-  if (schema.type !== 'object') return any;
+  if (schema.type !== 'object') return othersOf(schema) ?? any;
   const additional = additionalOf(schema);
   if (additional && !schema.properties)
     return { kind: 'map', name: 'map[string]any', value: typeOf(additional) };
-  if (keepsUnknown(schema) || !schema.properties) return any;
+  if (!schema.properties) return deduced;
   const fields = Object.entries(schema.properties).map(([name, own]) => [name, fieldOf(name, own)] as const);
-  return { kind: 'struct', name: 'object', fields: new Map(fields), atomic: false };
+  return { kind: 'struct', name: 'object', fields: new Map(fields), others: othersOf(schema), atomic: false };
 }

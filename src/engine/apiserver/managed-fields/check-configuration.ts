@@ -5,7 +5,7 @@
 import type { GoType } from '../../api/go-types/go-types.ts';
 import { goSyntax, goText, goType } from '../../api/go-values.ts';
 import { elementText, fieldElement } from './field-set.ts';
-import { fieldSchema, itemElement, itemSchema, type Schema, shapeOf } from './schema.ts';
+import { deduced, fieldSchema, itemElement, itemSchema, type Schema, shapeOf } from './schema.ts';
 
 /** Undefined if nothing is. */
 export function faultsOfConfiguration(schema: Schema, value: unknown): string | undefined {
@@ -16,7 +16,7 @@ export function faultsOfConfiguration(schema: Schema, value: unknown): string | 
 
 function faultsAt(schema: Schema, value: unknown, path: string): string[] {
   const fail = (why: string): string[] => [path === '' ? why : `${path}: ${why}`];
-  if (value === null || schema.type.kind === 'any') return [];
+  if (value === null || schema.type.kind === 'any' || schema.type === deduced) return [];
   const shape = shapeOf(schema);
   if (shape === 'list')
     return Array.isArray(value)

@@ -40,7 +40,7 @@ function compareAt(
   found: Comparison,
 ): void {
   if (before === after) return;
-  const shape = shapeOf(schema);
+  const shape = shapeOf(schema, before, after);
   const isLeaf = schema.atomic || shape === 'scalar' || (isHollow(before) && isHollow(after));
   if (!isLeaf) (shape === 'map' ? compareMaps : compareLists)(schema, before, after, path, found);
   if (before === undefined) found.added.insert(path);

@@ -20,7 +20,7 @@ export function fieldsOf(schema: Schema, value: unknown): FieldSet {
 }
 
 function insertFields(schema: Schema, value: unknown, path: FieldPath, set: FieldSet): void {
-  const shape = shapeOf(schema);
+  const shape = shapeOf(schema, value);
   if (schema.atomic || shape === 'scalar') return set.insert(path);
   if (shape === 'list') {
     for (const [element, [item, ...alike]] of itemsByElement(schema, listOf(value))) {

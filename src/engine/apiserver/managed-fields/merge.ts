@@ -19,7 +19,7 @@ import {
  * configuration says another. Undefined if nothing is left. Throws an Error for a configuration with the same item twice.
  */
 export function merged(schema: Schema, object: unknown, configuration: unknown): unknown {
-  const shape = shapeOf(schema);
+  const shape = shapeOf(schema, object, configuration);
   const isLeaf = schema.atomic || shape === 'scalar' || (isHollow(object) && isHollow(configuration));
   if (isLeaf) return configuration === undefined ? object : configuration;
   return shape === 'map'
@@ -91,7 +91,7 @@ function mergedLists(schema: Schema, object: unknown, configuration: unknown): u
 
 /** The value without the fields and items of a set; null if nothing is left. */
 export function without(schema: Schema, value: unknown, gone: FieldSet): unknown {
-  const shape = shapeOf(schema);
+  const shape = shapeOf(schema, value);
   if (shape === 'scalar') return value;
   if (schema.atomic || isHollow(value)) return null;
   if (shape === 'list') {

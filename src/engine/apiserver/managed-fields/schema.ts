@@ -22,7 +22,21 @@ export type Shape = 'map' | 'list' | 'scalar';
 
 export const schemaOf = (type: GoType): Schema => ({ type, atomic: isAtomic(type), keys: [] });
 
-export function shapeOf({ type }: Schema): Shape {
+/** A part of a custom resource that has no schema. Each key of an object is a field, and anything else is one value. */
+export const deduced: GoType = {
+  kind: 'map',
+  name: 'map[string]any',
+  get value() {
+    return deduced;
+  },
+};
+
+const isNoMap = (value: unknown): boolean =>
+  value !== undefined && (typeof value !== 'object' || value === null || Array.isArray(value));
+
+/** The values only matter where there's no schema. */
+export function shapeOf({ type }: Schema, value?: unknown, other?: unknown): Shape {
+  if (type === deduced && (isNoMap(value) || isNoMap(other))) return 'scalar';
   if (type.kind === 'struct' || type.kind === 'map') return 'map';
   return type.kind === 'list' ? 'list' : 'scalar';
 }
@@ -30,8 +44,9 @@ export function shapeOf({ type }: Schema): Shape {
 /** The schema of a field, or undefined if the type has no such field. */
 export function fieldSchema({ type }: Schema, name: string): Schema | undefined {
   if (type.kind === 'map') return schemaOf(type.value);
-  const field = type.kind === 'struct' ? type.fields.get(name) : undefined;
-  return field && ofField(field);
+  if (type.kind !== 'struct') return undefined;
+  const field = type.fields.get(name);
+  return field ? ofField(field) : type.others && schemaOf(type.others);
 }
 
 /** Whether the type itself has the field: it is no key of a map. */

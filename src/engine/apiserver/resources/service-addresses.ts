@@ -46,7 +46,8 @@ export function allocateService(draft: Service, stock: Stock, before?: DeepReado
     check((faults) => validateClusterIps(spec, old, faults));
     check((faults) => completeFamilies(spec, faults));
     check((faults) => chooseFamilies(spec, faults));
-    check((faults) => allocateAddress(spec, others, stock.random, faults));
+    // A Service that has an address keeps it. Validation rejects any other.
+    if (!old?.clusterIP) check((faults) => allocateAddress(spec, others, stock.random, faults));
     if (!old && spec.clusterIP !== 'None') check((faults) => recordAddress(draft, faults));
     if (spec.type !== 'ClusterIP') check((faults) => allocatePorts(spec, old, others, stock.random, faults));
   }

@@ -34,7 +34,7 @@ export function validateStructure(
   }
   if (additionalProperties !== undefined) {
     if (level === 'root') faults.forbidden(`${field}.additionalProperties`, 'must not be used at the root');
-    if (Object.keys(properties).length > 0)
+    if (additionalProperties !== true && Object.keys(properties).length > 0)
       faults.forbidden(
         `${field}.additionalProperties`,
         'additionalProperties and properties are mutual exclusive',

@@ -8,6 +8,10 @@ import { createAdmissionChain } from '../../apiserver/admission/chain.ts';
 import type { ApiServer } from '../../apiserver/api-server.ts';
 import { Containerd } from '../../containerd/containerd.ts';
 import { Registry } from '../../containerd/registry.ts';
+import {
+  OUTSIDE_SIGNER,
+  type OutsideSigner,
+} from '../../controllers/certificatesigningrequest-signing-controller.ts';
 import { ControllerManager } from '../../controllers/controller-manager.ts';
 import { Etcd } from '../../etcd/etcd.ts';
 import { Kubelet } from '../../kubelet/kubelet.ts';
@@ -40,6 +44,7 @@ export interface StandaloneOptions extends Pick<ServeOptions, 'wallClock'> {
   readonly scheduler: boolean;
   readonly controllers: boolean;
   readonly disabledAdmissionPlugins: readonly string[];
+  readonly sign: OutsideSigner;
   /** Called with each write, before any client learns about it. */
   written(write: SavedWrite): void;
   /** Called with an error that has stopped one of the cluster's processes. */
@@ -55,6 +60,7 @@ interface Parts {
 
 export async function startStandalone(options: StandaloneOptions): Promise<OutsideClients> {
   const sim = new Simulation({ seed: options.seed });
+  sim.shared.set(OUTSIDE_SIGNER, options.sign);
   const clients = await sim.call('start-up', async () => {
     await sim.sleep(options.now);
     return new OutsideClients(sim, await startComponents(sim, options), options);

@@ -1,0 +1,118 @@
+/** A proxy between real clients and our API server, which records their requests for tests/serve/real-clients.test.ts. */
+import { writeFileSync } from 'node:fs';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import type { TLSSocket } from 'node:tls';
+import { expect, onTestFinished } from 'vitest';
+import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import { listen, type Request } from '../../src/cli/server/listen.ts';
+import { ADMINISTRATOR, type Address, Client, objectIn } from '../serve/client.ts';
+import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../serve/recording.ts';
+import { startOurApiServer } from './our-api-server.ts';
+import { kubeconfigFor } from './real-api-server.ts';
+
+const KEPT_HEADERS =
+  /^(?:accept|content-type|user-agent|upgrade|impersonate-.*|sec-websocket-.*|x-stream-.*)$/;
+
+/** Our API server, until the test ends. With RECORD=1, a test that passes leaves a recording with this name. */
+export async function serverForFlow(
+  name: string,
+  flags: readonly string[] = [],
+): Promise<Address & { readonly kubeconfig: string }> {
+  const server = await startOurApiServer(flags);
+  onTestFinished(async () => {
+    await server.stop();
+    expect(server.program.output()).not.toContain('Error');
+  });
+  if (!process.env['RECORD']) return server;
+  const recorder = new Recorder(server);
+  const authority = await authorityIn(server.folder);
+  const own = await serverCertificate(authority, LOOPBACK_NAMES);
+  const tls = { ...own, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
+  const proxy = await listen({ port: 0, tls }, (request, response) =>
+    recorder.pass(request, response as ServerResponse),
+  );
+  proxy.server.on('upgrade', (request, socket) => recorder.tunnel(request, socket));
+  onTestFinished(async ({ task }) => {
+    await proxy.close();
+    if (task.result?.state === 'pass') writeFileSync(recordingPath(name), recorder.text());
+  });
+  const address = { url: proxy.url, folder: server.folder };
+  return { ...address, kubeconfig: await kubeconfigFor(address, ADMINISTRATOR) };
+}
+
+class Recorder {
+  readonly #server: Address;
+  readonly #clients = new Map<string, Promise<Client>>();
+  readonly #requests: RecordedRequest[] = [];
+
+  constructor(server: Address) {
+    this.#server = server;
+  }
+
+  async pass(incoming: Request, outgoing: ServerResponse): Promise<void> {
+    const request = described(incoming);
+    const body = await buffer(incoming);
+    const client = await this.#client(request.user);
+    const { status, headers, stream } = await client.open(
+      request.method,
+      request.path,
+      body,
+      request.headers,
+    );
+    const type = headers['content-type'] ?? '';
+    const content = isEndless(request.path) ? undefined : await buffer(stream);
+    const { kind, metadata } = content ? objectIn(content, type) : {};
+    const response = { status, type, kind, name: metadata?.name, uid: metadata?.uid };
+    this.#requests.push({ ...request, ...(body.length > 0 && { body: body.toString('base64') }), response });
+    outgoing.writeHead(status, { 'content-type': type });
+    if (content) outgoing.end(content);
+    else stream.pipe(outgoing).once('close', () => stream.destroy());
+  }
+
+  async tunnel(incoming: IncomingMessage, socket: Duplex): Promise<void> {
+    const request: RecordedRequest = { ...described(incoming), response: { status: 101 } };
+    this.#requests.push(request);
+    const upstream = (await this.#client(request.user)).upgrade(
+      request.method,
+      request.path,
+      request.headers,
+    );
+    const sent: Buffer[] = [];
+    socket.on('data', (bytes) => sent.push(bytes)).on('error', () => upstream.destroy());
+    upstream.on('data', (bytes) => {
+      if (STREAM_RESULT.test(String(bytes))) request.body ??= Buffer.concat(sent).toString('base64');
+    });
+    socket.pipe(upstream).pipe(socket);
+  }
+
+  /** Leaves out repeated reads, and the conflicts of controllers, which depend on timing. */
+  text(): string {
+    const reads = new Set<string>();
+    let text = '';
+    for (const request of this.#requests) {
+      const line = `${JSON.stringify(request)}\n`;
+      if (reads.has(line) || (request.response.status === 409 && request.user !== ADMINISTRATOR)) continue;
+      if (request.method === 'GET') reads.add(line);
+      text += line;
+    }
+    return text;
+  }
+
+  #client(user: string): Promise<Client> {
+    const client = this.#clients.get(user) ?? Client.of(this.#server, user);
+    this.#clients.set(user, client);
+    return client;
+  }
+}
+
+/** A recording has the user's name, but no credentials. */
+function described({ method = '', url = '', headers, socket }: Request): Omit<RecordedRequest, 'response'> {
+  const claims = headers.authorization?.split('.')[1];
+  const user = claims
+    ? JSON.parse(Buffer.from(claims, 'base64url').toString()).sub
+    : (socket as TLSSocket).getPeerCertificate().subject.CN;
+  const kept = Object.entries(headers).filter(([name]) => KEPT_HEADERS.test(name));
+  return { user, method, path: url, headers: Object.fromEntries(kept) };
+}
