@@ -61,6 +61,8 @@ class Reply {
   readonly #outgoing: Outgoing;
   /** Events of the same moment go out in one write. */
   readonly #unsent: Uint8Array[] = [];
+  #unsentBytes = 0;
+  #isWriting = false;
 
   constructor(request: ApiRequest, outgoing: Outgoing) {
     this.#request = request;
@@ -106,12 +108,18 @@ class Reply {
   }
 
   #write(bytes: Uint8Array): void {
-    if (this.#unsent.push(bytes) > 1) return;
-    setImmediate(() => {
-      if (this.isOver) return;
-      if (this.#outgoing.writableLength > UNREAD_BYTES_MAX) this.#outgoing.destroy();
-      else this.#outgoing.write(Buffer.concat(this.#unsent.splice(0)));
-    });
+    this.#unsent.push(bytes);
+    this.#unsentBytes += bytes.length;
+    if (this.#unsentBytes > UNREAD_BYTES_MAX) this.#outgoing.destroy();
+    else if (!this.#isWriting) setImmediate(() => this.#flush());
+    this.#isWriting = true;
+  }
+
+  /** Writes once the last write is done. If the client stops reading, the connection goes quiet and times out. */
+  #flush(): void {
+    this.#isWriting = this.#unsent.length > 0 && !this.isOver;
+    this.#unsentBytes = 0;
+    if (this.#isWriting) this.#outgoing.write(Buffer.concat(this.#unsent.splice(0)), () => this.#flush());
   }
 }
 

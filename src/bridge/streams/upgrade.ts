@@ -81,8 +81,10 @@ function toWebSocket(
   const server = new WebSocketServer({
     noServer: true,
     maxPayload: MESSAGE_BYTES_MAX,
-    handleProtocols: () => protocol,
   });
+  // ws would reject the slash in the tunnel's name.
+  delete incoming.headers['sec-websocket-protocol'];
+  server.on('headers', (headers) => headers.push(`Sec-WebSocket-Protocol: ${protocol}`));
   server.handleUpgrade(incoming, socket, Buffer.alloc(0), (webSocket) => {
     webSocket.on('error', () => socket.destroy());
     if (protocol === TUNNEL)

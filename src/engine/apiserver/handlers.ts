@@ -60,6 +60,7 @@ export async function handleRequest(
     const { status, body, contentType } = await serve(context);
     response = respond(status, body, context.warnings, contentType);
   } catch (error) {
+    server.failed?.(error);
     response = refusal(error, context.warnings);
   }
   let encoded = response;

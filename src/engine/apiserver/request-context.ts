@@ -69,6 +69,8 @@ export interface Server extends ObjectLister {
   ): Promise<void>;
   /** The kinds that aren't in the registry, once a request has asked for one (resources/more-kinds.ts). */
   moreKinds?: MoreKinds;
+  /** Gets the error of each request that fails, so that unexpected ones can be logged. */
+  failed?(error: unknown): void;
   nextRequest(): number;
   nextWatch(): number;
 }

@@ -4,6 +4,7 @@
  */
 import { ApiClient } from '../../api/client.ts';
 import type { Node } from '../../api/core-v1.ts';
+import { StatusError } from '../../api/status.ts';
 import { createAdmissionChain } from '../../apiserver/admission/chain.ts';
 import type { ApiServer } from '../../apiserver/api-server.ts';
 import { Containerd } from '../../containerd/containerd.ts';
@@ -13,7 +14,7 @@ import {
   type OutsideSigner,
 } from '../../controllers/certificatesigningrequest-signing-controller.ts';
 import { ControllerManager } from '../../controllers/controller-manager.ts';
-import { Etcd } from '../../etcd/etcd.ts';
+import { Etcd, EtcdError } from '../../etcd/etcd.ts';
 import { Kubelet } from '../../kubelet/kubelet.ts';
 import { Scheduler } from '../../scheduler/scheduler.ts';
 import { Simulation } from '../../sim/simulation.ts';
@@ -47,7 +48,7 @@ export interface StandaloneOptions extends Pick<ServeOptions, 'wallClock'> {
   readonly sign: OutsideSigner;
   /** Called with each write, before any client learns about it. */
   written(write: SavedWrite): void;
-  /** Called with an error that has stopped one of the cluster's processes. */
+  /** Called with an unexpected error in a request, or in one of the cluster's processes. */
   failed(error: unknown): void;
 }
 
@@ -95,6 +96,9 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
     admission: createAdmissionChain({ plugins }),
   });
   server.tokens.key = options.tokenKey;
+  server.failed = (error) => {
+    if (!(error instanceof StatusError || error instanceof EtcdError)) options.failed(error);
+  };
   const network = new Network(sim, trace, server);
   sim.shared.set('services', () => serviceNetwork(sim, network));
   const connect: Parts['connect'] = (name, commonName, organizations = []) =>
