@@ -55,7 +55,10 @@ class Player {
   /** A successful update was based on the newest version of its object. A patch doesn't have to name a version. */
   async #body(path: string, { method, body = '', headers, response }: RecordedRequest): Promise<unknown> {
     const bytes = Buffer.from(this.#rename(atob(body)), 'latin1');
-    if (method === 'PATCH') return String(bytes).replace(/"resourceVersion":"\d+"|(?<=resourceVersion","value":)"\d+"/g, (text) => text.replace(/\d+/, ''));
+    if (method === 'PATCH')
+      return String(bytes).replace(/"resourceVersion":"\d+"|(?<=resourceVersion","value":)"\d+"/g, (text) =>
+        text.replace(/\d+/, ''),
+      );
     if (method !== 'PUT' || response.status >= 400) return bytes;
     const { uid, resourceVersion } = (
       await (await this.#client(ADMINISTRATOR)).get(path.replace(/\/finalize.*/, ''))

@@ -4,7 +4,9 @@
  */
 import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { keepsUnknown } from '../custom-resources/schema.ts';
 import type { ServedResource } from '../discovery/discovery.ts';
+import { loosened } from './custom-version-2.ts';
 import {
   type GroupVersionKind,
   type Located,
@@ -57,9 +59,11 @@ function narrowed(operation: Operation, kind: GroupVersionKind): Operation {
 export async function customSchemas(
   { spec, status }: Definition,
   version: string,
+  form: 'v2' | 'v3',
 ): Promise<ReadonlyMap<string, Schema>> {
   const { kind = '', listKind = `${kind}List`, plural = '' } = status?.acceptedNames ?? {};
-  const schema = spec?.versions.find(({ name }) => name === version)?.schema?.openAPIV3Schema;
+  let schema = spec?.versions.find(({ name }) => name === version)?.schema?.openAPIV3Schema;
+  if (schema && form === 'v2') schema = keepsUnknown(schema) ? undefined : loosened(schema);
   const own = { group: spec?.group ?? '', version, kind };
   const { apiVersion, kind: kindField } = await typeFields();
   const properties = { apiVersion, kind: kindField };

@@ -60,7 +60,7 @@ export class Documents {
     }
     const [version = '', group = ''] = groupVersion.split('/').reverse();
     const paths = this.#paths(groupVersion);
-    const schemas = await withParts(typesOf(paths), await this.#schemas(groupVersion));
+    const schemas = await withParts(typesOf(paths), await this.#schemas(groupVersion, 'v3'));
     return documentOf(paths, ofVersion(schemas, group, version));
   }
 
@@ -72,7 +72,7 @@ export class Documents {
       ...groups.map((name) => groupPath(name.slice('apis/'.length))),
       ...versions.flatMap((version) => this.#paths(version)),
     ];
-    const own = await Promise.all(versions.map((version) => this.#schemas(version)));
+    const own = await Promise.all(versions.map((version) => this.#schemas(version, 'v2')));
     return wholeDocument(paths, await withParts(typesOf(paths), new Map(own.flatMap((each) => [...each]))));
   }
 
@@ -87,10 +87,10 @@ export class Documents {
     return [...(known ? [resourceList(groupVersion)] : []), ...pathsOf(all)];
   }
 
-  async #schemas(groupVersion: string): Promise<Schemas> {
+  async #schemas(groupVersion: string, form: 'v2' | 'v3'): Promise<Schemas> {
     const [version = ''] = groupVersion.split('/').reverse();
     const all = await Promise.all(
-      this.definitionsOf(groupVersion).map((each) => customSchemas(each, version)),
+      this.definitionsOf(groupVersion).map((each) => customSchemas(each, version, form)),
     );
     return new Map<string, Schema>(all.flatMap((each) => [...each]));
   }

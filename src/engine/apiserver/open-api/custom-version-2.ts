@@ -1,0 +1,31 @@
+/**
+ * A custom resource's schema in OpenAPI v2. kubectl validates with it, so where v2 can't express a rule, it allows more.
+ * Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/v2.
+ */
+import { isObject, itemsOf, type Json, keepsUnknown, type Schema } from '../custom-resources/schema.ts';
+
+export function loosened(schema: Schema): Schema {
+  const { properties, additionalProperties, nullable, type } = schema;
+  const result: Json = { ...schema };
+  const items = itemsOf(schema);
+  const values = isObject(additionalProperties) ? (additionalProperties as Schema) : undefined;
+  if (items) result['items'] = loosened(items);
+  if (values) result['additionalProperties'] = loosened(values);
+  if (properties)
+    result['properties'] = Object.fromEntries(
+      Object.entries(properties).map(([name, own]) => [name, loosened(own)]),
+    );
+  const required = schema.required?.filter((name) => !(properties?.[name] ?? values)?.nullable) ?? [];
+  const isUntyped = nullable || (keepsUnknown(schema) && (type === 'object' || type === 'array'));
+  for (const key of [
+    'allOf',
+    'oneOf',
+    'anyOf',
+    'not',
+    'nullable',
+    'required',
+    ...(isUntyped ? ['type', 'items', 'properties'] : []),
+  ])
+    delete result[key];
+  return { ...result, ...(required.length > 0 && { required }) };
+}
