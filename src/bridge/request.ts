@@ -23,16 +23,28 @@ export function messageOf(request: ApiRequest, body?: Buffer): OutsideRequest {
 
 export function requestOf({ method, url = '/', rawHeaders }: Incoming): ApiRequest {
   const question = url.indexOf('?');
+  const path = question < 0 ? url : url.slice(0, question);
+  const query = [...new URLSearchParams(url.slice(path.length))];
   const headers = rawHeaders.flatMap((name, index): [string, string][] =>
     index % 2 === 0 && !name.startsWith(':') ? [[name.toLowerCase(), rawHeaders[index + 1] ?? '']] : [],
   );
   return {
     method: method as ApiRequest['method'],
-    path: question < 0 ? url : url.slice(0, question),
-    ...single('query', 'repeatedQuery', byName(question < 0 ? [] : new URLSearchParams(url.slice(question)))),
+    path,
+    ...single('query', 'repeatedQuery', byName(PROXIED.test(path) ? query : query.map(withPlainBoolean))),
     ...single('headers', 'repeatedHeaders', byName(headers)),
   };
 }
+
+const BOOLEANS =
+  /^(?:watch|allowWatchBookmarks|sendInitialEvents|force|follow|previous|timestamps|std(?:in|out|err)|tty)$/;
+const PROXIED = /\/(?:pods|services|nodes)\/[^/]+\/proxy/;
+
+/** Python's client writes `True`. For the API, all values are true except `0` and `false`. */
+const withPlainBoolean = ([name, value]: [string, string]): [string, string] => [
+  name,
+  BOOLEANS.test(name) ? String(!/^(?:0|false)$/i.test(value)) : value,
+];
 
 function byName(pairs: Iterable<[string, string]>): [string, string[]][] {
   const all = new Map<string, string[]>();

@@ -29,7 +29,7 @@ test('a body of more than 3 MiB is rejected before it has all arrived', async ()
 
 test('slow clients are disconnected, but a quiet watch stays open', async () => {
   const { admin } = await served([BARE], { headersMs: 1_000, requestMs: 1_000 });
-  const { stream } = await admin.open('GET', `${PODS}?watch=true`);
+  const { stream } = await admin.open('GET', `${PODS}?watch=True`);
   const beginnings = [
     '',
     'GET /api HTTP/1.1\r\n',

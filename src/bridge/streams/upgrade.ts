@@ -2,7 +2,7 @@
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
-import type { ApiRequest, ApiResponse } from '#engine';
+import type { ApiResponse } from '#engine';
 import { type Backend, bodyOf, failure, UNREAD_BYTES_MAX } from '../answer.ts';
 import { messageOf, requestOf } from '../request.ts';
 import { forwardOverSpdy, forwardOverWebSocket } from './port-forward.ts';
@@ -27,7 +27,7 @@ export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer,
   socket.on('error', () => socket.destroy()).unshift(head);
   const caller = backend.identify(incoming);
   if (!caller.allowed) return refuse(socket, failure(403, 'Forbidden', `forbidden: ${caller.why}`));
-  const request = withPlainOptions(requestOf(incoming));
+  const request = requestOf(incoming);
   const wanted = negotiate(incoming, request.path);
   if (typeof wanted === 'string') return refuse(socket, failure(400, 'BadRequest', wanted));
   const { certificate } = caller;
@@ -42,7 +42,9 @@ export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer,
       else if (part.type !== 'event') session.deliver(part);
     },
   );
-  const session = new Session(request.query ?? {}, sent.write);
+  // Some clients repeat `ports` instead of using commas.
+  const ports = request.repeatedQuery?.['ports']?.join();
+  const session = new Session({ ...request.query, ...(ports && { ports }) }, sent.write);
   socket.once('close', sent.gone);
 }
 
@@ -61,15 +63,6 @@ function negotiate({ headers }: IncomingMessage, path: string): Upgrade | string
   const protocol = offered.find((each) => known.includes(each));
   if (protocol) return { action, isWebSocket, protocol };
   return `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${known.join(' ')}]`;
-}
-
-/** Clients write `true`, `True` or `1`, and some repeat `ports` instead of using commas. */
-function withPlainOptions(request: ApiRequest): ApiRequest {
-  const query = { ...request.query };
-  for (const name of ['stdin', 'stdout', 'stderr', 'tty'])
-    query[name] = String(!/^(?:0|false)$/i.test(query[name] ?? '0'));
-  const ports = request.repeatedQuery?.['ports']?.join();
-  return { ...request, query: { ...query, ...(ports && { ports }) } };
 }
 
 function toWebSocket(

@@ -105,6 +105,7 @@ export async function watch(
   const cache = server.storage.cache(resource);
   const close = (): void => {
     stop();
+    cancelTimeout?.();
     if (!events.closed) {
       events.close();
       server.emit('watch.closed', { watch: id, watcher: user.name });
@@ -138,7 +139,7 @@ export async function watch(
     start,
   );
   const timeout = integer(query.timeoutSeconds);
-  if (timeout) server.sim.after(seconds(timeout), close);
+  const cancelTimeout = timeout ? server.sim.after(seconds(timeout), close) : undefined;
   return { events, stop: close };
 }
 

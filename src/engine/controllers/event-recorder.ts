@@ -4,6 +4,7 @@
  * share one Event. After 25 about the same object, there's one every five minutes.
  * Source: client-go tools/record, event.go and events_cache.go, 1.36.4.
  */
+
 import type { ApiClient } from '../api/client.ts';
 import type { ObjectReference } from '../api/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
@@ -11,6 +12,7 @@ import { StatusError } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { EPOCH_SECONDS, type Micros, rfc3339, seconds } from '../sim/time.ts';
+import { BoundedMap } from './bounded-map.ts';
 
 const SIMILAR_MAX = 10;
 const SIMILAR_SPAN = seconds(600);
@@ -38,10 +40,10 @@ export class EventRecorder {
   readonly #client: ApiClient;
   readonly #component: string;
   readonly #queue: Channel<Observed>;
-  readonly #sent = new Map<string, Sent>();
-  readonly #similar = new Map<string, { readonly messages: Set<string>; at: Micros }>();
+  readonly #sent = new BoundedMap<Sent>();
+  readonly #similar = new BoundedMap<{ readonly messages: Set<string>; at: Micros }>();
   /** By object and type, until when its burst is used up. */
-  readonly #spent = new Map<string, number>();
+  readonly #spent = new BoundedMap<number>();
   #recorded = 0;
   #started = false;
 

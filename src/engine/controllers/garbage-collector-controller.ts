@@ -7,9 +7,11 @@
  * It watches every kind that can be deleted (owner-graph.ts). Before it deletes anything, it asks the API server whether the
  * owners are really gone. Source: pkg/controller/garbagecollector, 1.36.4.
  */
+
 import type { KubeObject, OwnerReference } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { seconds } from '../sim/time.ts';
+import { BoundedMap } from './bounded-map.ts';
 import type { ControllerContext } from './controller-context.ts';
 import { inParallel } from './in-parallel.ts';
 import { blockingDependents, type GraphNode, isDeletedWith, OwnerGraph } from './owner-graph.ts';
@@ -28,7 +30,7 @@ export async function startGarbageCollector(context: ControllerContext): Promise
   const graph = new OwnerGraph();
   const resources = new Map<string, ServedResource>();
   /** Owners that are known to be gone, by uid. */
-  const absent = new Set<string>();
+  const absent = new BoundedMap<true>();
   const toDelete = queue({ workers: 20, sync: attemptToDelete });
   const toOrphan = queue({ workers: 20, sync: orphanDependents });
 
@@ -76,7 +78,7 @@ export async function startGarbageCollector(context: ControllerContext): Promise
   function forget(node: GraphNode | undefined): void {
     if (!node) return;
     graph.remove(node);
-    if (node.dependents.size > 0) absent.add(node.uid);
+    if (node.dependents.size > 0) absent.set(node.uid, true);
     for (const { uid } of node.dependents) toDelete.add(uid);
     for (const { uid } of node.owners) if (graph.get(uid)?.isDeletingDependents) toDelete.add(uid);
   }
@@ -127,7 +129,7 @@ export async function startGarbageCollector(context: ControllerContext): Promise
     for (const reference of references) {
       const owner = absent.has(reference.uid) ? undefined : await find(pathOf(reference, node.namespace));
       if (owner?.metadata.uid !== reference.uid) {
-        absent.add(reference.uid);
+        absent.set(reference.uid, true);
         gone.push(reference);
       } else if (isDeletedWith(owner, FOREGROUND)) waiting.push(reference);
       else solid.push(reference);

@@ -8,6 +8,7 @@ import type { Endpoints } from '../../api/endpoints-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { KubeletServer } from '../../api/pod-streams.ts';
 import { badRequest, notFound, StatusError } from '../../api/status.ts';
+import { RandomStream } from '../../sim/random.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Connect, Resource } from '../resource.ts';
 
@@ -67,7 +68,7 @@ export const proxyToService: Connect = async (context, services) => {
     return found ? addresses.map(({ ip }) => ({ address: ip, port: found.port })) : [];
   });
   if (targets.length === 0) throw unavailable(`no endpoints available for service "${info.name}"`);
-  const random = server.sim.random(`proxy/${context.id}`);
+  const random = new RandomStream(server.sim.seed, `proxy/${context.id}`);
   return passOn(context, targets[random.below(targets.length)] as Target);
 };
 

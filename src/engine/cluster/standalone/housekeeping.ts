@@ -1,4 +1,5 @@
 /** Keeps a cluster that runs for weeks from filling the memory with its past. */
+import type { ApiServer } from '../../apiserver/api-server.ts';
 import type { Etcd } from '../../etcd/etcd.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { seconds } from '../../sim/time.ts';
@@ -8,13 +9,16 @@ import type { SavedState } from './saved-state.ts';
 const COMPACTION_PERIOD = seconds(300);
 /** Our etcd keeps its history in memory, so it's compacted early after this many writes. */
 const COMPACTION_WRITES = 10_000;
+/** /metrics has a counter for each resource that a client has named, even if it doesn't exist. */
+const COUNTERS_MAX = 10_000;
 
 /** Compacts etcd up to the revision of the round before, and drops the requests that a replay would need. */
-export async function forgetThePast(sim: Simulation, etcd: Etcd): Promise<never> {
+export async function forgetThePast({ sim, requestTotals }: ApiServer, etcd: Etcd): Promise<never> {
   let last = { revision: etcd.revision, at: sim.now };
   for (;;) {
     await sim.sleep('1s');
     sim.injections.length = 0;
+    if (requestTotals.size > COUNTERS_MAX) requestTotals.clear();
     if (sim.now - last.at < COMPACTION_PERIOD && etcd.revision - last.revision < COMPACTION_WRITES) continue;
     if (last.revision > etcd.compactedRevision) await etcd.compact(last.revision);
     last = { revision: etcd.revision, at: sim.now };

@@ -116,7 +116,7 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
   if (options.scheduler)
     await new Scheduler({ sim, trace, client: connect('kube-scheduler', 'system:kube-scheduler') }).start();
   await startKubelets(options.kubelets, { sim, trace, server, connect });
-  sim.spawn('compaction', () => forgetThePast(sim, etcd));
+  sim.spawn('compaction', () => forgetThePast(server, etcd));
   sim.spawn('expiry of saved Events', () => expireSavedEvents(sim, etcd, state));
   return network;
 }

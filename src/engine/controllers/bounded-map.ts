@@ -1,0 +1,10 @@
+/** A cache that forgets the key that was set longest ago. Source: client-go tools/record, `maxLruCacheEntries`. */
+const KEYS_MAX = 4_096;
+
+export class BoundedMap<V> extends Map<string, V> {
+  override set(key: string, value: V): this {
+    this.delete(key);
+    if (this.size === KEYS_MAX) this.delete(this.keys().next().value as string);
+    return super.set(key, value);
+  }
+}
