@@ -158,9 +158,11 @@ export function writtenKind(written: WrittenResource): WrittenKind | undefined {
   const { group, version, kind, goType } = written.resource;
   const type = goType ?? kindType(group, kind, version);
   const apiVersion = group ? `${group}/${version}` : version;
-  return type && { schema: schemaOf(type), apiVersion, filter: filterOf(written) };
+  return (
+    type && { schema: schemaOf(type), apiVersion, filter: filterOf(written), isCustom: goType !== undefined }
+  );
 }
 
 /** An object with all that its Go struct always has; for none yet, an empty one. */
-export const whole = ({ schema }: WrittenKind, object: unknown): unknown =>
-  printedAs(schema.type, object ?? {}, 'whole');
+export const whole = ({ schema, isCustom }: WrittenKind, object: unknown): unknown =>
+  isCustom ? (object ?? { metadata: {} }) : printedAs(schema.type, object ?? {}, 'whole');

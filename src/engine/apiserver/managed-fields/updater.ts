@@ -20,6 +20,8 @@ export type Managers = ReadonlyMap<string, OwnedSet>;
 
 /** A kind as it is written: its version, and the fields that the written resource takes no notice of. */
 export interface WrittenKind {
+  /** A custom resource has no Go struct. */
+  readonly isCustom?: boolean;
   readonly schema: Schema;
   readonly apiVersion: string;
   readonly filter: FieldFilter | undefined;
