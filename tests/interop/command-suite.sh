@@ -22,6 +22,9 @@ kubectl config use-context $CONTEXT
 # Many suites expect this Node object. It has no kubelet.
 kubectl create -f - <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "127.0.0.1", "annotations": {"a": "b"}}}'
 
+# Kubernetes' own test run allows every request.
+kubectl create clusterrolebinding everyone --clusterrole cluster-admin --group system:authenticated --group the-group
+
 # runTests sets the variables that the suites need, and then calls this function.
 record_command() {
   create_and_use_new_namespace

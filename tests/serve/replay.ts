@@ -52,19 +52,21 @@ class Player {
     }
   }
 
-  /** A successful update was based on the newest version of its object. A patch doesn't have to name a version. */
+  /** A successful update was based on the newest version of its object. Other writes don't have to name a version. */
   async #body(path: string, { method, body = '', headers, response }: RecordedRequest): Promise<unknown> {
     const bytes = Buffer.from(this.#rename(atob(body)), 'latin1');
     if (method === 'PATCH')
       return String(bytes).replace(/"resourceVersion":"\d+"|(?<=resourceVersion","value":)"\d+"/g, (text) =>
         text.replace(/\d+/, ''),
       );
-    if (method !== 'PUT' || response.status >= 400) return bytes;
-    const { uid, resourceVersion } = (
-      await (await this.#client(ADMINISTRATOR)).get(path.replace(/\/finalize.*/, ''))
-    ).metadata;
-    const object = objectIn(bytes, headers['content-type']);
-    Object.assign(object.metadata, { uid, resourceVersion });
+    if (!['PUT', 'DELETE'].includes(method) || bytes.length === 0 || response.status >= 400) return bytes;
+    const object = objectIn<KubeObject & { preconditions?: Partial<KubeObject['metadata']> }>(bytes, headers['content-type']);
+    delete object.preconditions?.resourceVersion;
+    if (method === 'PUT') {
+      const admin = await this.#client(ADMINISTRATOR);
+      const { uid, resourceVersion } = (await admin.get(path.replace(/\/finalize.*/, ''))).metadata;
+      Object.assign(object.metadata, { uid, resourceVersion });
+    }
     return headers['content-type'] === PROTOBUF ? encodeObject(object) : object;
   }
 
