@@ -60,7 +60,10 @@ class Player {
         text.replace(/\d+/, ''),
       );
     if (!['PUT', 'DELETE'].includes(method) || bytes.length === 0 || response.status >= 400) return bytes;
-    const object = objectIn<KubeObject & { preconditions?: Partial<KubeObject['metadata']> }>(bytes, headers['content-type']);
+    const object = objectIn<KubeObject & { preconditions?: Partial<KubeObject['metadata']> }>(
+      bytes,
+      headers['content-type'],
+    );
     delete object.preconditions?.resourceVersion;
     if (method === 'PUT') {
       const admin = await this.#client(ADMINISTRATOR);
