@@ -11,6 +11,8 @@ export interface Backend {
   readonly identify: IdentifyCaller;
   /** Resolves when all writes so far are on disk. The response to a write waits for it. */
   readonly saved?: () => Promise<void>;
+  /** How long a client may take to read the next events of a watch. The default is a minute. */
+  readonly stallMs?: number;
 }
 
 /** What the responses of HTTP/1.1 and HTTP/2 have in common. */
@@ -25,10 +27,11 @@ const REQUEST_TIMEOUT_MS = 60_000;
 
 /** A client that's this far behind is disconnected. A watcher then starts again from the last event it has seen. */
 export const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
+const BATCH_EVENTS = 64;
 
 export async function answer(incoming: Incoming, outgoing: Outgoing, backend: Backend): Promise<void> {
   const request: ApiRequest = { ...requestOf(incoming), cannotUpgrade: true };
-  const reply = new Reply(request, outgoing);
+  const reply = new Reply(request, outgoing, backend.stallMs ?? REQUEST_TIMEOUT_MS);
   const caller = backend.identify(incoming);
   if (!caller.allowed) return reply.respond(failure(403, 'Forbidden', `forbidden: ${caller.why}`));
   const body = await readBody(incoming);
@@ -59,12 +62,14 @@ class Reply {
   isOver = false;
   readonly #request: ApiRequest;
   readonly #outgoing: Outgoing;
+  readonly #stallMs: number;
   /** Events of the same moment go out in one write. */
   readonly #unsent: Uint8Array[] = [];
   #unsentBytes = 0;
   #isWriting = false;
 
-  constructor(request: ApiRequest, outgoing: Outgoing) {
+  constructor(request: ApiRequest, outgoing: Outgoing, stallMs: number) {
+    this.#stallMs = stallMs;
     this.#request = request;
     this.#outgoing = outgoing.on('close', () => {
       this.isOver = true;
@@ -110,16 +115,27 @@ class Reply {
   #write(bytes: Uint8Array): void {
     this.#unsent.push(bytes);
     this.#unsentBytes += bytes.length;
-    if (this.#unsentBytes > UNREAD_BYTES_MAX) this.#outgoing.destroy();
+    if (this.#unsentBytes > UNREAD_BYTES_MAX) this.#disconnect();
     else if (!this.#isWriting) setImmediate(() => this.#flush());
     this.#isWriting = true;
   }
 
-  /** Writes once the last write is done. If the client stops reading, the connection goes quiet and times out. */
+  /** Writes the next batch, and goes on when the client has taken it. */
   #flush(): void {
     this.#isWriting = this.#unsent.length > 0 && !this.isOver;
-    this.#unsentBytes = 0;
-    if (this.#isWriting) this.#outgoing.write(Buffer.concat(this.#unsent.splice(0)), () => this.#flush());
+    if (!this.#isWriting) return;
+    const batch = Buffer.concat(this.#unsent.splice(0, BATCH_EVENTS));
+    this.#unsentBytes -= batch.length;
+    const stalled = setTimeout(() => this.#disconnect(), this.#stallMs).unref();
+    this.#outgoing.write(batch, () => {
+      clearTimeout(stalled);
+      this.#flush();
+    });
+  }
+
+  #disconnect(): void {
+    this.isOver = true;
+    this.#outgoing.destroy(new Error('The client reads too slowly.'));
   }
 }
 

@@ -1,6 +1,7 @@
 /** Bodies that are too large, slow clients, and random requests. SOAK=1 sends 100,000 of those. */
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '#engine';
@@ -48,6 +49,8 @@ test('slow clients are disconnected, but a quiet watch stays open', async () => 
 test('a watcher that stops reading is disconnected', async () => {
   const { admin } = await served([BARE], { headersMs: 1_000, requestMs: 1_000 });
   const { stream } = await admin.open('GET', `${CONFIG_MAPS}?watch=true`);
+  // It has been quiet for longer than the limit before the events begin.
+  await sleep(1_100);
   const large = { metadata: { generateName: 'a' }, data: { a: 'x'.repeat(100_000) } };
   const isClosedAfterWrite = async (): Promise<boolean> => {
     await admin.send('POST', CONFIG_MAPS, large);

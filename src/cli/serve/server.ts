@@ -17,7 +17,7 @@ import {
   reissued,
   serverCertificate,
 } from '../server/certificates.ts';
-import { type Limits, listen } from '../server/listen.ts';
+import { defaultLimits, type Limits, listen } from '../server/listen.ts';
 import { readTokenFile, tlsCallers } from './callers.ts';
 import { Journal, readJournal, type SavedCluster } from './journal.ts';
 import { kubeconfigText, writeKubeconfig } from './kubeconfig.ts';
