@@ -42,7 +42,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   // Talks to the container runtime through CRI, which is part of api.
   kubelet: [...ground, 'plugin-api', 'linux'],
   cni: [...ground, 'linux'],
-  runc: ground,
+  runc: [...ground, 'linux'],
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
   history: [...ground, 'runc'],
   // Puts the components together.

@@ -24,6 +24,8 @@ export interface LinuxContainerResources {
   cpuShares?: string;
   memoryLimitInBytes?: string;
   oomScoreAdj?: string;
+  /** Files of cgroup v2, with their values. */
+  unified?: Record<string, string>;
 }
 
 /** Whose namespaces a pod's processes are in: the node's, one for each container, or, left out, the pod's. */
@@ -33,6 +35,8 @@ export interface NamespaceOptions {
   /** The container whose namespace it is, with TARGET. */
   targetId?: string;
   ipc?: 'NODE';
+  /** The node's ids for the users and groups of the pod's own user namespace. */
+  usernsOptions?: Record<'uids' | 'gids', { hostId: number; length: number }[]>;
 }
 
 export interface PodSandboxConfig {
@@ -48,7 +52,12 @@ export interface PodSandboxConfig {
     securityContext: {
       namespaceOptions: NamespaceOptions;
       seccomp: { profileType?: string };
+      runAsUser?: { value: string };
+      runAsGroup?: { value: string };
+      supplementalGroups?: string[];
+      privileged?: boolean;
     };
+    sysctls?: Record<string, string>;
     resources: LinuxContainerResources;
   };
 }
@@ -69,6 +78,7 @@ export interface Mount {
   containerPath: string;
   hostPath: string;
   readonly?: boolean;
+  propagation?: 'PROPAGATION_HOST_TO_CONTAINER' | 'PROPAGATION_BIDIRECTIONAL';
 }
 
 export interface ContainerConfig {
@@ -92,7 +102,8 @@ export interface ContainerConfig {
       namespaceOptions: NamespaceOptions;
       maskedPaths: readonly string[];
       readonlyPaths: readonly string[];
-      seccomp: { profileType: string };
+      seccomp: { profileType: string; localhostRef?: string };
+      privileged?: boolean;
       /** Names without `CAP_`; `ALL` stands for all of them. */
       capabilities?: { addCapabilities: string[]; dropCapabilities: string[] };
       runAsUser?: { value: string };
@@ -224,6 +235,10 @@ export interface CriMethods {
   ContainerStatus: [{ containerId: string }, { status: ContainerStatus }];
   ImageStatus: [{ image: ImageSpec }, { image?: Image }];
   PullImage: [{ image: ImageSpec; auth?: AuthConfig; sandboxConfig: PodSandboxConfig }, { imageRef: string }];
+  Status: [
+    object,
+    { status: { conditions: { type: string; status: boolean; reason?: string; message?: string }[] } },
+  ];
   ListContainerStats: [Filter, { stats: ContainerStats[] }];
 }
 

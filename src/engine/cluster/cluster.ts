@@ -24,6 +24,7 @@ import { ApiServer } from '../apiserver/api-server.ts';
 import type { PodVersions } from '../apiserver/pod-versions.ts';
 import type { StoredValue } from '../apiserver/stored-value.ts';
 import { Containerd } from '../containerd/containerd.ts';
+import type { Layers } from '../containerd/layers.ts';
 import type { Pulls } from '../containerd/pulls.ts';
 import { Registry } from '../containerd/registry.ts';
 import type { Displayable, View } from '../display/display.ts';
@@ -52,7 +53,7 @@ import type { ProxyOptions } from '../wire/proxy.ts';
 import type { Wire } from '../wire/wire.ts';
 import { concernsControllers } from './concerns-controllers.ts';
 import type { Fault, FaultChange } from './faults.ts';
-import { initialObjects, nodeOptions, podCidrOf } from './initial-objects.ts';
+import { initialObjects, nodeAddressOf, nodeOptions, podCidrOf } from './initial-objects.ts';
 import type { NodeOptions } from './node-options.ts';
 import type { ClusterOptions } from './options.ts';
 import type { ClusterParts } from './parts.ts';
@@ -358,12 +359,34 @@ export class Cluster implements Displayable {
 
   /**
    * The `config.json` that runc got for a Pod's container: its program, environment, user, capabilities and mounts. You
-   * get the newest container unless you name one. Rejects with an Error if there's no container yet.
+   * get the newest container unless you name one, or `pause`. Rejects with an Error if there's no container yet.
    */
   containerSpec(pod: string, container?: string): Promise<OciSpec> {
     return this.#ask(`containerSpec('${pod}')`, ({ specOfContainer }) =>
       specOfContainer(this.trace, pod, container),
     );
+  }
+
+  /**
+   * Runs a command line on a node, as root: `await cluster.ssh('node-1', 'ip route')`. Besides everyday commands, a
+   * node has `crictl`, `ip`, `lsns` and `dmesg`. `ps` shows the processes of its containers. If the command fails, the
+   * call doesn't throw. A command is stopped after five minutes on the cluster's clock.
+   */
+  ssh(node: string, line: string): Promise<CommandResult> {
+    return this.#ask(`ssh('${node}')`, ({ ssh }) => ssh(this.#sim, node, line));
+  }
+
+  /**
+   * The layers of a container's files: those of its image, and its own on top. You get the Pod's newest container unless
+   * you name one. Rejects with an Error if there's no container yet.
+   */
+  layers(pod: string, container?: string): Promise<Layers> {
+    return this.#ask(`layers('${pod}')`, ({ layers }) => layers(this.#sim, pod, container));
+  }
+
+  /** Runs the CNI plugins with the command CHECK for a Pod. Returns their error message, or undefined if all is well. */
+  checkNetwork(pod: string): Promise<string | undefined> {
+    return this.#ask(`checkNetwork('${pod}')`, ({ checkNetwork }) => checkNetwork(this.#sim, pod));
   }
 
   /**
@@ -515,7 +538,15 @@ export class Cluster implements Displayable {
       trace,
       client: this.#client(`kubelet/${name}`, `system:node:${name}`, ['system:nodes']),
       nodeName: name,
-      runtime: new Containerd({ sim, trace, nodeName: name, podCidr, registry, images }),
+      runtime: new Containerd({
+        sim,
+        trace,
+        nodeName: name,
+        podCidr,
+        address: nodeAddressOf(index),
+        registry,
+        images,
+      }),
     });
   }
 

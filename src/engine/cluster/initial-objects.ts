@@ -82,6 +82,8 @@ function imagesOf(names: readonly string[], registry: Registry): NonNullable<Nod
 /** The range of Pod addresses of the node at this place. */
 export const podCidrOf = (index: number): string => `10.${(244 + (index >> 8)) & 255}.${index & 255}.0/24`;
 
+export const nodeAddressOf = (index: number): string => `172.18.${(index + 2) >> 8}.${(index + 2) & 255}`;
+
 /** A Node object as a kubelet has registered it and the node lifecycle controller has seen it Ready. */
 export function nodeObject(options: NodeOptions, index: number, registry: Registry = new Registry()): Node {
   const allocatable = {
@@ -122,7 +124,7 @@ export function nodeObject(options: NodeOptions, index: number, registry: Regist
       allocatable,
       conditions: nodeConditions,
       addresses: [
-        { type: 'InternalIP', address: `172.18.${(index + 2) >> 8}.${(index + 2) & 255}` },
+        { type: 'InternalIP', address: nodeAddressOf(index) },
         { type: 'Hostname', address: options.name },
       ],
       nodeInfo: {

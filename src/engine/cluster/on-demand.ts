@@ -103,3 +103,12 @@ export function replacedBuiltIns(options: ClusterOptions): string[] {
     .map(({ name }) => name)
     .filter((name) => names.includes(name));
 }
+
+type NodeAccess = typeof import('./node-access.ts');
+const nodeAccess = (sim: Simulation): Promise<NodeAccess> => sim.load(() => import('./node-access.ts'));
+
+export const ssh: NodeAccess['ssh'] = async (sim, ...args) => (await nodeAccess(sim)).ssh(sim, ...args);
+export const layers: NodeAccess['layers'] = async (sim, ...args) =>
+  (await nodeAccess(sim)).layers(sim, ...args);
+export const checkNetwork: NodeAccess['checkNetwork'] = async (sim, ...args) =>
+  (await nodeAccess(sim)).checkNetwork(sim, ...args);

@@ -98,9 +98,9 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
       const found = sandboxAt(sim, address);
       if (!found) throw new ConnectionError('unreachable');
       const { url } = portForward(found.node, found.sandbox);
-      const open = sim.shared.get(url) as (port: number) => Promise<Listener>;
+      const open = sim.shared.get(url) as (port: number, fromNode: true) => Promise<Listener>;
       sim.shared.delete(url);
-      const { http } = await open(port);
+      const { http } = await open(port, true);
       if (!http) throw new ConnectionError('refused');
       return http(request);
     },

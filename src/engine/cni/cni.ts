@@ -3,22 +3,23 @@
  * by side, the list's plugins one after the other, each with the result of the one before it. DEL goes backwards.
  * Source: containerd/go-cni 1.1, containernetworking/cni libcni; golden/story/nginx.json (setup.cni and cni-call).
  */
+import type { PortMapping } from '../api/cri-v1.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { micros, millis } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import { hostLocal } from './host-local.ts';
 import { loopback } from './loopback.ts';
-import type { CniConfig, CniContext, CniEnvironment, CniPlugin, CniResult } from './plugin.ts';
+import type { CniConfig, CniEnvironment, CniPlugin, CniPlugins, CniResult, CniState } from './plugin.ts';
 import { portmap } from './portmap.ts';
 import { ptp } from './ptp.ts';
 
 /** `lo` and the list are two goroutines; in the headline recording the list's plugin came up a little later. */
 const LIST_STARTS_AFTER_MICROS = millis(1);
 
-const plugins: Readonly<Record<string, CniPlugin>> = Object.fromEntries(
-  [loopback, ptp, hostLocal, portmap].map((plugin) => [plugin.type, plugin]),
-);
+export const addPlugins: CniPlugins = { loopback, ptp, 'host-local': hostLocal, portmap };
+
+export const LOOPBACK: CniConfig = { cniVersion: '0.3.1', name: 'cni-loopback', type: 'loopback' };
 
 /** What of a sandbox the plugins get to know. */
 export interface SandboxNetwork {
@@ -26,122 +27,130 @@ export interface SandboxNetwork {
   /** Empty once the namespace is gone. */
   netns: string;
   readonly pod: { readonly name: string; readonly namespace: string; readonly uid: string };
+  readonly portMappings?: readonly PortMapping[] | undefined;
   result?: CniResult;
 }
 
-/** The content of /etc/cni/net.d/10-kindnet.conflist on a node. */
-function networkList(podCidr: string): readonly Omit<CniConfig, 'cniVersion' | 'name'>[] {
-  return [
-    {
-      type: 'ptp',
-      ipMasq: false,
-      mtu: 1500,
-      ipam: {
-        type: 'host-local',
-        dataDir: '/run/cni-ipam-state',
-        ranges: [[{ subnet: podCidr }]],
-        routes: [{ dst: '0.0.0.0/0' }],
-      } as CniConfig['ipam'],
-    },
-    { type: 'portmap', capabilities: { portMappings: true } },
-  ] as readonly Omit<CniConfig, 'cniVersion' | 'name'>[];
+/** A file in /etc/cni/net.d. */
+export interface NetworkList {
+  readonly cniVersion: string;
+  readonly name: string;
+  readonly plugins: readonly { readonly type: string; readonly [key: string]: unknown }[];
 }
 
-export class Cni {
+export class Cni implements CniState {
+  readonly nodeAddress: string;
+  readonly podCidr: string;
+  readonly leases: CniState['leases'] = new Map();
+  readonly newPairs: CniState['newPairs'] = new Map();
+  readonly portMaps: CniState['portMaps'] = new Map();
+  /** Throws if a plugin can't run. `installation.ts` sets it, and replaces `list`, once the node's files can change. */
+  verify?: (type: string, config: CniConfig) => void;
   readonly #sim: Simulation;
   readonly #emit: Emit;
   readonly #random: RandomStream;
-  readonly list: readonly Omit<CniConfig, 'cniVersion' | 'name'>[];
-  readonly leases: Map<string, string> = new Map();
 
-  constructor(sim: Simulation, trace: Trace, nodeName: string, podCidr: string) {
+  constructor(sim: Simulation, trace: Trace, nodeName: string, podCidr: string, nodeAddress = '') {
     this.#sim = sim;
     this.#emit = trace.emitter(`cni/${nodeName}`);
     this.#random = sim.random(`cni/${nodeName}`);
-    this.list = networkList(podCidr);
+    this.podCidr = podCidr;
+    this.nodeAddress = nodeAddress;
+  }
+
+  list = (): NetworkList => ({
+    cniVersion: '1.0.0',
+    name: 'kindnet',
+    plugins: [
+      {
+        type: 'ptp',
+        ipMasq: false,
+        mtu: 1500,
+        ipam: {
+          type: 'host-local',
+          dataDir: '/run/cni-ipam-state',
+          ranges: [[{ subnet: this.podCidr }]],
+          routes: [{ dst: '0.0.0.0/0' }],
+        },
+      },
+      { type: 'portmap', capabilities: { portMappings: true } },
+    ],
+  });
+
+  /** What each plugin of the list is told. */
+  configs({ portMappings }: SandboxNetwork): CniConfig[] {
+    const { plugins, ...network } = this.list();
+    return plugins.map((entry) => ({
+      ...network,
+      ...entry,
+      ...(portMappings && 'capabilities' in entry && { runtimeConfig: { portMappings } }),
+    }));
   }
 
   /** Gives the sandbox its network; the result is that of the last plugin. Rejects with the plugin's message. */
   async add(sandbox: SandboxNetwork): Promise<CniResult> {
+    const configs = this.configs(sandbox);
+    let failure: unknown;
     const lo = this.#sim.spawn(`cni loopback ${sandbox.id.slice(0, 12)}`, async () => {
-      await this.invoke(
-        'loopback',
-        'ADD',
-        { cniVersion: '0.3.1', name: 'cni-loopback', type: 'loopback' },
-        environment('ADD', sandbox, 'lo'),
+      await this.call(addPlugins, LOOPBACK, environment('ADD', sandbox, 'lo')).catch(
+        (error) => (failure = error),
       );
     });
     await this.#sim.sleep(LIST_STARTS_AFTER_MICROS);
     // region: chain
     let result: CniResult | undefined;
-    for (const entry of this.list) {
-      const config = {
-        cniVersion: '1.0.0',
-        name: 'kindnet',
-        ...entry,
-        ...(result && { prevResult: result }),
-      } as CniConfig;
-      result = await this.invoke(entry.type as string, 'ADD', config, environment('ADD', sandbox, 'eth0'));
+    for (const config of configs) {
+      const input = { ...config, ...(result && { prevResult: result }) };
+      result = await this.call(addPlugins, input, environment('ADD', sandbox, 'eth0'));
     }
     // endregion
     await this.#sim.join(lo);
+    if (failure) throw failure;
     return result as CniResult;
   }
 
-  /** Runs a plugin. */
+  /** Runs a plugin of a list. An error says which one. */
+  async call(plugins: CniPlugins, config: CniConfig, env: CniEnvironment): Promise<CniResult | undefined> {
+    try {
+      return await this.invoke(plugins, config.type, config, env);
+    } catch (error) {
+      throw new Error(
+        `plugin type="${config.type}" failed (${plugins === addPlugins ? 'add' : 'delete'}): ${(error as Error).message}`,
+      );
+    }
+  }
+
+  /** Runs a plugin, and records what it gets and what it answers. */
   async invoke(
-    type: string,
-    command: 'ADD' | 'DEL',
+    plugins: CniPlugins,
+    plugin: string,
     config: CniConfig,
     env: CniEnvironment,
   ): Promise<CniResult | undefined> {
-    const plugin = plugins[type];
-    if (!plugin) throw new Error(`failed to find plugin "${type}" in path [/opt/cni/bin]`);
+    this.verify?.(plugin, config);
+    const { run, micros: span } = plugins[plugin] as CniPlugin;
+    const command = env.CNI_COMMAND;
     const began = this.#sim.now;
-    const cause = this.#emit('cni.called', { plugin: type, command, env, stdin: config });
-    const context: CniContext = {
-      delegate: (delegated, delegatedConfig) => this.invoke(delegated, command, delegatedConfig, env),
-      mac: () => this.#mac(),
-      vethName: () => `veth${this.#random.hex(8)}`,
-      leases: this.leases,
-    };
-    const span = command === 'ADD' ? plugin.addMicros : plugin.delMicros;
+    const cause = this.#emit('cni.called', { plugin, command, env, stdin: config });
+    const delegate = () => this.invoke(plugins, config.ipam?.type ?? '', config, env);
     await this.#sim.sleep(micros(span / 2));
-    let result: CniResult | undefined;
-    let error: string | undefined;
+    const answer: { stdout?: CniResult; error?: string } = {};
     try {
-      if (command === 'ADD') result = await plugin.add(config, env, context);
-      else await plugin.del(config, env, context);
-    } catch (thrown) {
-      error = thrown instanceof Error ? thrown.message : String(thrown);
+      const result = await run(config, env, { node: this, random: this.#random, delegate });
+      if (result) answer.stdout = result;
+      return answer.stdout;
+    } catch (error) {
+      answer.error = (error as Error).message;
+      throw error;
+    } finally {
+      await this.#sim.sleep(micros(span / 2));
+      this.#emit('cni.answered', { plugin, command, ...answer, micros: this.#sim.now - began }, { cause });
     }
-    await this.#sim.sleep(micros(span / 2));
-    this.#emit(
-      'cni.answered',
-      {
-        plugin: type,
-        command,
-        ...(result && { stdout: result }),
-        ...(error !== undefined && { error }),
-        micros: this.#sim.now - began,
-      },
-      { cause },
-    );
-    if (error !== undefined)
-      throw new Error(`plugin type="${type}" failed (${command === 'ADD' ? 'add' : 'delete'}): ${error}`);
-    return result;
-  }
-
-  /** A locally administered unicast address. */
-  #mac(): string {
-    const bytes = Array.from({ length: 6 }, () => this.#random.below(256));
-    bytes[0] = ((bytes[0] as number) & 0xfc) | 0x02;
-    return bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(':');
   }
 }
 
 export function environment(
-  command: 'ADD' | 'DEL',
+  command: 'ADD' | 'DEL' | 'CHECK',
   { id, netns, pod }: SandboxNetwork,
   interfaceName: string,
 ): CniEnvironment {

@@ -1,3 +1,7 @@
+/** What CNI plugins get and return. Source: the CNI specification 1.0. */
+import type { PortMapping } from '../api/cri-v1.ts';
+import type { RandomStream } from '../sim/random.ts';
+
 export interface CniResult {
   readonly cniVersion: string;
   readonly interfaces?: readonly { readonly name: string; readonly mac: string; readonly sandbox?: string }[];
@@ -16,33 +20,50 @@ export interface CniConfig {
   readonly type: string;
   readonly ipam?: {
     readonly type: string;
-    readonly ranges: readonly (readonly { readonly subnet: string }[])[];
-    readonly routes: readonly { readonly dst: string }[];
+    readonly subnet?: string;
+    readonly ranges?: readonly (readonly { readonly subnet: string }[])[];
+    readonly routes?: readonly { readonly dst: string }[];
   };
+  readonly runtimeConfig?: { readonly portMappings: readonly PortMapping[] };
   readonly prevResult?: CniResult;
   readonly [key: string]: unknown;
 }
 
 /** `CNI_COMMAND` and its companions. */
-export type CniEnvironment = Readonly<Record<string, string>>;
+export type CniEnvironment = Readonly<
+  Record<`CNI_${'COMMAND' | 'CONTAINERID' | 'NETNS' | 'IFNAME' | 'ARGS' | 'PATH'}`, string>
+>;
 
-/** What a plugin can reach: the node's kernel in a small way, and other plugins. */
-export interface CniContext {
-  /** Starts another plugin of the node with the same command and environment, as ptp does with its IPAM plugin. */
-  delegate(type: string, config: CniConfig): Promise<CniResult | undefined>;
-  /** A MAC address and the name of a veth's host side, as the kernel would choose them. */
-  mac(): string;
-  vethName(): string;
-  /** Files under the IPAM plugin's data directory: address to container id. */
-  readonly leases: Map<string, string>;
+/** A plugin's work for one command. */
+export interface CniPlugin {
+  /** How long the program takes, without what it delegates. */
+  readonly micros: number;
+  /** Returns the result to print. An error's message is the plugin's. */
+  run(
+    config: CniConfig,
+    environment: CniEnvironment,
+    context: CniContext,
+  ): CniResult | void | Promise<CniResult | undefined>;
 }
 
-export interface CniPlugin {
-  readonly type: string;
-  /** How long the program takes, without what it delegates. */
-  readonly addMicros: number;
-  readonly delMicros: number;
-  /** Returns the result to print. */
-  add(config: CniConfig, environment: CniEnvironment, context: CniContext): CniResult | Promise<CniResult>;
-  del(config: CniConfig, environment: CniEnvironment, context: CniContext): void | Promise<void>;
+/** By type. */
+export type CniPlugins = Readonly<Record<string, CniPlugin>>;
+
+/** What plugins leave on a node. */
+export interface CniState {
+  readonly nodeAddress: string;
+  /** Files under host-local's data directory: address to container id. */
+  readonly leases: Map<string, string>;
+  /** Veth pairs by container id, until `node-network.ts` is needed and builds them. */
+  readonly newPairs: Map<string, CniResult>;
+  /** What portmap was given, by container id. */
+  readonly portMaps: Map<string, CniConfig>;
+}
+
+/** What a plugin can reach. */
+export interface CniContext {
+  readonly node: CniState;
+  readonly random: RandomStream;
+  /** Runs the IPAM plugin with the same command, configuration and environment. */
+  delegate(): Promise<CniResult | undefined>;
 }

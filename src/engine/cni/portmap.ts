@@ -4,10 +4,10 @@
  */
 import type { CniPlugin } from './plugin.ts';
 
-export const portmap = {
-  type: 'portmap',
-  addMicros: 8_000,
-  delMicros: 6_000,
-  add: (config) => config.prevResult ?? { cniVersion: config.cniVersion },
-  del: () => {},
-} satisfies CniPlugin;
+export const portmap: CniPlugin = {
+  micros: 8_000,
+  run(config, environment, { node }) {
+    node.portMaps.set(environment.CNI_CONTAINERID, config);
+    return config.prevResult;
+  },
+};

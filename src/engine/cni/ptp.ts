@@ -2,25 +2,28 @@
  * A veth pair between the node and the pod, with an address from the IPAM plugin that the configuration names.
  * Source: containernetworking/plugins 1.9.1, plugins/main/ptp.
  */
+import { hexadecimal } from '../api/sha256.ts';
 import type { CniPlugin } from './plugin.ts';
 
-export const ptp = {
-  type: 'ptp',
-  addMicros: 20_000,
-  delMicros: 24_000,
-  async add(config, environment, context) {
-    const { ips = [], routes = [] } = (await context.delegate(config.ipam?.type ?? '', config)) ?? {};
-    return {
-      cniVersion: config.cniVersion,
+export const ptp: CniPlugin = {
+  micros: 20_000,
+  async run({ cniVersion }, environment, { node, random, delegate }) {
+    const { ips = [], routes = [] } = (await delegate()) ?? {};
+    // A locally administered unicast address.
+    const mac = (): string =>
+      hexadecimal(
+        Array.from({ length: 6 }, (_, at) => (at ? random.below(256) : (random.below(256) & 0xfc) | 2)),
+      ).replace(/..\B/g, '$&:');
+    const result = {
+      cniVersion,
       interfaces: [
-        { mac: context.mac(), name: context.vethName() },
-        { mac: context.mac(), name: environment.CNI_IFNAME ?? '', sandbox: environment.CNI_NETNS ?? '' },
+        { mac: mac(), name: `veth${random.hex(8)}` },
+        { mac: mac(), name: environment.CNI_IFNAME, sandbox: environment.CNI_NETNS },
       ],
       ips: ips.map((ip) => ({ ...ip, interface: 1 })),
       routes,
     };
+    node.newPairs.set(environment.CNI_CONTAINERID, result);
+    return result;
   },
-  async del(config, _environment, context) {
-    await context.delegate(config.ipam?.type ?? '', config);
-  },
-} satisfies CniPlugin;
+};

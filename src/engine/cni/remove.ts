@@ -1,24 +1,56 @@
-/** Takes a sandbox's network away: the plugins of the list run backwards, with DEL. */
-import { type Cni, environment, type SandboxNetwork } from './cni.ts';
-import type { CniConfig } from './plugin.ts';
+/** Takes a sandbox's network away: the plugins of the list run backwards, with DEL. It's fine if nothing is left. */
+import { type Cni, environment, LOOPBACK, type SandboxNetwork } from './cni.ts';
+import { networkOf } from './node-network.ts';
+import type { CniPlugins, CniState } from './plugin.ts';
 
+const plugins: CniPlugins = {
+  loopback: { micros: 4_000, run: () => {} },
+  portmap: {
+    micros: 6_000,
+    run: (_, { CNI_CONTAINERID }, { node }) => void node.portMaps.delete(CNI_CONTAINERID),
+  },
+  ptp: {
+    micros: 24_000,
+    async run(_, { CNI_CONTAINERID }, { node, delegate }) {
+      removeNamespace(node, CNI_CONTAINERID);
+      return delegate();
+    },
+  },
+  'host-local': {
+    micros: 4_000,
+    run: (_, { CNI_CONTAINERID }, { node }) => release(node, CNI_CONTAINERID),
+  },
+};
+
+/** Rejects with the plugin's message. */
 export async function removeNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<void> {
+  const configs = cni.configs(sandbox);
   const { result } = sandbox;
-  await cni.invoke(
-    'loopback',
-    'DEL',
-    { cniVersion: '0.3.1', name: 'cni-loopback', type: 'loopback' },
-    environment('DEL', sandbox, 'lo'),
-  );
-  for (const entry of [...cni.list].reverse()) {
-    const config = {
-      cniVersion: '1.0.0',
-      name: 'kindnet',
-      ...entry,
-      ...(result && { prevResult: result }),
-    } as CniConfig;
-    await cni.invoke(entry.type as string, 'DEL', config, environment('DEL', sandbox, 'eth0'));
-  }
+  await cni.call(plugins, LOOPBACK, environment('DEL', sandbox, 'lo'));
+  for (const config of configs.reverse())
+    await cni.call(
+      plugins,
+      { ...config, ...(result && { prevResult: result }) },
+      environment('DEL', sandbox, 'eth0'),
+    );
   sandbox.netns = '';
   delete sandbox.result;
+}
+
+/** A veth pair goes away with the namespace that one of its ends is in. */
+function removeNamespace(node: CniState, id: string): void {
+  const { pods } = networkOf(node);
+  for (const link of pods.get(id)?.links.values() ?? []) if (link.peer) link.stack.removeLink(link);
+  pods.delete(id);
+}
+
+function release({ leases }: CniState, id: string): void {
+  for (const [address, container] of leases) if (container === id) leases.delete(address);
+}
+
+/** Removes a network that was never complete, and whose plugins can't be run. */
+export function forgetNetwork(node: CniState, id: string): void {
+  removeNamespace(node, id);
+  release(node, id);
+  node.portMaps.delete(id);
 }

@@ -1,7 +1,10 @@
 /** What happens to a node's containers without a request from the kubelet, and what they leave behind. */
+
+import { networkOf } from '../cni/node-network.ts';
 import { SIGKILL } from '../linux/signals.ts';
-import { noteExit, noteSandboxExit, pauseEnded } from './container-exit.ts';
-import { runProgram } from './container-processes.ts';
+import { noteExit, noteSandboxExit } from './container-exit.ts';
+import { processesOf } from './container-processes.ts';
+import { kernelOf, runningOn } from './kernel.ts';
 import { type Node, podKey } from './task.ts';
 
 /** What containerd reports if it can't find out how a process ended. Source: internal/cri/server/restart.go. */
@@ -9,10 +12,8 @@ const UNKNOWN_EXIT_CODE = 255;
 
 /** Sends SIGKILL to the first process of a container or a sandbox, like `kill -9` on the node. */
 export function killProcess(node: Node, id: string): void {
-  const task = node.tasks.get(id);
-  if (task?.state === 'CONTAINER_RUNNING') runProgram(node, task).main?.signal(SIGKILL);
-  const sandbox = node.sandboxes.get(id);
-  if (sandbox) node.sim.spawn(`${node.name} shim`, () => pauseEnded(node, sandbox, 128 + SIGKILL));
+  const owner = runningOn(node).find((each) => each.id === id);
+  if (owner) processesOf(node, owner).main?.signal(SIGKILL);
 }
 
 /** All processes end at once. Addresses stay reserved until the kubelet stops their sandboxes. */
@@ -28,11 +29,19 @@ export function powerOff(node: Node): void {
 
 /** Everything that the node holds for Pods, one line each. It's empty when all Pods are gone. */
 export function leftovers(node: Node): string[] {
-  const { sandboxes, tasks, runc, cni } = node;
+  const { sandboxes, tasks, runc, cni, images } = node;
+  const { host, pods } = networkOf(cni);
   return [
     ...[...sandboxes.values()].map(({ config }) => `sandbox of ${podKey(config)}`),
     ...[...tasks.values()].map(({ id, config }) => `container ${config.metadata.name} ${id}`),
     ...[...cni.leases.keys()].filter((name) => /^\d/.test(name)).map((address) => `address ${address}`),
+    ...[...pods.values()].map(({ name }) => `network namespace ${name}`),
+    ...[...host.links.values()].filter(({ peer }) => peer).map(({ name }) => `veth pair ${name}`),
+    ...[...cni.portMaps.keys()].map((id) => `port mappings of ${id}`),
+    ...[...images.snapshots.keys()]
+      .filter((key) => !key.startsWith('sha256:'))
+      .map((id) => `snapshot of ${id}`),
+    ...[...kernelOf(node).pids.processes].map(([pid, { command }]) => `process ${pid} (${command})`),
     ...[...runc.containers.values()].flatMap(({ bundle, spec }) => [
       `mount ${bundle}/rootfs`,
       `cgroup ${spec.linux.cgroupsPath}`,

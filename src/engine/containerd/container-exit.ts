@@ -14,7 +14,7 @@ export async function exitContainer(node: Node, task: Task, exitCode: number): P
   noteExit(node, task, exitCode);
   await sim.sleep(EXIT_MICROS);
   // In a PID namespace that isn't its own, the container's other processes don't end with the first one.
-  if (!task.spec?.linux.namespaces.some(({ type, path }) => type === 'pid' && !path))
+  if (!task.spec.linux.namespaces.some(({ type, path }) => type === 'pid' && !path))
     await kill(runc, task.id, SIGKILL, true);
   await kill(runc, task.id, SIGKILL, true);
   await remove(runc, task.id);

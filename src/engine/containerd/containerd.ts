@@ -9,23 +9,22 @@ import {
   type CriRequest,
   type CriResponse,
   type CriRuntime,
-  type PodSandboxConfig,
   type PodSandboxStatus,
 } from '../api/cri-v1.ts';
-import { type DeepReadonly, deepFreeze } from '../api/object.ts';
+import { type DeepReadonly, deepEqual, deepFreeze } from '../api/object.ts';
 import { Cni, type SandboxNetwork } from '../cni/cni.ts';
-import type { OciSpec } from '../runc/oci-spec.ts';
 import { Runc } from '../runc/runc.ts';
-import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { EPOCH_SECONDS, type Micros, millis } from '../sim/time.ts';
-import type { Emit, Trace } from '../trace/trace.ts';
+import type { Trace } from '../trace/trace.ts';
 import { criImage, digestForm, ImageStore } from './image-store.ts';
-import { bundleOf, containerSpec, sandboxSpec } from './oci-spec.ts';
-import type { Registry } from './registry.ts';
+import { bundleOf, containerSpec, hasDefaults, isNginx, PAUSE_IMAGE, sandboxSpec } from './oci-spec.ts';
+import type { Registry, RegistryImage } from './registry.ts';
 import { type Node, notFound, podKey, type Sandbox, type Task } from './task.ts';
 
-export const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
+export { PAUSE_IMAGE };
+
+const PLAIN_SANDBOX = { namespaceOptions: { pid: 'CONTAINER' }, seccomp: {} };
 
 /** With CNI and runc these make RunPodSandbox 163 ms, CreateContainer 19 ms and StartContainer 91 ms (p50, uncached). */
 const NETNS_MICROS = millis(7);
@@ -43,6 +42,8 @@ export interface ContainerdOptions {
   readonly nodeName: string;
   /** The node's range of pod addresses, `10.244.1.0/24`. */
   readonly podCidr: string;
+  /** The node's own address. */
+  readonly address?: string;
   readonly registry: Registry;
   /** Images that the node holds already, such as `nginx`. */
   readonly images?: readonly string[];
@@ -61,63 +62,60 @@ export class Containerd implements CriRuntime {
   readonly UpdateContainerResources = this.#rarely('UpdateContainerResources');
   readonly UpdatePodSandboxResources = this.#rarely('UpdatePodSandboxResources');
   readonly ListContainerStats = this.#rarely('ListContainerStats');
+  readonly Status = this.#rarely('Status');
   readonly #sim: Simulation;
-  readonly #emit: Emit;
-  readonly #random: RandomStream;
-  readonly #name: string;
-  readonly #cni: Cni;
-  readonly #runc: Runc;
-  readonly #images: ImageStore;
-  readonly #sandboxes = new Map<string, Sandbox>();
-  readonly #tasks = new Map<string, Task>();
   readonly #node: Node;
 
-  constructor({ sim, trace, nodeName, podCidr, registry, images = [] }: ContainerdOptions) {
+  constructor({ sim, trace, nodeName, podCidr, address, registry, images = [] }: ContainerdOptions) {
+    const name = `containerd/${nodeName}`;
     this.#sim = sim;
-    this.#name = `containerd/${nodeName}`;
-    this.#emit = trace.emitter(this.#name);
-    this.#random = sim.random(this.#name);
-    this.#cni = new Cni(sim, trace, nodeName, podCidr);
-    this.#runc = new Runc(sim, trace, nodeName);
-    this.#images = new ImageStore(sim, trace, nodeName, registry);
-    for (const image of images) this.#images.preload(image);
     this.#node = {
       sim,
-      name: this.#name,
-      emit: this.#emit,
-      random: this.#random,
-      cni: this.#cni,
-      runc: this.#runc,
-      images: this.#images,
-      sandboxes: this.#sandboxes,
-      tasks: this.#tasks,
+      name,
+      emit: trace.emitter(name),
+      random: sim.random(name),
+      cni: new Cni(sim, trace, nodeName, podCidr, address),
+      runc: new Runc(sim, trace, nodeName),
+      images: new ImageStore(sim, trace, nodeName, registry),
+      sandboxes: new Map(),
+      tasks: new Map(),
     };
-    sim.shared.set(this.#name, this.#node);
+    for (const image of images) this.#node.images.preload(image);
+    sim.shared.set(name, this.#node);
   }
 
   // region: run-pod-sandbox
   async RunPodSandbox({ config }: CriRequest<'RunPodSandbox'>): Promise<CriResponse<'RunPodSandbox'>> {
-    const id = this.#random.hex(64);
-    let network: SandboxNetwork | undefined;
-    if (config.linux.securityContext.namespaceOptions.network !== 'NODE') {
-      network = { id, netns: `/var/run/netns/cni-${this.#random.uuid()}`, pod: config.metadata };
-      await this.#sim.sleep(NETNS_MICROS);
-      this.#emit('namespace.created', { path: network.netns });
-      await this.#setUpNetwork(network, config);
+    const { sim, emit, random, cni, runc, images, sandboxes } = this.#node;
+    const { metadata: pod, portMappings, linux } = config;
+    const id = random.hex(64);
+    const network: SandboxNetwork | undefined =
+      linux.securityContext.namespaceOptions.network === 'NODE'
+        ? undefined
+        : { id, netns: `/var/run/netns/cni-${random.uuid()}`, pod, portMappings };
+    let image: RegistryImage;
+    try {
+      if (network) {
+        await sim.sleep(NETNS_MICROS);
+        emit('namespace.created', { path: network.netns });
+        network.result = await sim.inStep(18, () => cni.add(network));
+      }
+      image = images.find(PAUSE_IMAGE) ?? (await images.pull(PAUSE_IMAGE));
+    } catch (error) {
+      throw await (await this.#sandboxSetup()).abandon(this.#node, network, error);
     }
-    const pause = this.#images.find(PAUSE_IMAGE) ?? (await this.#images.pull(PAUSE_IMAGE));
-    await this.#sim.sleep(SNAPSHOT_MICROS);
-    await this.#sim.sleep(SHIM_MICROS);
-    await this.#runc.create(
-      id,
-      bundleOf(id),
-      deepFreeze(sandboxSpec(id, config, pause.settings, network?.netns)),
-    );
-    const createdAt = this.#sim.now;
-    await this.#runc.start(id);
-    await this.#sim.sleep(SANDBOX_DONE_MICROS);
-    this.#sandboxes.set(id, { id, config, network, createdAt, state: 'SANDBOX_READY' });
-    this.#emit('container.state', { pod: podKey(config), container: 'pause', id, state: 'running' });
+    const isPlain = !linux.sysctls && deepEqual(linux.securityContext, PLAIN_SANDBOX);
+    let spec = sandboxSpec(id, config, image.settings, network?.netns);
+    if (!isPlain) spec = (await this.#sandboxSetup()).securedSandboxSpec(id, spec, config);
+    images.addSnapshot(id);
+    await sim.sleep(SNAPSHOT_MICROS);
+    await sim.sleep(SHIM_MICROS);
+    await runc.create(id, bundleOf(id), deepFreeze(spec));
+    const createdAt = sim.now;
+    await runc.start(id);
+    await sim.sleep(SANDBOX_DONE_MICROS);
+    sandboxes.set(id, { id, config, image, spec, isPlain, network, createdAt, state: 'SANDBOX_READY' });
+    emit('container.state', { pod: podKey(config), container: 'pause', id, state: 'running' });
     return { podSandboxId: id };
   }
   // endregion
@@ -131,7 +129,7 @@ export class Containerd implements CriRuntime {
 
   async ListPodSandbox({ filter }: CriRequest<'ListPodSandbox'>): Promise<CriResponse<'ListPodSandbox'>> {
     await this.#sim.sleep(STATUS_MICROS);
-    const items = [...this.#sandboxes.values()].filter(({ config }) =>
+    const items = [...this.#node.sandboxes.values()].filter(({ config }) =>
       selects(filter?.labelSelector, config.labels),
     );
     return { items: items.map((sandbox) => withoutNetwork(sandboxStatus(sandbox))) };
@@ -141,24 +139,36 @@ export class Containerd implements CriRuntime {
   async CreateContainer({
     podSandboxId,
     config,
-    sandboxConfig,
   }: CriRequest<'CreateContainer'>): Promise<CriResponse<'CreateContainer'>> {
+    const { sim, emit, random, runc, images, tasks } = this.#node;
+    await sim.sleep(CREATE_CONTAINER_MICROS);
     const sandbox = this.#sandbox(podSandboxId);
-    const image = this.#images.find(config.image.image);
+    const image = images.find(config.image.image);
     if (!image) throw new CriError('NotFound', `failed to resolve image "${config.image.image}": not found`);
-    await this.#sim.sleep(CREATE_CONTAINER_MICROS);
-    const id = this.#random.hex(64);
-    this.#tasks.set(id, {
+    const id = random.hex(64);
+    const spec = containerSpec(id, config, { ...sandbox, pid: runc.pid(podSandboxId) }, image.settings);
+    const isPlain =
+      sandbox.isPlain &&
+      !sandbox.used &&
+      isNginx(spec) &&
+      hasDefaults(config) &&
+      spec.linux.cgroupsPath.includes('besteffort');
+    const task: Task = {
       id,
       podSandboxId,
-      config,
-      logDirectory: sandboxConfig.logDirectory,
-      image,
-      createdAt: this.#sim.now,
-      state: 'CONTAINER_CREATED',
       sandbox,
-    });
-    this.#emit('container.state', {
+      config,
+      image,
+      spec,
+      isPlain,
+      createdAt: sim.now,
+      state: 'CONTAINER_CREATED',
+    };
+    if (!isPlain) task.spec = (await this.#containerSetup()).securedSpec(this.#node, task);
+    sandbox.used = true;
+    images.addSnapshot(id);
+    tasks.set(id, task);
+    emit('container.state', {
       pod: podKey(sandbox.config),
       container: config.metadata.name,
       id,
@@ -169,37 +179,33 @@ export class Containerd implements CriRuntime {
   // endregion
 
   async StartContainer({
-    containerId,
+    containerId: id,
   }: CriRequest<'StartContainer'>): Promise<CriResponse<'StartContainer'>> {
-    const task = this.#task(containerId);
-    const sandbox = this.#sandbox(task.podSandboxId);
-    const spec = await this.#containerSpec(task, sandbox);
-    task.spec = deepFreeze(spec);
-    await this.#sim.sleep(TASK_MICROS);
-    const { command, args } = task.config;
-    if (command?.length || args?.length) {
-      const { findProgram } = await this.#sim.load(() => import('./missing-program.ts'));
-      await findProgram(this.#sim, this.#emit, this.#runc, task, sandbox, spec);
-    }
-    await this.#runc.create(containerId, bundleOf(containerId), spec);
-    await this.#runc.start(containerId);
+    const { sim, emit, runc } = this.#node;
+    const task = this.#task(id);
+    const { sandbox, config, spec } = task;
+    task.starting = true;
+    await sim.sleep(TASK_MICROS);
+    const setup =
+      task.isPlain && sandbox.state === 'SANDBOX_READY' ? undefined : await this.#containerSetup();
+    await runc.create(id, bundleOf(id), deepFreeze(spec), await setup?.prepare(this.#node, task));
+    await runc.start(id);
     task.state = 'CONTAINER_RUNNING';
-    task.startedAt = this.#sim.now;
-    this.#emit('container.state', {
+    task.startedAt = sim.now;
+    emit('container.state', {
       pod: podKey(sandbox.config),
-      container: task.config.metadata.name,
-      id: containerId,
+      container: config.metadata.name,
+      id,
       state: 'running',
     });
-    if (!isIdle(spec))
-      (await this.#sim.load(() => import('./container-processes.ts'))).runProgram(this.#node, task);
-    await this.#sim.sleep(TASK_DONE_MICROS);
+    await setup?.run(this.#node, task);
+    await sim.sleep(TASK_DONE_MICROS);
     return {};
   }
 
   async ListContainers({ filter }: CriRequest<'ListContainers'>): Promise<CriResponse<'ListContainers'>> {
     await this.#sim.sleep(STATUS_MICROS);
-    const tasks = [...this.#tasks.values()].filter(({ config }) =>
+    const tasks = [...this.#node.tasks.values()].filter(({ config }) =>
       selects(filter?.labelSelector, config.labels),
     );
     return {
@@ -223,8 +229,8 @@ export class Containerd implements CriRuntime {
     await this.#sim.sleep(STATUS_MICROS);
     const task = this.#task(containerId);
     const { config, state, createdAt, startedAt, finishedAt, exitCode, reason, message } = task;
-    const { image, logDirectory } = task;
-    const user = task.spec?.process.user;
+    const { image, sandbox } = task;
+    const user = task.spec.process.user;
     return {
       status: {
         id: containerId,
@@ -243,12 +249,12 @@ export class Containerd implements CriRuntime {
         labels: config.labels,
         annotations: config.annotations,
         mounts: config.mounts,
-        logPath: `${logDirectory}/${config.logPath}`,
+        logPath: `${sandbox.config.logDirectory}/${config.logPath}`,
         user: {
           linux: {
-            ...(user?.uid && { uid: String(user.uid) }),
-            ...(user?.gid && { gid: String(user.gid) }),
-            supplementalGroups: [String(user?.gid ?? 0)],
+            ...(user.uid && { uid: String(user.uid) }),
+            ...(user.gid && { gid: String(user.gid) }),
+            supplementalGroups: user.additionalGids.map(String),
           },
         },
       },
@@ -257,34 +263,20 @@ export class Containerd implements CriRuntime {
 
   async ImageStatus({ image }: CriRequest<'ImageStatus'>): Promise<CriResponse<'ImageStatus'>> {
     await this.#sim.sleep(STATUS_MICROS);
-    const found = this.#images.find(image.image);
+    const found = this.#node.images.find(image.image);
     return found ? { image: criImage(found) } : {};
   }
 
   async PullImage({ image, auth }: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>> {
-    return { imageRef: (await this.#images.pull(image.image, auth)).config.digest };
+    return { imageRef: (await this.#node.images.pull(image.image, auth)).config.digest };
   }
 
-  async #containerSpec({ id, config, image }: Task, sandbox: Sandbox): Promise<OciSpec> {
-    const inSandbox = { id: sandbox.id, pid: this.#runc.pid(sandbox.id), config: sandbox.config };
-    const spec = containerSpec(id, config, inSandbox, image.settings);
-    const { namespaceOptions, maskedPaths, readonlyPaths, seccomp, ...asked } = config.linux.securityContext;
-    const { targetId } = namespaceOptions;
-    if (Object.keys(asked).length === 0 && !targetId && seccomp.profileType === 'Unconfined') return spec;
-    const { securedSpec } = await this.#sim.load(() => import('./security-context.ts'));
-    return securedSpec(spec, { ...asked, seccomp }, image.settings, targetId && this.#runc.pid(targetId));
+  #sandboxSetup(): Promise<typeof import('./sandbox-setup.ts')> {
+    return this.#sim.load(() => import('./sandbox-setup.ts'));
   }
 
-  async #setUpNetwork(network: SandboxNetwork, { metadata }: DeepReadonly<PodSandboxConfig>): Promise<void> {
-    try {
-      network.result = await this.#sim.inStep(18, () => this.#cni.add(network));
-    } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      throw new CriError(
-        'Unknown',
-        `failed to setup network for sandbox "${network.id}": ${why} (pod ${metadata.namespace}/${metadata.name})`,
-      );
-    }
+  #containerSetup(): Promise<typeof import('./container-setup.ts')> {
+    return this.#sim.load(() => import('./container-setup.ts'));
   }
 
   /** A method that the headline run doesn't need: it loads when it's called. */
@@ -296,21 +288,17 @@ export class Containerd implements CriRuntime {
   }
 
   #sandbox(id: string): Sandbox {
-    const sandbox = this.#sandboxes.get(id);
+    const sandbox = this.#node.sandboxes.get(id);
     if (!sandbox) throw notFound('sandbox', id);
     return sandbox;
   }
 
   #task(id: string): Task {
-    const task = this.#tasks.get(id);
+    const task = this.#node.tasks.get(id);
     if (!task) throw notFound('container', id);
     return task;
   }
 }
-
-/** Whether the program only waits for requests, as nginx does with its image's settings. Then it starts with the first. */
-const isIdle = ({ process: { args, user }, root }: OciSpec): boolean =>
-  String(args) === '/docker-entrypoint.sh,nginx,-g,daemon off;' && !user.uid && !root.readonly;
 
 function sandboxStatus({ id, config, createdAt, state, network }: Sandbox): DeepReadonly<PodSandboxStatus> {
   const ip = network?.result?.ips?.[0]?.address.split('/')[0];

@@ -2,17 +2,15 @@
  * How containers and sandboxes are stopped. Each function can be called again, also while it's still at work.
  * Source: containerd 2.1, internal/cri/server/{container_stop,sandbox_stop}.go.
  */
+import { CriError } from '../api/cri-v1.ts';
 import { removeNetwork } from '../cni/remove.ts';
 import { SIGKILL, signalNumber } from '../linux/signals.ts';
 import { ensureRemoved, kill } from '../runc/rare-commands.ts';
 import { type Micros, millis } from '../sim/time.ts';
 import { exitContainer, exitSandbox, noteSandboxExit } from './container-exit.ts';
-import type { Node, Sandbox, Task } from './task.ts';
+import { type Node, type Sandbox, type Task, tasksIn } from './task.ts';
 
 const RETRY_MICROS = millis(10);
-
-export const tasksIn = ({ tasks }: Node, { id }: Sandbox): Task[] =>
-  [...tasks.values()].filter(({ podSandboxId }) => podSandboxId === id);
 
 export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
   const { sim, runc, cni } = node;
@@ -26,7 +24,12 @@ export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
       await exitSandbox(node, sandbox);
       noteSandboxExit(node, sandbox, 128 + SIGKILL);
     } else if (runc.containers.has(id)) await ensureRemoved(runc, id);
-    if (network) await sim.inStep(18, () => removeNetwork(cni, network));
+    if (network)
+      await sim
+        .inStep(18, () => removeNetwork(cni, network))
+        .catch(({ message }: Error) => {
+          throw new CriError('Unknown', `failed to destroy network for sandbox "${id}": ${message}`);
+        });
   } finally {
     sandbox.stopping = false;
   }
@@ -35,7 +38,7 @@ export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
 /** Ends a container right away, whatever state it's in. */
 export async function killContainer(node: Node, task: Task): Promise<void> {
   const { sim, runc } = node;
-  while (task.state === 'CONTAINER_CREATED' && task.spec) await sim.sleep(RETRY_MICROS);
+  while (task.state === 'CONTAINER_CREATED' && task.starting) await sim.sleep(RETRY_MICROS);
   if (task.state === 'CONTAINER_RUNNING') await stop(node, task, SIGKILL, millis(0));
   // Its shim ended before it could clean up.
   if (task.reason === 'Unknown' && runc.containers.has(task.id)) await ensureRemoved(runc, task.id);

@@ -9,14 +9,14 @@ import { ClientInput } from '../linux/client-input.ts';
 import { ConnectionError, type Listener } from '../linux/network.ts';
 import { LinuxProcess, type ProcessGroup } from '../linux/process.ts';
 import { Collected, type Input, nothing, type Output } from '../linux/streams.ts';
-import type { OciSpec } from '../runc/oci-spec.ts';
 import { exec as runcExec } from '../runc/rare-commands.ts';
 import { Channel } from '../sim/channel.ts';
 import { formatDuration, type Micros, seconds } from '../sim/time.ts';
-import { locate } from '../userland/execute.ts';
-import { runProgram, runPrograms, runToEnd, surroundings } from './container-processes.ts';
+import { runEverything, runProgram, runPrograms, runToEnd, surroundings } from './container-processes.ts';
+import { lookPath } from './missing-program.ts';
 import { bundleOf } from './oci-spec.ts';
-import { CONNECT_MICROS, portsOf } from './pod-network.ts';
+import { CONNECT_MICROS, checkCable, portsOf } from './pod-network.ts';
+import { stackOf } from './routing.ts';
 import type { Node, Sandbox, Task } from './task.ts';
 
 interface Descriptors {
@@ -86,13 +86,15 @@ export async function attach(node: Node, task: Task): Promise<CriResponse<'Attac
   });
 }
 
+/** Connections start inside the sandbox. With `fromNode`, as for a probe, they have to cross its veth pair. */
 export function portForward(node: Node, sandbox: Sandbox): CriResponse<'PortForward'> {
-  return offer(node, 'portforward', async (port: number): Promise<Listener> => {
+  return offer(node, 'portforward', async (port: number, fromNode?: boolean): Promise<Listener> => {
     await node.sim.sleep(CONNECT_MICROS);
+    if (fromNode) checkCable(node, sandbox);
     runPrograms(node, sandbox);
     // A program that starts now has listened for as long as its container has run.
     await node.sim.settled();
-    const listener = portsOf(sandbox).get(port);
+    const listener = portsOf(stackOf(node, sandbox)).get(port);
     if (!listener) throw new ConnectionError('refused');
     return listener;
   });
@@ -161,20 +163,14 @@ async function start(
   const id = random.hex(64);
   const group: ProcessGroup = runProgram(node, task);
   await runcExec(runc, task.id, bundleOf(task.id), id);
-  const process = new LinuxProcess(group, {
-    ...surroundings(task.spec as OciSpec),
-    argv: cmd,
-    ...descriptors,
-  });
-  const [name = ''] = cmd;
-  if (locate(process, name) !== undefined) return process;
-  group.processes.delete(process.pid);
-  const why = name.includes('/')
-    ? `stat ${name}: no such file or directory`
-    : 'executable file not found in $PATH';
+  running(task);
+  if (!group.pids.parent) runEverything(node);
+  const found = lookPath(group.files, task.spec, cmd[0] ?? '');
+  if ('path' in found)
+    return new LinuxProcess(group, { ...surroundings(task.spec), argv: cmd, ...descriptors });
   throw new CriError(
     'Unknown',
-    `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: exec: "${name}": ${why}`,
+    `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${found.error}`,
   );
 }
 

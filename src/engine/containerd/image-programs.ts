@@ -24,7 +24,7 @@ const added: Readonly<Record<string, string>> = {
   traefik: 'traefik',
 };
 const onAlpine = ['busybox', 'alpine', 'caddy', 'traefik'];
-/** Where `$PATH` leads. A program at another place may come from a volume. */
+/** Where `$PATH` leads. */
 const inPath = /^\/(?:usr\/(?:local\/)?)?s?bin\/([^/]+)$/;
 
 export interface ImagePrograms {
@@ -46,18 +46,17 @@ export function programsOf({ reference, settings }: RegistryImage): ImageProgram
   );
   return {
     system,
-    programs: (system === 'busybox' ? busybox : debian).split(' '),
+    programs: systemPrograms(system),
     own: [...new Set([...main, ...(more ?? '').split(' ').filter(Boolean)])],
     open: more === undefined,
   };
 }
 
-export function hasProgram(image: RegistryImage, program: string): boolean {
+export const systemPrograms = (system: ImagePrograms['system']): string[] =>
+  (system === 'busybox' ? busybox : debian).split(' ');
+
+/** Whether the real image may have a program that our layers don't have at this path. */
+export function mayHave(image: RegistryImage, program: string): boolean {
   const { programs, own, open } = programsOf(image);
-  const [, file = program] = inPath.exec(program) ?? [];
-  if (open || file.includes('/')) return true;
-  return (
-    [image.settings.entrypoint?.[0], image.settings.cmd?.[0]].includes(program) ||
-    [...programs, ...own].includes(file)
-  );
+  return open || [...programs, ...own].includes(inPath.exec(program)?.[1] ?? '');
 }

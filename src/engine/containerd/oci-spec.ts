@@ -1,13 +1,18 @@
 /**
  * The config.json that containerd's CRI plugin writes for a sandbox's pause process and for a container.
  * Source: containerd 2.1, internal/cri/server/{podsandbox/sandbox_run_linux,container_create_linux}.go; the values are
- * those of golden/story/nginx.json (seccomp's list of calls and the default devices are left out).
+ * those of golden/story/nginx.json. `security-context.ts` and `sandbox-setup.ts` add what a Pod asks for.
  */
 
 import type { ContainerConfig, LinuxContainerResources, PodSandboxConfig } from '../api/cri-v1.ts';
-import type { DeepReadonly } from '../api/object.ts';
+import { type DeepReadonly, deepEqual } from '../api/object.ts';
 import type { OciMount, OciSpec } from '../runc/oci-spec.ts';
 import type { ImageSettings } from './registry.ts';
+
+export const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
+
+/** No devices but the few that runc always allows. */
+const devices = [{ allow: false, access: 'rwm' }];
 
 const capabilities = [
   'CHOWN',
@@ -27,7 +32,7 @@ const capabilities = [
 ].map((name) => `CAP_${name}`);
 const capabilitySets = { bounding: capabilities, effective: capabilities, permitted: capabilities };
 
-/** The seccomp profile RuntimeDefault: what is not on its list of calls fails. */
+/** The seccomp profile RuntimeDefault: a call fails unless it's on the list in `seccomp-profiles.ts`. */
 export const runtimeDefault = {
   defaultAction: 'SCMP_ACT_ERRNO',
   architectures: ['SCMP_ARCH_X86_64', 'SCMP_ARCH_X86', 'SCMP_ARCH_X32'],
@@ -61,9 +66,9 @@ const bind = (destination: string, source: string, options: readonly string[]): 
 const inSandbox = ['rbind', 'ro', 'nosuid', 'nodev', 'noexec'];
 const inContainer = ['rbind', 'rprivate', 'rw'];
 
-const volatileDirectory = (sandboxId: string): string =>
+export const volatileDirectory = (sandboxId: string): string =>
   `/run/containerd/io.containerd.grpc.v1.cri/sandboxes/${sandboxId}`;
-const stableDirectory = (sandboxId: string): string =>
+export const stableDirectory = (sandboxId: string): string =>
   `/var/lib/containerd/io.containerd.grpc.v1.cri/sandboxes/${sandboxId}`;
 
 /** The directory that is handed to runc as the bundle. */
@@ -84,10 +89,15 @@ export function sandboxSpec(
   id: string,
   config: DeepReadonly<PodSandboxConfig>,
   pause: ImageSettings,
-  netns: string | undefined,
+  netns = '',
 ): OciSpec {
   const [uid = 0, gid = 0] = (pause.user ?? '').split(':').map(Number);
-  const { pid, ipc } = config.linux.securityContext.namespaceOptions;
+  const {
+    cpuPeriod = '0',
+    cpuQuota = '0',
+    cpuShares = '0',
+    memoryLimitInBytes = '0',
+  } = config.linux.resources;
   return {
     ociVersion: '1.2.1',
     process: {
@@ -97,32 +107,58 @@ export function sandboxSpec(
       cwd: '/',
       capabilities: capabilitySets,
       noNewPrivileges: true,
-      oomScoreAdj: 0,
+      oomScoreAdj: -998,
     },
     root: { path: 'rootfs', readonly: true },
-    ...(netns !== undefined && { hostname: config.hostname }),
+    hostname: config.hostname,
     mounts: [
       ...kernelMounts,
       bind('/dev/shm', `${volatileDirectory(id)}/shm`, inSandbox),
       bind('/etc/resolv.conf', `${stableDirectory(id)}/resolv.conf`, inSandbox),
     ],
-    annotations: { 'io.kubernetes.cri.container-type': 'sandbox', ...criAnnotations(id, config) },
+    annotations: {
+      'io.kubernetes.cri.container-type': 'sandbox',
+      'io.kubernetes.cri.podsandbox.image-name': PAUSE_IMAGE,
+      'io.kubernetes.cri.sandbox-cpu-period': cpuPeriod,
+      'io.kubernetes.cri.sandbox-cpu-quota': cpuQuota,
+      'io.kubernetes.cri.sandbox-cpu-shares': cpuShares,
+      'io.kubernetes.cri.sandbox-log-directory': config.logDirectory,
+      'io.kubernetes.cri.sandbox-memory': memoryLimitInBytes,
+      ...criAnnotations(id, config),
+    },
     linux: {
-      resources: { cpu: { shares: 2 } },
+      sysctl: { 'net.ipv4.ip_unprivileged_port_start': '0', 'net.ipv4.ping_group_range': '0 2147483647' },
+      resources: { devices, cpu: { shares: 2 } },
       cgroupsPath: `${config.linux.cgroupParent}/${id}`,
       namespaces: [
-        ...(pid === 'NODE' ? [] : ([{ type: 'pid' }] as const)),
-        ...(ipc === 'NODE' ? [] : ([{ type: 'ipc' }] as const)),
-        ...(netns === undefined ? [] : ([{ type: 'uts' }] as const)),
+        { type: 'pid' },
+        { type: 'ipc' },
+        { type: 'uts' },
         { type: 'mount' },
-        ...(netns === undefined ? [] : ([{ type: 'network', path: netns }] as const)),
+        { type: 'network', path: netns },
       ],
       seccomp: runtimeDefault,
+      maskedPaths: [
+        ...[
+          'acpi',
+          'asound',
+          'kcore',
+          'keys',
+          'latency_stats',
+          'timer_list',
+          'timer_stats',
+          'sched_debug',
+        ].map((file) => `/proc/${file}`),
+        '/sys/firmware',
+        '/sys/devices/virtual/powercap',
+        '/proc/scsi',
+      ],
+      readonlyPaths: ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'],
     },
   };
 }
 
-/** A container: it joins the sandbox's IPC, UTS and network namespaces; the PID namespace is its own unless it is shared. */
+/** A container: it joins the sandbox's IPC, UTS and network namespaces, and gets the others for itself. */
 export function containerSpec(
   id: string,
   config: DeepReadonly<ContainerConfig>,
@@ -154,11 +190,13 @@ export function containerSpec(
         source: 'cgroup',
         options: [...hardened, 'relatime', 'ro'],
       },
-      ...config.mounts.slice(1).map(mountOf),
-      bind('/etc/hostname', `${stableDirectory(sandbox.id)}/hostname`, inContainer),
-      bind('/etc/resolv.conf', `${stableDirectory(sandbox.id)}/resolv.conf`, inContainer),
-      bind('/dev/shm', `${volatileDirectory(sandbox.id)}/shm`, inContainer),
-      ...config.mounts.slice(0, 1).map(mountOf),
+      // A mount comes after those that it's inside of.
+      ...[
+        ...config.mounts.map(mountOf),
+        bind('/etc/hostname', `${stableDirectory(sandbox.id)}/hostname`, inContainer),
+        bind('/etc/resolv.conf', `${stableDirectory(sandbox.id)}/resolv.conf`, inContainer),
+        bind('/dev/shm', `${volatileDirectory(sandbox.id)}/shm`, inContainer),
+      ].sort((a, b) => a.destination.split(/\/./).length - b.destination.split(/\/./).length),
     ],
     annotations: {
       'io.kubernetes.cri.container-name': config.metadata.name,
@@ -170,13 +208,12 @@ export function containerSpec(
       resources: linuxResources(resources),
       cgroupsPath: `${sandbox.config.linux.cgroupParent}/${id}`,
       namespaces: [
-        securityContext.namespaceOptions.pid === 'CONTAINER'
-          ? { type: 'pid' }
-          : { type: 'pid', path: `/proc/${sandbox.pid}/ns/pid` },
+        { type: 'pid' },
         { type: 'ipc', path: `/proc/${sandbox.pid}/ns/ipc` },
         { type: 'uts', path: `/proc/${sandbox.pid}/ns/uts` },
         { type: 'mount' },
         { type: 'network', path: `/proc/${sandbox.pid}/ns/net` },
+        { type: 'cgroup' },
       ],
       maskedPaths: securityContext.maskedPaths,
       readonlyPaths: securityContext.readonlyPaths,
@@ -204,8 +241,11 @@ export function linuxResources({
   cpuPeriod,
   cpuQuota,
   memoryLimitInBytes,
+  unified = {},
 }: DeepReadonly<LinuxContainerResources>): OciSpec['linux']['resources'] {
   return {
+    devices,
+    unified,
     memory: memoryLimitInBytes === undefined ? {} : { limit: Number(memoryLimitInBytes) },
     cpu: {
       shares: Number(cpuShares ?? 2),
@@ -213,4 +253,19 @@ export function linuxResources({
       ...(cpuQuota !== undefined && { quota: Number(cpuQuota) }),
     },
   };
+}
+
+/** Whether the program is nginx, started the way its image does it. */
+export const isNginx = ({ process }: OciSpec): boolean =>
+  String(process.args) === '/docker-entrypoint.sh,nginx,-g,daemon off;';
+
+/** Whether a container has no command, security settings, terminal or volumes of its own. */
+export function hasDefaults({ linux, mounts, stdin, command }: DeepReadonly<ContainerConfig>): boolean {
+  const { maskedPaths, readonlyPaths, ...asked } = linux.securityContext;
+  return (
+    deepEqual(asked, { namespaceOptions: { pid: 'CONTAINER' }, seccomp: { profileType: 'Unconfined' } }) &&
+    mounts.every(({ hostPath }) => /kube-api-access|etc-hosts|containers/.test(hostPath)) &&
+    !stdin &&
+    !command
+  );
 }

@@ -1,14 +1,20 @@
 /** How the processes of a Pod reach others: by address, through the nodes' routes. */
+import { forwardedPort, NODE_GATEWAY, networkOf } from '../cni/node-network.ts';
+import { superuser } from '../linux/credentials.ts';
+import type { MountNamespace } from '../linux/mounts.ts';
 import {
+  type Connection,
   ConnectionError,
   DNS_SERVER,
   type Listener,
   type NetworkNamespace,
   type ServiceNetwork,
 } from '../linux/network.ts';
+import { follow, type NetworkStack } from '../linux/network-stack.ts';
 import type { Wait } from '../linux/streams.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { type Micros, millis, seconds } from '../sim/time.ts';
+import { nodesOf, type Place, roundTrip, stackOf } from './routing.ts';
 import type { Node, Sandbox } from './task.ts';
 
 export const CONNECT_MICROS: Micros = millis(1);
@@ -16,12 +22,12 @@ export const CONNECT_MICROS: Micros = millis(1);
 /** Brings up what runs in a sandbox, so that it can be reached. */
 export type Wake = (node: Node, sandbox: Sandbox) => void;
 
-const ports = new WeakMap<Sandbox, Map<number, Listener>>();
+const ports = new WeakMap<NetworkStack, Map<number, Listener>>();
 
-/** What listens in a sandbox, by port. */
-export function portsOf(sandbox: Sandbox): Map<number, Listener> {
-  let found = ports.get(sandbox);
-  if (!found) ports.set(sandbox, (found = new Map()));
+/** What listens in a network namespace, by port. */
+export function portsOf(stack: NetworkStack): Map<number, Listener> {
+  let found = ports.get(stack);
+  if (!found) ports.set(stack, (found = new Map()));
   return found;
 }
 
@@ -43,48 +49,76 @@ export function sandboxAt(
   return undefined;
 }
 
-/** @param hosts the text of /etc/hosts */
-export function podNetwork(node: Node, own: Sandbox, hosts: () => string, wake: Wake): NetworkNamespace {
+/** Throws a ConnectionError if packets can't get from the node to its sandbox and back. */
+export function checkCable(node: Node, sandbox: Sandbox): void {
+  const gateway = sandbox.network?.result?.ips?.[0]?.gateway;
+  if (!gateway) return;
+  const there = follow(networkOf(node.cni).host, addressOf(sandbox), () => 'timeout');
+  if (there === 'unreachable') throw new ConnectionError(there);
+  if (typeof there === 'string' || !there.routeTo(gateway)) throw new ConnectionError('timeout');
+}
+
+/** The network of a sandbox's processes or, without a sandbox, of the node's own. */
+export function podNetwork(
+  node: Node,
+  own: Sandbox | undefined,
+  files: MountNamespace,
+  wake: Wake,
+): NetworkNamespace {
   const { sim } = node;
-  const address = addressOf(own);
-  const isOwn = (target: string): boolean => target === address || target.startsWith('127.');
-  const find = (target: string): ReturnType<typeof sandboxAt> =>
-    isOwn(target) ? { node, sandbox: own } : sandboxAt(sim, target);
+  const address = own?.network ? addressOf(own) : node.cni.nodeAddress;
+  const reach = (target: string): ReturnType<typeof roundTrip> =>
+    roundTrip({ node, stack: stackOf(node, own) }, address, target);
   const timeout = (wait: Wait, span: Micros): Promise<void> =>
     wait<void>('an answer', (end) => sim.after(span, () => end(undefined)));
+  const fail = async (reason: keyof typeof failureMicros, wait: Wait): Promise<never> => {
+    await timeout(wait, failureMicros[reason]);
+    throw new ConnectionError(reason);
+  };
+  const arrive = async (target: string, wait: Wait): Promise<Place> => {
+    const place = reach(target);
+    return typeof place === 'string' ? fail(place === 'outside' ? 'timeout' : place, wait) : place;
+  };
   const open = async (target: string, port: number, wait: Wait): Promise<Listener> => {
-    const found = find(target);
-    if (!found) {
-      // In the Pods' own range, a node notices that nobody has the address.
-      const known = target.startsWith('10.244.');
-      await timeout(wait, known ? UNREACHABLE_MICROS : TIMEOUT_MICROS);
-      throw new ConnectionError(known ? 'unreachable' : 'timeout');
-    }
-    await wait<void>('a connection', (end) => sim.after(CONNECT_MICROS, () => end(undefined)));
-    wake(found.node, found.sandbox);
+    const { node: other, stack } = await arrive(target, wait);
+    await timeout(wait, CONNECT_MICROS);
+    for (const sandbox of other.sandboxes.values())
+      if (stackOf(other, sandbox) === stack) wake(other, sandbox);
     // A program that starts now has listened for as long as its container has run.
     await sim.settled();
-    const listener = portsOf(found.sandbox).get(port);
+    const listener = portsOf(stack).get(port);
     if (!listener) throw new ConnectionError('refused');
     return listener;
   };
+  // No policy applies to a Pod's own node.
+  const allows = async (connection: Omit<Connection, 'from'>): Promise<boolean> =>
+    (!own?.network && stackOf(node).routeTo(connection.to)?.link.peer !== undefined) ||
+    (await serviceNetworkOf(sim))?.allows({ from: address, ...connection }) !== false;
   return {
     address,
-    ports: portsOf(own),
+    get stack() {
+      return stackOf(node, own);
+    },
+    get ports() {
+      return portsOf(stackOf(node, own));
+    },
     resolve: async (name, wait) => {
       if (/^\d+(\.\d+){3}$/.test(name)) return { name, addresses: [name] };
-      const line = hosts()
-        .split('\n')
-        .map((text) => text.split(/\s+/))
-        .find(([first = '#', ...names]) => /^\d/.test(first) && names.includes(name));
-      if (line) return { name, addresses: [line[0] as string] };
-      const { searches, servers } = own.config.dnsConfig;
-      if (servers.length === 0) return undefined;
-      const services = await serviceNetworkOf(sim);
-      if (services?.allows({ from: address, to: DNS_SERVER, port: 53, protocol: 'UDP' }) === false) {
+      const listed = inHostsFile(files, name);
+      if (listed) return { name, addresses: [listed] };
+      const {
+        searches,
+        servers: [server],
+      } = own?.config.dnsConfig ?? { searches: [], servers: [NODE_GATEWAY] };
+      if (!server) return undefined;
+      if (
+        typeof reach(node.cni.nodeAddress) === 'string' ||
+        !(await allows({ to: server, port: 53, protocol: 'UDP' }))
+      ) {
         await timeout(wait, DNS_TIMEOUT_MICROS);
         return { name, addresses: [] };
       }
+      const services = server === DNS_SERVER ? await serviceNetworkOf(sim) : undefined;
       for (const full of candidates(name, searches)) {
         const addresses = services?.lookUp(full);
         if (addresses) return { name: full, addresses };
@@ -92,23 +126,34 @@ export function podNetwork(node: Node, own: Sandbox, hosts: () => string, wake: 
       return OUTSIDE_NAME.test(name) ? { name, addresses: [OUTSIDE_ADDRESS] } : undefined;
     },
     connect: async (target, port, wait) => {
-      if (isOwn(target)) return open(target, port, wait);
+      if (own?.network && stackOf(node, own).owns(target)) return open(target, port, wait);
       const services = await serviceNetworkOf(sim);
-      const route = target === OUTSIDE_ADDRESS ? outside : !find(target) && services?.route(target, port);
+      const other = target.startsWith('127.') ? node : nodesOf(sim).get(target);
+      const route =
+        target === OUTSIDE_ADDRESS
+          ? outside
+          : ((other && forwardedPort(other.cni, port)) ?? services?.route(target, port));
+      // It's the node that changes the address, so the packet has to get there first.
+      if (route) await arrive(node.cni.nodeAddress, wait);
       if (route === 'refused') throw new ConnectionError('refused');
       const end = route && 'address' in route ? route : { address: target, port };
-      if (services?.allows({ from: address, to: end.address, port: end.port }) === false) {
-        await timeout(wait, TIMEOUT_MICROS);
-        throw new ConnectionError('timeout');
-      }
+      if (!(await allows({ to: end.address, port: end.port }))) return fail('timeout', wait);
       return route && !('address' in route) ? route : open(end.address, end.port, wait);
     },
-    isReachable: async (target) =>
-      isOwn(target) ||
-      ((target === OUTSIDE_ADDRESS || find(target) !== undefined) &&
-        (await serviceNetworkOf(sim))?.allows({ from: address, to: target }) !== false),
+    isReachable: async (target) => {
+      const place = reach(target);
+      const answers =
+        place === 'outside' ? [OUTSIDE_ADDRESS, NODE_GATEWAY].includes(target) : typeof place !== 'string';
+      return stackOf(node, own).owns(target) || (answers && allows({ to: target }));
+    },
   };
 }
+
+const inHostsFile = (files: MountNamespace, name: string): string | undefined =>
+  (files.exists('/etc/hosts') ? files.read('/etc/hosts', superuser) : '')
+    .split('\n')
+    .map((line) => line.split(/\s+/))
+    .find(([first = '#', ...names]) => /^\d/.test(first) && names.includes(name))?.[0];
 
 /**
  * This page has no internet. For names out there, one server stands in, so that examples that fetch something go on. The
@@ -125,8 +170,8 @@ const outside: Listener = {
   }),
 };
 
-const UNREACHABLE_MICROS = millis(3_070);
-const TIMEOUT_MICROS = seconds(127);
+/** How long the kernel tries before it gives up. */
+const failureMicros = { 'no network': millis(0), unreachable: millis(3_070), timeout: seconds(127) };
 /** Two attempts. */
 const DNS_TIMEOUT_MICROS = seconds(10);
 

@@ -3,14 +3,12 @@
 import type { CriMethod, CriRequest, CriResponse } from '../api/cri-v1.ts';
 import { update } from '../runc/rare-commands.ts';
 import { EPOCH_SECONDS, millis, seconds } from '../sim/time.ts';
-import { killContainer, stopContainer, stopSandbox, tasksIn } from './ending.ts';
+import { killContainer, stopContainer, stopSandbox } from './ending.ts';
 import { linuxResources } from './oci-spec.ts';
-import { type Node, notFound, type Task } from './task.ts';
+import { IDLE_BYTES, type Node, notFound, type Task, tasksIn } from './task.ts';
 
 type Method<M extends CriMethod> = (node: Node, request: CriRequest<M>) => Promise<CriResponse<M>>;
 
-/** What a container's programs take that don't say how much they need. */
-const IDLE_BYTES = 4 * 1_048_576;
 const STATUS_MICROS = millis(1);
 const REMOVE_MICROS = millis(5);
 
@@ -81,13 +79,8 @@ export const UpdateContainerResources: Method<'UpdateContainerResources'> = asyn
   const task = taskOf(node, containerId);
   await update(node.runc, containerId);
   const { spec } = task;
-  if (!spec) return {};
-  const resources = linuxResources(linux);
-  task.spec = { ...spec, linux: { ...spec.linux, resources } };
-  if (task.processes) {
-    const { resizeGroup } = await node.sim.load(() => import('./container-processes.ts'));
-    resizeGroup(task.processes, resources);
-  }
+  task.spec = { ...spec, linux: { ...spec.linux, resources: linuxResources(linux) } };
+  (await node.sim.load(() => import('./kernel.ts'))).applyResources(node, task);
   return {};
 };
 
@@ -108,11 +101,30 @@ export const ListContainerStats: Method<'ListContainerStats'> = async ({ sim, ta
         attributes: { id, metadata: config.metadata, labels: config.labels },
         cpu: {
           timestamp,
-          usageCoreNanoSeconds: { value: String(Math.round((processes?.cpuTime ?? 0) * 1e3)) },
+          usageCoreNanoSeconds: { value: String(Math.round((processes?.cgroup.cpuTime ?? 0) * 1e3)) },
         },
-        memory: { timestamp, workingSetBytes: { value: String(IDLE_BYTES + (processes?.memory ?? 0)) } },
+        memory: { timestamp, workingSetBytes: { value: String(processes?.cgroup.memory ?? IDLE_BYTES) } },
       })),
   };
+};
+
+/** The network is ready if the node has a CNI configuration. */
+export const Status: Method<'Status'> = async ({ cni }) => {
+  const runtime = { type: 'RuntimeReady', status: true };
+  try {
+    cni.list();
+    return { status: { conditions: [runtime, { type: 'NetworkReady', status: true }] } };
+  } catch (error) {
+    const message = `Network plugin returns error: ${(error as Error).message}`;
+    return {
+      status: {
+        conditions: [
+          runtime,
+          { type: 'NetworkReady', status: false, reason: 'NetworkPluginNotReady', message },
+        ],
+      },
+    };
+  }
 };
 
 function taskOf({ tasks }: Node, id: string): Task {

@@ -1,49 +1,153 @@
 /**
- * What a container's security context changes in its config.json. Pure.
+ * What a container's security context changes in its config.json.
  * Source: containerd 2.1, internal/cri/opts/spec_opts.go (`WithCapabilities`), internal/cri/server/container_create.go;
  * the result for a hardened container is that of golden/story/runc.json. Without `runAsGroup` a user has the group that
  * the image's /etc/passwd gives.
  */
 
 import type { LinuxContainerSecurityContext } from '../api/cri-v1.ts';
+import { CriError, type NamespaceOptions } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
-import type { OciSpec } from '../runc/oci-spec.ts';
-import { runtimeDefault } from './oci-spec.ts';
+import { everyCapability, type SeccompProfile } from '../linux/credentials.ts';
+import { diskOf } from '../linux/machine.ts';
+import type { OciMount, OciNamespace, OciSpec } from '../runc/oci-spec.ts';
 import type { ImageSettings } from './registry.ts';
+import { defaultProfile, localhostProfile } from './seccomp-profiles.ts';
+import { type Node, nodeNameOf, type Task } from './task.ts';
 
 const ALL = 'CAP_ALL';
 
-export function securedSpec(
-  spec: OciSpec,
-  asked: DeepReadonly<Partial<LinuxContainerSecurityContext>>,
-  image: ImageSettings,
-  /** The process whose PID namespace it joins. */
-  target?: number | string,
-): OciSpec {
-  const { process } = spec;
-  const uid = Number(asked.runAsUser?.value ?? process.user.uid);
-  const gid = Number(asked.runAsGroup?.value ?? image.groups?.[uid] ?? 0);
-  const additionalGids = [...new Set([gid, ...(asked.supplementalGroups ?? []).map(Number)])];
-  const kept = keptCapabilities(process.capabilities.bounding ?? [], asked.capabilities);
+type Asked = DeepReadonly<LinuxContainerSecurityContext>;
+
+/** Throws a CriError if the container asks for something that isn't there. */
+export function securedSpec(node: Node, task: Task): OciSpec {
+  const { spec, config, image } = task;
+  const asked = config.linux.securityContext;
+  const {
+    process,
+    linux: { maskedPaths = [], readonlyPaths = [], ...linux },
+  } = spec;
+  const kept = asked.privileged
+    ? everyCapability
+    : keptCapabilities(process.capabilities.bounding ?? [], asked.capabilities);
+  const seccomp = seccompOf(node, asked, kept);
+  const mounts = mountsOf(task);
+  const rootfsPropagation = ['rshared', 'rslave'].find((mode) =>
+    mounts.some(({ options }) => options.includes(mode)),
+  );
   return {
     ...spec,
     process: {
+      ...(config.tty && { terminal: true }),
       ...process,
-      user: { uid, gid, additionalGids },
+      env: environmentOf(node, task),
+      user: userOf(asked, Number.parseInt(image.settings.user ?? '0', 10), image.settings.groups),
       capabilities: kept.length > 0 ? { bounding: kept, effective: kept, permitted: kept } : {},
       ...(asked.noNewPrivs && { noNewPrivileges: true }),
     },
     root: { ...spec.root, ...(asked.readonlyRootfs && { readonly: true }) },
+    mounts,
     linux: {
-      ...spec.linux,
-      ...(target && {
-        namespaces: spec.linux.namespaces.map((namespace) =>
-          namespace.type === 'pid' ? { type: 'pid' as const, path: `/proc/${target}/ns/pid` } : namespace,
-        ),
-      }),
-      ...(asked.seccomp && asked.seccomp.profileType !== 'Unconfined' && { seccomp: runtimeDefault }),
+      ...linux,
+      ...idMappings(asked.namespaceOptions),
+      namespaces: namespacesFor(node, task),
+      ...(rootfsPropagation && { rootfsPropagation }),
+      ...(seccomp && { seccomp }),
+      ...(asked.privileged
+        ? { resources: { ...linux.resources, devices: [{ allow: true, access: 'rwm' }] } }
+        : maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
     },
   };
+}
+
+export function userOf(
+  {
+    runAsUser,
+    runAsGroup,
+    supplementalGroups = [],
+  }: Pick<Asked, 'runAsUser' | 'runAsGroup' | 'supplementalGroups'>,
+  ofImage: number,
+  groups: ImageSettings['groups'],
+): OciSpec['process']['user'] {
+  const uid = Number(runAsUser?.value ?? ofImage);
+  const gid = Number(runAsGroup?.value ?? groups?.[uid] ?? 0);
+  return { uid, gid, additionalGids: [...new Set([gid, ...supplementalGroups.map(Number)])] };
+}
+
+export function idMappings({
+  usernsOptions,
+}: DeepReadonly<NamespaceOptions>): Pick<OciMount, 'uidMappings' | 'gidMappings'> | undefined {
+  if (!usernsOptions) return undefined;
+  const [uidMappings = [], gidMappings = []] = [usernsOptions.uids, usernsOptions.gids].map((ranges) =>
+    ranges.map(({ hostId, length }) => ({ containerID: 0, hostID: hostId, size: length })),
+  );
+  return { uidMappings, gidMappings };
+}
+
+function seccompOf(
+  node: Node,
+  { seccomp, privileged }: Asked,
+  bounding: readonly string[],
+): SeccompProfile | undefined {
+  if (privileged || seccomp.profileType === 'Unconfined') return undefined;
+  return seccomp.localhostRef
+    ? localhostProfile(diskOf(node.sim, nodeNameOf(node)), seccomp.localhostRef)
+    : defaultProfile(bounding);
+}
+
+/** If a variable is set twice, the later value replaces the earlier one. */
+function environmentOf(node: Node, { spec, config }: Task): string[] {
+  const lines = spec.process.env.map((line) => (line === 'HOSTNAME=' ? line + nodeNameOf(node) : line));
+  if (config.tty) lines.splice(1, 0, 'TERM=xterm');
+  return [...new Map(lines.map((line) => [line.split('=')[0], line])).values()];
+}
+
+function namespacesFor({ runc, tasks }: Node, { spec, config, sandbox }: Task): OciNamespace[] {
+  const {
+    privileged,
+    namespaceOptions: { pid, targetId, usernsOptions },
+  } = config.linux.securityContext;
+  const state = targetId && (tasks.get(targetId)?.state ?? 'CONTAINER_UNKNOWN');
+  if (state && state !== 'CONTAINER_RUNNING')
+    throw new CriError(
+      'Unknown',
+      `invalid target container: container "${targetId}" is not running - in state ${state}`,
+    );
+  const joined = (type: 'pid' | 'user', id = sandbox.id): OciNamespace => ({
+    type,
+    path: `/proc/${runc.pid(id)}/ns/${type}`,
+  });
+  return [
+    ...spec.linux.namespaces
+      .filter(({ type }) => type !== 'cgroup' || !privileged)
+      .map((namespace) =>
+        namespace.type === 'pid' && pid !== 'CONTAINER' ? joined('pid', targetId) : namespace,
+      ),
+    ...(usernsOptions ? [joined('user')] : []),
+  ];
+}
+
+const propagations = { PROPAGATION_HOST_TO_CONTAINER: 'rslave', PROPAGATION_BIDIRECTIONAL: 'rshared' };
+
+function mountsOf({ spec, config }: Task): OciMount[] {
+  const { privileged, readonlyRootfs, namespaceOptions } = config.linux.securityContext;
+  return spec.mounts.flatMap((mount) => {
+    const { destination, source, type, options } = mount;
+    const replacing = (before: string, after: string): OciMount => ({
+      ...mount,
+      options: options.map((option) => (option === before ? after : option)),
+    });
+    const asked = config.mounts.find(({ containerPath }) => containerPath === destination);
+    // A volume takes the place of what containerd would mount there.
+    if (asked && asked.hostPath !== source) return [];
+    if (asked)
+      return {
+        ...(asked.propagation ? replacing('rprivate', propagations[asked.propagation]) : mount),
+        ...idMappings(namespaceOptions),
+      };
+    if (type !== 'bind') return privileged ? replacing('ro', 'rw') : mount;
+    return readonlyRootfs && destination.startsWith('/etc/') ? replacing('rw', 'ro') : mount;
+  });
 }
 
 /** `ALL` counts first, so that what is named beside it is still added or dropped; a name that is in both is dropped. */
@@ -54,15 +158,6 @@ function keptCapabilities(
   const capabilities = (names: readonly string[] = []): string[] =>
     names.map((name) => `CAP_${name.toUpperCase()}`);
   const [added, dropped] = [capabilities(asked?.addCapabilities), capabilities(asked?.dropCapabilities)];
-  const base = dropped.includes(ALL) ? [] : added.includes(ALL) ? everyCapability() : byDefault;
+  const base = dropped.includes(ALL) ? [] : added.includes(ALL) ? everyCapability : byDefault;
   return [...new Set([...base, ...added])].filter((name) => name !== ALL && !dropped.includes(name));
 }
-
-/** Of Linux 5.9 and later, in their order. Source: containerd 2.1, pkg/cap/cap_linux.go. */
-export const everyCapability = (): string[] =>
-  `CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE
-  NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN
-  SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE
-  MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE`
-    .split(/\s+/)
-    .map((name) => `CAP_${name}`);

@@ -1,7 +1,9 @@
 /** What containerd keeps of its sandboxes and containers. */
+
 import { type Container, type ContainerConfig, CriError, type PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { Cni, SandboxNetwork } from '../cni/cni.ts';
+import type { MountNamespace } from '../linux/mounts.ts';
 import type { ProcessGroup } from '../linux/process.ts';
 import type { OciSpec } from '../runc/oci-spec.ts';
 import type { Runc } from '../runc/runc.ts';
@@ -29,6 +31,13 @@ export interface Node {
 export interface Sandbox {
   readonly id: string;
   readonly config: DeepReadonly<PodSandboxConfig>;
+  readonly image: RegistryImage;
+  /** Of pause. */
+  readonly spec: OciSpec;
+  /** Whether it has only the defaults. */
+  readonly isPlain: boolean;
+  /** A container has been created in it. */
+  used?: boolean;
   readonly network: SandboxNetwork | undefined;
   readonly createdAt: Micros;
   state: 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
@@ -43,12 +52,17 @@ export interface Task {
   readonly podSandboxId: string;
   readonly sandbox: Sandbox;
   readonly config: DeepReadonly<ContainerConfig>;
-  readonly logDirectory: string;
   readonly image: RegistryImage;
   readonly createdAt: Micros;
   state: Container['state'];
-  /** What runc was given, once it has started. */
-  spec?: OciSpec;
+  /** What runc is given. */
+  spec: OciSpec;
+  /** Whether it's nginx with its image's settings, alone in a plain sandbox. */
+  readonly isPlain: boolean;
+  /** StartContainer has been called. */
+  starting?: boolean;
+  /** Its root filesystem with everything that's mounted into it. */
+  files?: MountNamespace;
   /** What runs in it. Absent while nobody has looked at a server that only waits for requests. */
   processes?: ProcessGroup;
   startedAt?: Micros;
@@ -61,6 +75,12 @@ export interface Task {
   /** A stop signal was sent: the program ends by that. */
   stopping?: boolean;
 }
+
+/** What a container's programs take that don't say how much they need. */
+export const IDLE_BYTES: number = 4 * 1_048_576;
+
+export const tasksIn = ({ tasks }: Node, { id }: Sandbox): Task[] =>
+  [...tasks.values()].filter(({ podSandboxId }) => podSandboxId === id);
 
 export const podKey = ({ metadata }: DeepReadonly<PodSandboxConfig>): string =>
   `${metadata.namespace}/${metadata.name}`;

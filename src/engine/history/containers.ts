@@ -115,6 +115,7 @@ export function applyToContainers(
     }
     case 'runc.answered': {
       const { operation, container: id } = event.data;
+      if (event.data.exitCode !== 0) return { processes: withoutEntry(state.processes, id) };
       if (operation === 'create') return changed(state, id, { state: 'created' });
       if (operation === 'start') return changed(state, id, { state: 'running' });
       return operation === 'delete' ? { processes: withoutEntry(state.processes, id) } : undefined;

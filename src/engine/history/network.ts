@@ -43,7 +43,7 @@ export function applyToNetwork(state: NetworkState, event: TraceEvent): Partial<
       const invoked = event.cause === undefined ? undefined : state.invocations.get(event.cause);
       if (!invoked) return undefined;
       const invocations = withoutEntry(state.invocations, event.cause as number);
-      if (event.data.error !== undefined) return { invocations };
+      if (event.data.error !== undefined || event.data.command === 'CHECK') return { invocations };
       return { invocations, ...answered(state, invoked, event.data) };
     }
     default:

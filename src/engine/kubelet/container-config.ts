@@ -3,14 +3,8 @@
  * Source: pkg/kubelet/kuberuntime (kuberuntime_sandbox*.go, kuberuntime_container*.go), 1.36.4; the values are those of
  * golden/story/nginx.json.
  */
-import type { Container, Pod } from '../api/core-v1.ts';
-import type {
-  ContainerConfig,
-  LinuxContainerResources,
-  Mount,
-  NamespaceOptions,
-  PodSandboxConfig,
-} from '../api/cri-v1.ts';
+import type { Container, Node, Pod } from '../api/core-v1.ts';
+import type { ContainerConfig, LinuxContainerResources, Mount, PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { quantityMillis, quantityValue } from '../api/quantities.ts';
 
@@ -32,24 +26,11 @@ export function volumePath(pod: DeepReadonly<Pod>, name: string): string {
 export function sandboxConfig(pod: DeepReadonly<Pod>, seen: string, attempt: number): PodSandboxConfig {
   const { name = '', namespace = '', uid = '' } = pod.metadata;
   const searches = [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN];
-  const ports = pod.spec.containers
-    .flatMap((container) => container.ports ?? [])
-    .filter((port) => port.hostPort);
   return {
     metadata: { name, uid, namespace, ...(attempt > 0 && { attempt }) },
-    hostname: pod.spec.hostname ?? name,
+    hostname: name,
     logDirectory: `/var/log/pods/${namespace}_${name}_${uid}`,
-    dnsConfig:
-      pod.spec.dnsPolicy === 'ClusterFirst'
-        ? { servers: [CLUSTER_DNS], searches, options: ['ndots:5'] }
-        : { servers: [], searches: [], options: [] },
-    ...(ports.length > 0 && {
-      portMappings: ports.map(({ protocol = 'TCP', containerPort, hostPort = 0 }) => ({
-        protocol,
-        containerPort,
-        hostPort,
-      })),
-    }),
+    dnsConfig: { servers: [CLUSTER_DNS], searches, options: ['ndots:5'] },
     labels: {
       'io.kubernetes.pod.name': name,
       'io.kubernetes.pod.namespace': namespace,
@@ -63,7 +44,7 @@ export function sandboxConfig(pod: DeepReadonly<Pod>, seen: string, attempt: num
     },
     linux: {
       cgroupParent: cgroupOf(pod),
-      securityContext: { namespaceOptions: namespaceOptions(pod), seccomp: {} },
+      securityContext: { namespaceOptions: { pid: 'CONTAINER' }, seccomp: {} },
       resources: resourcesOf(pod, undefined),
     },
   };
@@ -72,6 +53,7 @@ export function sandboxConfig(pod: DeepReadonly<Pod>, seen: string, attempt: num
 export interface ContainerConfigInput {
   readonly pod: DeepReadonly<Pod>;
   readonly container: DeepReadonly<Container>;
+  readonly node: DeepReadonly<Node>;
   /** The image's id on the node. */
   readonly imageRef: string;
   readonly restartCount: number;
@@ -93,6 +75,7 @@ export interface ContainerConfigInput {
 export function containerConfig({
   pod,
   container,
+  node,
   imageRef,
   restartCount,
   logSuffix,
@@ -141,9 +124,9 @@ export function containerConfig({
     logPath: `${container.name}/${restartCount}.log`,
     ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce, tty: container.tty }),
     linux: {
-      resources: resourcesOf(pod, container),
+      resources: resourcesOf(pod, container, node),
       securityContext: {
-        namespaceOptions: namespaceOptions(pod),
+        namespaceOptions: { pid: 'CONTAINER' },
         maskedPaths,
         readonlyPaths,
         seccomp: { profileType: 'Unconfined' },
@@ -192,12 +175,10 @@ const maskedPaths = [
 ];
 const readonlyPaths = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'];
 
-/** A namespace that is the pod's own is CRI's zero value, POD, and left out. */
-const namespaceOptions = ({ spec }: DeepReadonly<Pod>): NamespaceOptions => ({
-  ...(spec.hostNetwork && { network: 'NODE' }),
-  ...(spec.hostPID ? { pid: 'NODE' } : !spec.shareProcessNamespace && { pid: 'CONTAINER' }),
-  ...(spec.hostIPC && { ipc: 'NODE' }),
-});
+/** Whether the Pod may need more than `sandboxConfig` gives it. `sandbox-wishes.ts` adds the rest. */
+export const hasSandboxWishes = ({ spec }: DeepReadonly<Pod>): boolean =>
+  spec.dnsPolicy !== 'ClusterFirst' ||
+  /"(host|share|subdomain|dnsConfig|securityContext":{")/.test(JSON.stringify(spec));
 
 function cgroupOf(pod: DeepReadonly<Pod>): string {
   const { qosClass = 'BestEffort' } = pod.status;
@@ -208,21 +189,23 @@ function cgroupOf(pod: DeepReadonly<Pod>): string {
 export function resourcesOf(
   pod: DeepReadonly<Pod>,
   container: DeepReadonly<Container> | undefined,
+  node?: DeepReadonly<Node>,
 ): LinuxContainerResources {
   const containers = container ? [container] : pod.spec.containers;
   const sum = (kind: 'requests' | 'limits', resource: string, value = quantityMillis): number =>
     containers.reduce((total, { resources }) => total + value(resources?.[kind]?.[resource] ?? 0), 0);
   const cpuLimit = sum('limits', 'cpu');
   const memory = sum('limits', 'memory', quantityValue);
+  const thousandths = Math.floor((1_000 * sum('requests', 'memory', quantityValue)) / quantityValue(node?.status.capacity?.memory ?? '1P'));
   return {
     cpuPeriod: '100000',
     cpuShares: String(Math.max(2, Math.floor((sum('requests', 'cpu') * 1_024) / 1_000))),
-    ...(cpuLimit > 0 && { cpuQuota: String(cpuLimit * 100) }),
+    ...(cpuLimit > 0 && { cpuQuota: String(Math.max(1_000, cpuLimit * 100)) }),
     ...(memory > 0 && { memoryLimitInBytes: String(memory) }),
     ...(container && {
-      oomScoreAdj:
-        { Guaranteed: '-997', Burstable: '999', BestEffort: '1000' }[pod.status.qosClass ?? 'BestEffort'] ??
-        '1000',
+      // The more of the node's memory a container requests, the later the kernel kills it. Source: pkg/kubelet/qos.
+      oomScoreAdj: String({ Guaranteed: -997, Burstable: Math.min(999, Math.max(3, 1_000 - thousandths)) }[pod.status.qosClass as string] ?? 1_000),
+      unified: { 'memory.oom.group': '1', 'memory.swap.max': '0' },
     }),
   };
 }

@@ -2,6 +2,7 @@
  * What few containers ask for: variables, a program of their own, a security context, a part of a volume, and the
  * Services beside them. Loads for the first one. Source: pkg/kubelet/kubelet_pods.go, 1.36.4.
  */
+
 import type { Container, EphemeralContainer, Pod, Service } from '../api/core-v1.ts';
 import type { Mount } from '../api/cri-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
@@ -9,6 +10,7 @@ import { apiEnvironment, type ContainerConfigInput, volumePath } from './contain
 import { expanded } from './expansion.ts';
 import { ownEnvironment } from './own-environment.ts';
 import { writePodFiles } from './pod-files.ts';
+import { namespaceOptions } from './sandbox-wishes.ts';
 import { securityContextOf } from './security-context.ts';
 import { serviceEnvironment } from './service-environment.ts';
 import { containersNamed, readySandbox } from './status.ts';
@@ -38,18 +40,18 @@ export async function wishesOf(
     targetContainerName === undefined
       ? undefined
       : containersNamed(pleg.status(pod.metadata.uid ?? ''), targetContainerName).at(-1);
-  const secured = { ...pod.spec.securityContext, ...container.securityContext };
   return {
     ownEnvironment: own,
     serviceEnvironment: ofServices,
     ...(container.command && { command: container.command.map((word) => expanded(word, known)) }),
     ...(container.args && { args: container.args.map((word) => expanded(word, known)) }),
-    ...((Object.keys(secured).length > 0 || target) && {
-      securityContext: {
-        ...securityContextOf(pod, container),
-        ...(target && { namespaceOptions: { pid: 'TARGET', targetId: target.id } }),
+    securityContext: {
+      ...securityContextOf(pod, container),
+      namespaceOptions: {
+        ...namespaceOptions(context, pod),
+        ...(target && { pid: 'TARGET', targetId: target.id }),
       },
-    }),
+    },
     volumeMounts: (container.volumeMounts ?? []).map((mount, index): Mount => {
       const part = mount.subPath ?? expanded(mount.subPathExpr ?? '', known);
       const whole = volumePath(pod, mount.name);
@@ -57,6 +59,8 @@ export async function wishesOf(
         containerPath: mount.mountPath,
         hostPath: part ? `${whole}/${part}` : whole,
         ...(mount.readOnly && { readonly: true }),
+        ...(mount.mountPropagation === 'HostToContainer' && { propagation: 'PROPAGATION_HOST_TO_CONTAINER' }),
+        ...(mount.mountPropagation === 'Bidirectional' && { propagation: 'PROPAGATION_BIDIRECTIONAL' }),
       };
     }),
   };

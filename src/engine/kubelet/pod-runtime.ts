@@ -6,7 +6,7 @@ import type { Container, Pod } from '../api/core-v1.ts';
 import type { PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { millis, rfc3339Micro } from '../sim/time.ts';
-import { containerConfig, sandboxConfig } from './container-config.ts';
+import { containerConfig, hasSandboxWishes, sandboxConfig } from './container-config.ts';
 import type { Wishes } from './container-wishes.ts';
 import type { PodWatch } from './pod-watch.ts';
 import { containersNamed, type RuntimeStatus, readySandbox } from './status.ts';
@@ -39,7 +39,11 @@ export class PodRuntime {
     if (start.length === 0) return acted;
     const ready = readySandbox(runtime);
     const last = runtime.sandboxes.at(-1);
-    const config = sandboxConfig(pod, this.#seen, (last?.metadata.attempt ?? 0) + (last && !ready ? 1 : 0));
+    let config = sandboxConfig(pod, this.#seen, (last?.metadata.attempt ?? 0) + (last && !ready ? 1 : 0));
+if (hasSandboxWishes(pod)) {
+ const { withWishes } = await this.#context.sim.load(() => import('./sandbox-wishes.ts'));
+ config = withWishes(this.#context, pod, config);
+}
     const sandboxId = ready?.id ?? (await this.#createSandbox(config));
     for (const container of start) {
       if (worker.terminating) break;
@@ -89,6 +93,7 @@ export class PodRuntime {
       pod,
       container,
       imageRef,
+      node: this.#context.node,
       restartCount: this.#worker.watch?.nextAttempts.get(container.name) ?? 0,
       logSuffix: random.hex(8),
       hash: random.hex(8),
@@ -117,7 +122,7 @@ export class PodRuntime {
       !(command ?? args ?? env ?? envFrom ?? securityContext) &&
       volumeMounts.length === 1 &&
       services.size < 2 &&
-      Object.keys(pod.spec.securityContext ?? {}).length === 0;
+      !hasSandboxWishes(pod);
     if (plain) return {};
     const { wishesOf } = await sim.load(() => import('./container-wishes.ts'));
     return wishesOf(this.#context, pod, container);

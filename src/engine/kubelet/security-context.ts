@@ -1,7 +1,7 @@
 /**
  * What a Pod's and its container's `securityContext` ask of the runtime; where both say something, the container's
  * counts. Pure. Source: pkg/kubelet/kuberuntime/security_context.go, pkg/securitycontext/util.go, 1.36.4.
- * `privileged`, SELinux and AppArmor are not modelled.
+ * The nodes have neither SELinux nor AppArmor.
  */
 import type { Container, Pod } from '../api/core-v1.ts';
 import type { LinuxContainerSecurityContext } from '../api/cri-v1.ts';
@@ -30,6 +30,15 @@ export function securityContextOf(
     ...(groups.length > 0 && { supplementalGroups: groups }),
     ...(readOnlyRootFilesystem && { readonlyRootfs: true }),
     ...(allowPrivilegeEscalation === false && { noNewPrivs: true }),
-    ...(seccompProfile && { seccomp: { profileType: seccompProfile.type } }),
+    ...(seccompProfile && {
+      seccomp: {
+        profileType: seccompProfile.type,
+        ...(seccompProfile.localhostProfile && {
+          localhostRef: `/var/lib/kubelet/seccomp/${seccompProfile.localhostProfile}`,
+        }),
+      },
+    }),
+    ...(own.privileged && { privileged: true }),
+    ...(own.procMount === 'Unmasked' && { maskedPaths: [], readonlyPaths: [] }),
   };
 }

@@ -2,9 +2,13 @@
  * The files of a machine: directories, files and symbolic links, as a tree of nodes. A bind mount puts a node into a
  * second tree, so both see the same files.
  */
+
 import { utf8 } from '../api/utf8.ts';
 import type { Micros } from '../sim/time.ts';
+import { Errno } from './errno.ts';
 import type { Input, Output } from './streams.ts';
+
+export { Errno };
 
 interface Inode {
   mode: number;
@@ -18,11 +22,17 @@ export interface RegularFile extends Inode {
   text: string;
   /** Told when something is written to it, for `tail -f` and `logs -f`. */
   readonly readers?: Set<() => void>;
+  /** How many bytes it has besides its text. */
+  zeros?: number;
+  /** Takes what's written to a live file. */
+  store?(text: string): void;
 }
 
 export interface Directory extends Inode {
   readonly kind: 'directory';
   readonly entries: Map<string, FileNode>;
+  /** Deletes an entry of a live folder. */
+  remove?(name: string): void;
 }
 
 export interface SymbolicLink extends Inode {
@@ -30,7 +40,7 @@ export interface SymbolicLink extends Inode {
   readonly target: string;
 }
 
-/** `/dev/null` and its like, and the files of /proc: their content is made when they're opened. */
+/** `/dev/null` and its like: their content is made when they're opened. */
 export interface Device extends Inode {
   readonly kind: 'device';
   readonly input?: () => Input;
@@ -58,29 +68,39 @@ export const file = (text: string, mode = 0o644): RegularFile => ({
 
 export const link = (target: string): SymbolicLink => ({ ...ROOT, kind: 'link', mode: 0o777, target });
 
-/** An error of a system call. Its message is what a program prints of it. */
-export class Errno extends Error {
-  override readonly name = 'Errno';
-  readonly code: keyof typeof messages;
+/** A file of the kernel, whose text is worked out when it's read. Without `store`, it can't be written. */
+export const liveFile = (read: () => string, store?: (text: string) => unknown): RegularFile => ({
+  ...ROOT,
+  kind: 'file',
+  mode: store ? 0o644 : 0o444,
+  get text() {
+    return read();
+  },
+  store(text) {
+    if (!store) throw new Errno('EACCES');
+    if (text) store(text);
+  },
+});
 
-  constructor(code: keyof typeof messages) {
-    super(messages[code]);
-    this.code = code;
-  }
-}
+/** A folder whose entries are worked out when it's read. Nothing can be added to it. */
+export const liveDirectory = (
+  list: () => Iterable<readonly [string, FileNode]>,
+  remove?: (name: string) => unknown,
+): Directory => ({
+  ...ROOT,
+  kind: 'directory',
+  mode: 0o755,
+  get entries() {
+    return new Map(list());
+  },
+  remove(name) {
+    if (!remove) throw new Errno('EPERM');
+    remove(name);
+  },
+});
 
-const messages = {
-  EACCES: 'Permission denied',
-  EEXIST: 'File exists',
-  EISDIR: 'Is a directory',
-  ELOOP: 'Too many levels of symbolic links',
-  ENOENT: 'No such file or directory',
-  ENOTDIR: 'Not a directory',
-  ENOTEMPTY: 'Directory not empty',
-  EPERM: 'Operation not permitted',
-  EROFS: 'Read-only file system',
-  EBUSY: 'Resource busy',
-};
+/** What one read of /dev/zero returns. A file only counts these, so it can be larger than the page's memory. */
+export const ZEROS: string = '\0'.repeat(1_048_576);
 
 /** `path` without `.`, `..` and double slashes, from the root. */
 export function absolutePath(path: string, from = '/'): string {
@@ -147,7 +167,10 @@ export function place<T extends FileNode>(root: Directory, path: string, node: T
 
 /** Writes to a file, and tells whoever follows it. */
 export function writeText(target: RegularFile, text: string, now: Micros, append = true): void {
-  target.text = append ? target.text + text : text;
+  if (target.store) return target.store(text);
+  if (!append) Object.assign(target, { text: '', zeros: 0 });
+  if (text === ZEROS) target.zeros = (target.zeros ?? 0) + text.length;
+  else target.text += text;
   target.modified = now;
   for (const changed of target.readers ?? []) changed();
 }
@@ -156,5 +179,5 @@ export function writeText(target: RegularFile, text: string, now: Micros, append
 export function sizeOf(node: FileNode): number {
   if (node.kind === 'directory') return 4096;
   if (node.kind === 'link') return node.target.length;
-  return node.kind === 'file' ? utf8(node.text).length : 0;
+  return node.kind === 'file' ? utf8(node.text).length + (node.zeros ?? 0) : 0;
 }

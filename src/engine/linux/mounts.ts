@@ -1,5 +1,8 @@
 /** The files as the processes of a container see them: its root file system, what's mounted into it, and permissions. */
+
 import type { Simulation } from '../sim/simulation.ts';
+import { isCapable, permit, type User } from './credentials.ts';
+import { errnoOf } from './errno.ts';
 import {
   baseName,
   type Directory,
@@ -16,13 +19,16 @@ import {
 import type { Input, Output } from './streams.ts';
 import { TextInput } from './streams.ts';
 
-export interface User {
-  readonly uid: number;
-  readonly gid: number;
-  readonly groups: readonly number[];
-  /** Whether it may do everything with every file: root with CAP_DAC_OVERRIDE. */
-  readonly overrides: boolean;
+export interface Mount {
+  readonly path: string;
+  readonly source: string;
+  readonly type: string;
+  readonly readOnly: boolean;
+  /** What was at the path before. */
+  readonly hidden?: FileNode | undefined;
 }
+
+export type { User };
 
 const READ = 4;
 const WRITE = 2;
@@ -31,22 +37,57 @@ export const SETGID = 0o2000;
 export class MountNamespace {
   readonly root: Directory;
   readonly #sim: Simulation;
-  /** Paths of mounts, and whether one can be written. The longest that fits a path counts. */
-  readonly #mounts: { readonly path: string; readonly readOnly: boolean }[];
+  /** The one with the longest path that fits a file counts. */
+  readonly #mounts: Mount[];
 
-  constructor(sim: Simulation, root: Directory, readOnly: boolean) {
+  constructor(sim: Simulation, root: Directory, readOnly: boolean, type = 'overlay') {
     this.#sim = sim;
     this.root = root;
-    this.#mounts = [{ path: '/', readOnly }];
+    this.#mounts = [{ path: '/', source: sourceOf(type), type, readOnly }];
   }
 
-  get mounts(): readonly { readonly path: string; readonly readOnly: boolean }[] {
+  get mounts(): readonly Mount[] {
     return this.#mounts;
   }
 
-  mount(path: string, node: FileNode, readOnly = false): void {
-    place(this.root, path, node);
-    this.#mounts.push({ path, readOnly });
+  /** Makes the path if it isn't there. A folder can only go on a folder, and a file on a file. */
+  mount(path: string, node: FileNode, readOnly = false, type = 'ext4'): void {
+    if (!this.exists(path)) place(this.root, path, node.kind === 'directory' ? directory() : file(''));
+    const { path: real, node: hidden } = this.find(path);
+    if ((hidden.kind === 'directory') !== (node.kind === 'directory')) throw new Errno('ENOTDIR');
+    if (real === '/') throw new Errno('EINVAL');
+    place(this.root, real, node);
+    this.#mounts.push({ path: real, source: sourceOf(type), type, readOnly, hidden });
+  }
+
+  /** Makes a part of /proc read-only. */
+  protect(path: string): void {
+    this.#mounts.push({ path, source: 'proc', type: 'proc', readOnly: true });
+  }
+
+  /** Takes the newest mount at a path away. */
+  unmount(path: string): void {
+    const mount = this.#mountAt(path);
+    if (!mount.hidden) throw new Errno('EBUSY');
+    place(this.root, mount.path, mount.hidden);
+    this.#mounts.splice(this.#mounts.indexOf(mount), 1);
+  }
+
+  remount(path: string, readOnly: boolean): void {
+    const mount = this.#mountAt(path);
+    this.#mounts[this.#mounts.indexOf(mount)] = { ...mount, readOnly };
+  }
+
+  /** The files as a process sees them after chroot(2). */
+  below(path: string): MountNamespace {
+    const { path: real, node } = this.find(path);
+    if (node.kind !== 'directory') throw new Errno('ENOTDIR');
+    if (real === '/') return this;
+    const inner = new MountNamespace(this.#sim, node, errnoOf(() => this.#checkWritable(real)) !== undefined);
+    for (const mount of this.#mounts)
+      if (mount.path.startsWith(`${real}/`))
+        inner.#mounts.push({ ...mount, path: mount.path.slice(real.length) });
+    return inner;
   }
 
   find(path: string, options?: { readonly follow?: boolean }): Found {
@@ -92,7 +133,7 @@ export class MountNamespace {
     if (node.kind === 'device') return node.output?.() ?? { write: () => {} };
     if (node.kind !== 'file') throw new Errno('EISDIR');
     if (!append) writeText(node, '', this.#sim.now, false);
-    return { write: (text) => writeText(node, text, this.#sim.now) };
+    return { takesAnyAmount: true, write: (text) => writeText(node, text, this.#sim.now) };
   }
 
   write(path: string, user: User, text: string): void {
@@ -102,6 +143,7 @@ export class MountNamespace {
   }
 
   makeDirectory(path: string, user: User, parents = false): void {
+    permit(user, 'mkdir');
     if (this.exists(path)) {
       if (parents && this.find(path).node.kind === 'directory') return;
       throw new Errno('EEXIST');
@@ -113,6 +155,7 @@ export class MountNamespace {
   /** Puts a new node at a path, as its user's. */
   add(path: string, user: User, node: FileNode): void {
     const parent = this.#parent(path, user);
+    if (parent.remove) throw new Errno('EACCES');
     // In a folder with the setgid bit, what's new belongs to the folder's group.
     const inherits = (parent.mode & SETGID) !== 0;
     Object.assign(node, { uid: user.uid, gid: inherits ? parent.gid : user.gid, modified: this.#sim.now });
@@ -122,17 +165,40 @@ export class MountNamespace {
   }
 
   remove(path: string, user: User): void {
-    find(this.root, path, { follow: false });
+    const { node } = find(this.root, path, { follow: false });
+    permit(user, node.kind === 'directory' ? 'rmdir' : 'unlink');
     if (this.#mounts.some((mount) => mount.path === path)) throw new Errno('EBUSY');
-    this.#parent(path, user).entries.delete(baseName(path));
+    const parent = this.#parent(path, user);
+    if (parent.remove) parent.remove(baseName(path));
+    else parent.entries.delete(baseName(path));
   }
 
   /** Checks that the user may change what's at a path. */
   change(path: string, user: User): FileNode {
     const { path: real, node } = this.find(path);
     this.#checkWritable(real);
-    if (!user.overrides && node.uid !== user.uid) throw new Errno('EPERM');
+    if (!isCapable(user, 'FOWNER') && node.uid !== user.uid) throw new Errno('EPERM');
     return node;
+  }
+
+  /** An owner may only change the group, and only to one of their own. Anything else takes CAP_CHOWN. */
+  chown(path: string, user: User, uid?: number, gid?: number): void {
+    const { path: real, node } = this.find(path);
+    this.#checkWritable(real);
+    const isOwn =
+      node.uid === user.uid &&
+      (uid ?? node.uid) === node.uid &&
+      [node.gid, user.gid, ...user.groups].includes(gid ?? node.gid);
+    permit(user, 'chown', isOwn ? undefined : 'CHOWN');
+    node.uid = uid ?? node.uid;
+    node.gid = gid ?? node.gid;
+  }
+
+  #mountAt(path: string): Mount {
+    const real = this.find(path).path;
+    const mount = this.#mounts.findLast((each) => each.path === real);
+    if (!mount) throw new Errno('EINVAL');
+    return mount;
   }
 
   #writable(path: string, user: User): FileNode {
@@ -171,8 +237,10 @@ export class MountNamespace {
   }
 }
 
+const sourceOf = (type: string): string => (type === 'ext4' ? '/dev/vda1' : type);
+
 function allowed(node: FileNode, user: User, wish: number): boolean {
-  if (user.overrides) return true;
+  if (isCapable(user, 'DAC_OVERRIDE')) return true;
   if (node.uid === user.uid) return (node.mode & (wish << 6)) !== 0;
   if (node.gid === user.gid || user.groups.includes(node.gid)) return (node.mode & (wish << 3)) !== 0;
   return (node.mode & wish) !== 0;

@@ -1,4 +1,5 @@
 /** The network as the processes of a Pod see it: an address, the ports on which something listens, and connections. */
+import type { NetworkStack } from './network-stack.ts';
 import type { Wait } from './streams.ts';
 
 export interface HttpRequest {
@@ -70,6 +71,7 @@ const words = {
   refused: 'Connection refused',
   timeout: 'Operation timed out',
   unreachable: 'No route to host',
+  'no network': 'Network is unreachable',
   'unknown host': 'Name does not resolve',
   'not TLS': 'The server does not speak TLS',
   'unknown authority': 'The certificate is from an unknown authority',
@@ -94,6 +96,8 @@ export interface Resolved {
 export interface NetworkNamespace {
   /** The Pod's address. */
   readonly address: string;
+  /** Its interfaces and routes. Only nodes and Pods have them. */
+  readonly stack?: NetworkStack;
   readonly ports: Map<number, Listener>;
   /** A name in full, with its addresses; undefined if there's no such name. */
   resolve(name: string, wait: Wait): Promise<Resolved | undefined>;

@@ -6,48 +6,43 @@
 
 import type { Simulation } from '../sim/simulation.ts';
 import { type Duration, type Micros, micros, parseDuration } from '../sim/time.ts';
+import { Cgroup } from './cgroup.ts';
 import type { ClientInput } from './client-input.ts';
-import { absolutePath } from './files.ts';
-import type { MountNamespace, User } from './mounts.ts';
+import { BadSystemCall, type User } from './credentials.ts';
+import { absolutePath, baseName } from './files.ts';
+import type { MountNamespace } from './mounts.ts';
 import type { NetworkNamespace } from './network.ts';
-import { endsByDefault, SIGKILL, SIGPIPE } from './signals.ts';
+import { PidNamespace } from './pid-namespace.ts';
+import { endsByDefault, SIGKILL, SIGPIPE, SIGSYS } from './signals.ts';
 import { BrokenPipe, type Input, LineReader, type Output, type Wait } from './streams.ts';
 
 /** Runs the program that a process names, and returns its exit status. */
 export type Execute = (process: LinuxProcess) => Promise<number>;
 
-/** Processes that see each other, by their ids. */
-export class PidNamespace {
-  readonly processes: Map<number, LinuxProcess> = new Map();
-  #last = 0;
+export { PidNamespace };
 
-  next(): number {
-    return ++this.#last;
-  }
-
-  /** Process ids that others had, which have ended. */
-  skip(count: number): void {
-    this.#last += count;
-  }
-}
+type GroupParts = Pick<ProcessGroup, 'sim' | 'files' | 'network' | 'uts' | 'image' | 'pids' | 'execute'> &
+  Partial<Pick<ProcessGroup, 'cgroup' | 'namespaces' | 'oomScoreAdj' | 'kernelLog'>>;
 
 /** What the processes of a container share. */
 export class ProcessGroup {
   readonly sim: Simulation;
   readonly files: MountNamespace;
   readonly network: NetworkNamespace;
-  readonly hostname: string;
+  /** The UTS namespace, which a Pod's containers share. */
+  readonly uts: { hostname: string };
   /** The image's name without registry and tag, and its tag: `library/nginx`, `latest`. */
   readonly image: { readonly repository: string; readonly tag: string };
   readonly execute: Execute;
-  readonly pids: PidNamespace;
+  readonly pids: PidNamespace<LinuxProcess>;
   /** The container's first process. */
   main: LinuxProcess | undefined;
-  memoryLimit: number | undefined;
-  /** More than that, the kernel doesn't let the processes use. */
-  readonly coresMax: number;
-  /** The kernel has killed the container because it used too much memory. */
-  outOfMemory = false;
+  readonly cgroup: Cgroup;
+  /** The number of each of its namespaces, by the name in /proc/PID/ns. */
+  readonly namespaces: Readonly<Record<string, number>>;
+  readonly oomScoreAdj: number;
+  /** What `dmesg` shows on this machine. */
+  readonly kernelLog: string[];
   /**
    * Set while a program that's only looked at later goes through what it did since its start. Until it waits for
    * something other than time, its waits take no time.
@@ -60,27 +55,28 @@ export class ProcessGroup {
   /** Told the exit code of the first process. */
   readonly whenOver: ((exitCode: number) => void)[] = [];
   readonly #listeners = new Set<readonly [output: Output, errors: Output]>();
-  #memory = 0;
-  #cpuTime = 0;
-  #busyCores = 0;
-  #busySince: Micros;
 
-  constructor(
-    parts: Pick<
-      ProcessGroup,
-      'sim' | 'files' | 'network' | 'hostname' | 'image' | 'pids' | 'execute' | 'memoryLimit' | 'coresMax'
-    >,
-  ) {
+  constructor(parts: GroupParts) {
     this.sim = parts.sim;
     this.files = parts.files;
     this.network = parts.network;
-    this.hostname = parts.hostname;
+    this.uts = parts.uts;
     this.image = parts.image;
     this.pids = parts.pids;
     this.execute = parts.execute;
-    this.memoryLimit = parts.memoryLimit;
-    this.coresMax = parts.coresMax;
-    this.#busySince = parts.sim.now;
+    this.cgroup = parts.cgroup ?? new Cgroup(parts.sim, '/');
+    this.namespaces = parts.namespaces ?? {};
+    this.oomScoreAdj = parts.oomScoreAdj ?? 0;
+    this.kernelLog = parts.kernelLog ?? [];
+  }
+
+  /** For a process that changes its root or one of its namespaces. */
+  with(changes: Partial<GroupParts>): ProcessGroup {
+    return Object.assign(new ProcessGroup({ ...this, ...changes }), { main: this.main });
+  }
+
+  get hostname(): string {
+    return this.uts.hostname;
   }
 
   /** The time, as the processes see it. */
@@ -90,36 +86,6 @@ export class ProcessGroup {
 
   get processes(): Map<number, LinuxProcess> {
     return this.pids.processes;
-  }
-
-  get memory(): number {
-    return this.#memory;
-  }
-
-  /** How much CPU time the processes have used. */
-  get cpuTime(): Micros {
-    const busy = Math.min(this.#busyCores, this.coresMax) * (this.sim.now - this.#busySince);
-    return micros(this.#cpuTime + busy);
-  }
-
-  /** Declares that a program has just used some CPU time, such as for a request. */
-  useCpu(span: Micros): void {
-    this.#cpuTime += span;
-  }
-
-  /** Declares that a program keeps so many cores busy from now on. A negative number ends that. */
-  keepBusy(cores: number): void {
-    this.#cpuTime = this.cpuTime;
-    this.#busySince = this.sim.now;
-    this.#busyCores += cores;
-  }
-
-  /** Beyond the limit, the kernel kills all processes: the kubelet sets `memory.oom.group`. */
-  allocate(bytes: number): void {
-    this.#memory += bytes;
-    if (this.memoryLimit === undefined || this.#memory <= this.memoryLimit) return;
-    this.outOfMemory = true;
-    this.killAll();
   }
 
   /** Also sends what the first process writes to these. Returns how to stop that. */
@@ -140,7 +106,8 @@ export class ProcessGroup {
   }
 
   killAll(): void {
-    for (const process of [...this.processes.values()]) if (process.group === this) process.signal(SIGKILL);
+    for (const process of [...this.processes.values()])
+      if (process.group.cgroup === this.cgroup) process.signal(SIGKILL);
   }
 }
 
@@ -170,11 +137,16 @@ export interface ProcessOptions {
   readonly errors: Output;
   /** Whether a person types its input. */
   readonly tty?: boolean;
+  /** Its id on the node, if runc has started it. */
+  readonly hostPid?: number;
 }
 
 export class LinuxProcess {
   readonly group: ProcessGroup;
   readonly pid: number;
+  readonly hostPid: number;
+  /** In bytes. */
+  memory = 0;
   readonly parent: LinuxProcess | undefined;
   readonly startedAt: Micros;
   argv: readonly string[];
@@ -187,14 +159,14 @@ export class LinuxProcess {
   readonly tty: boolean;
   /** What the process does when it gets a signal, by its number. */
   readonly handlers: Map<number, () => void> = new Map();
-  readonly #children: LinuxProcess[] = [];
+  readonly #children = new Set<LinuxProcess>();
   #killedBy: number | undefined;
   #stopWaiting: (() => void) | undefined;
   #interrupted = false;
 
   constructor(group: ProcessGroup, options: ProcessOptions, parent?: LinuxProcess) {
     this.group = group;
-    this.pid = group.pids.next();
+    [this.pid, this.hostPid] = group.pids.add(this, options.hostPid);
     group.main ??= this;
     this.parent = parent;
     this.startedAt = group.now;
@@ -206,8 +178,8 @@ export class LinuxProcess {
     this.output = options.output;
     this.errors = options.errors;
     this.tty = options.tty ?? false;
-    group.processes.set(this.pid, this);
-    if (parent) parent.#children.push(this);
+    group.cgroup.members.add(this);
+    if (parent) parent.#children.add(this);
   }
 
   get sim(): Simulation {
@@ -216,6 +188,21 @@ export class LinuxProcess {
 
   get name(): string {
     return this.argv[0] ?? '';
+  }
+
+  /** The kernel's short name for it. */
+  get command(): string {
+    return baseName(this.name).replace(/:$/, '').slice(0, 15);
+  }
+
+  /** From outside its namespaces, it has other ids. */
+  seenBy({ pids, namespaces }: ProcessGroup): { pid: number; uid: number; gid: number } {
+    const shift = namespaces.user === this.group.namespaces.user ? 0 : (this.user.hostId ?? 0);
+    return {
+      pid: pids === this.group.pids ? this.pid : this.hostPid,
+      uid: this.user.uid + shift,
+      gid: this.user.gid + shift,
+    };
   }
 
   /** Waits for something. Rejects with Killed, or with Interrupted. */
@@ -247,7 +234,7 @@ export class LinuxProcess {
 
   /** Takes as long as `sleep`, but keeps a core busy. */
   async compute(span: Duration): Promise<void> {
-    this.group.useCpu(parseDuration(span));
+    this.group.cgroup.useCpu(parseDuration(span));
     await this.sleep(span);
   }
 
@@ -265,15 +252,11 @@ export class LinuxProcess {
   }
 
   /** Another process with the same surroundings, but for what `changes` says. */
-  fork(changes: Partial<ProcessOptions>): LinuxProcess {
+  fork(changes: Partial<ProcessOptions>, group: ProcessGroup = this.group): LinuxProcess {
     this.#checkAlive();
     const { argv, cwd, user, input, output, errors } = this;
     const environment = new Map(this.environment);
-    return new LinuxProcess(
-      this.group,
-      { argv, environment, cwd, user, input, output, errors, ...changes },
-      this,
-    );
+    return new LinuxProcess(group, { argv, environment, cwd, user, input, output, errors, ...changes }, this);
   }
 
   /** Runs the process's program to its end. A signal that ends it is its exit status, as a shell shows it. */
@@ -283,10 +266,38 @@ export class LinuxProcess {
     } catch (error) {
       if (error instanceof Killed && error.process === this) return 128 + (this.#killedBy ?? SIGKILL);
       if (error instanceof BrokenPipe) return 128 + SIGPIPE;
+      if (error instanceof BadSystemCall) return 128 + SIGSYS;
       throw error;
     } finally {
-      this.group.processes.delete(this.pid);
+      this.exit();
     }
+  }
+
+  /** Frees its id and its memory. A PID namespace ends with its first process. */
+  exit(): void {
+    const { pids, cgroup } = this.group;
+    if (!cgroup.members.delete(this)) return;
+    cgroup.charge(-this.memory);
+    pids.processes.delete(this.pid);
+    pids.parent?.processes.delete(this.hostPid);
+    if (this.parent) this.parent.#children.delete(this);
+    if (this.pid === 1) for (const other of pids.processes.values()) other.signal(SIGKILL);
+  }
+
+  /** Takes more memory. That can get the process killed. */
+  allocate(bytes: number): void {
+    if (this.#killedBy !== undefined) return;
+    this.memory += bytes;
+    this.group.cgroup.charge(bytes);
+  }
+
+  killForMemory(): void {
+    const { kernelLog, oomScoreAdj } = this.group;
+    const time = (this.sim.now / 1e6).toFixed(6).padStart(12);
+    kernelLog.push(
+      `[${time}] Memory cgroup out of memory: Killed process ${this.hostPid} (${this.command}) UID:${this.user.uid + (this.user.hostId ?? 0)} oom_score_adj:${oomScoreAdj}`,
+    );
+    this.signal(SIGKILL);
   }
 
   signal(number: number): void {
@@ -295,7 +306,8 @@ export class LinuxProcess {
     if (number !== SIGKILL && (this.pid === 1 || !endsByDefault(number))) return;
     this.#killedBy ??= number;
     this.#stopWaiting?.();
-    for (const child of this.#children) if (this.group.processes.has(child.pid)) child.signal(number);
+    for (const child of this.#children) child.signal(number);
+    this.exit();
   }
 
   /** Ends what the process waits for, because a signal has arrived that it handles. */

@@ -2,6 +2,8 @@
 export const SIGINT = 2;
 export const SIGKILL = 9;
 export const SIGPIPE = 13;
+export const SIGTERM = 15;
+export const SIGSYS = 31;
 
 const names =
   'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'.split(

@@ -2,6 +2,8 @@
 
 /** A descriptor that a process writes to. */
 export interface Output {
+  /** Whether it can take everything from /dev/zero without keeping it in the page's memory. */
+  readonly takesAnyAmount?: boolean;
   /** Rejects with BrokenPipe if its reader has ended. */
   write(text: string, wait: Wait): void | Promise<void>;
 }
@@ -17,7 +19,7 @@ export type Wait = <T>(waitsFor: string, register: (wake: (value: T) => void) =>
 
 export const nothing: Input = { read: async () => undefined };
 
-export const discard: Output = { write: () => {} };
+export const discard: Output = { takesAnyAmount: true, write: () => {} };
 
 /** Keeps what is written, for a substitution or the answer to a request. */
 export class Collected implements Output {
@@ -51,6 +53,7 @@ export class BrokenPipe extends Error {
 const PIPE_LENGTH_MAX = 65_536;
 
 export class Pipe implements Input, Output {
+  readonly takesAnyAmount = true;
   #text = '';
   #writerEnded = false;
   #readerEnded = false;

@@ -1,9 +1,16 @@
-/**
- * The parts of `config.json` that the engine fills in: containerd writes them, and runc reads them. Source:
- * opencontainers/runtime-spec 1.2.1, config.md and config-linux.md.
- */
+/** A container's `config.json`: containerd writes it, and runc reads it. Source: opencontainers/runtime-spec 1.2.1. */
+import type { SeccompProfile } from '../linux/credentials.ts';
+
+/** A range of ids in a user namespace, and where it starts on the node. */
+interface IdMapping {
+  readonly containerID: number;
+  readonly hostID: number;
+  readonly size: number;
+}
+
+/** A namespace that a container creates or joins. */
 export interface OciNamespace {
-  readonly type: 'pid' | 'ipc' | 'uts' | 'mount' | 'network';
+  readonly type: 'pid' | 'ipc' | 'uts' | 'mount' | 'network' | 'cgroup' | 'user';
   /** The namespace to join. Without it, runc creates a new one. */
   readonly path?: string;
 }
@@ -14,12 +21,15 @@ export interface OciMount {
   readonly type: string;
   readonly source: string;
   readonly options: readonly string[];
+  readonly uidMappings?: readonly IdMapping[];
+  readonly gidMappings?: readonly IdMapping[];
 }
 
 /** What containerd tells runc about a container, in its `config.json`. Source: the OCI runtime specification. */
 export interface OciSpec {
   readonly ociVersion: string;
   readonly process: {
+    readonly terminal?: boolean;
     readonly user: { readonly uid: number; readonly gid: number; readonly additionalGids: readonly number[] };
     readonly args: readonly string[];
     readonly env: readonly string[];
@@ -38,13 +48,20 @@ export interface OciSpec {
   readonly mounts: readonly OciMount[];
   readonly annotations: Readonly<Record<string, string>>;
   readonly linux: {
+    readonly uidMappings?: readonly IdMapping[];
+    readonly gidMappings?: readonly IdMapping[];
+    readonly sysctl?: Readonly<Record<string, string>>;
+    readonly rootfsPropagation?: string;
     readonly cgroupsPath: string;
     readonly namespaces: readonly OciNamespace[];
     readonly resources: {
+      readonly devices?: readonly { readonly allow: boolean; readonly access: string }[];
       readonly cpu: { readonly shares: number; readonly period?: number; readonly quota?: number };
       readonly memory?: { readonly limit?: number };
+      /** Files of cgroup v2, with their values. */
+      readonly unified?: Readonly<Record<string, string>>;
     };
-    readonly seccomp?: { readonly defaultAction: string; readonly architectures: readonly string[] };
+    readonly seccomp?: SeccompProfile;
     readonly maskedPaths?: readonly string[];
     readonly readonlyPaths?: readonly string[];
   };

@@ -9,6 +9,7 @@ import { type Micros, micros, millis } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import type { OciSpec } from './oci-spec.ts';
 import {
+  type CallDetails,
   createCalls,
   programCalls,
   type RuncContainer,
@@ -33,7 +34,8 @@ export class Runc {
   readonly #emit: Emit;
   readonly #name: string;
   readonly containers: Map<string, RunningContainer> = new Map();
-  #pid = 600;
+  /** The newest process id on the node. */
+  lastPid = 607;
 
   constructor(sim: Simulation, trace: Trace, nodeName: string) {
     this.sim = sim;
@@ -46,10 +48,18 @@ export class Runc {
     return this.containers.get(id)?.pids[2] ?? 0;
   }
 
-  /** @param objection why the init process fails when it looks for its program; then there's no container */
-  async create(id: string, bundle: string, spec: OciSpec, objection?: string): Promise<void> {
-    const first = (this.#pid += 9);
+  /** @param failsAt matches the first call that isn't made because the init process has failed */
+  async create(
+    id: string,
+    bundle: string,
+    spec: OciSpec,
+    details?: CallDetails,
+    failsAt?: RegExp,
+  ): Promise<void> {
+    const first = this.lastPid + 2;
+    this.lastPid += 9;
     const container: RunningContainer = {
+      ...details,
       id,
       bundle,
       spec,
@@ -65,18 +75,21 @@ export class Runc {
       CREATE_MICROS,
       async () => {
         const calls = createCalls(container);
-        // It would open the FIFO next, and runc would note its process id.
-        await this.#make(container, objection ? calls.slice(0, -2) : calls, CREATE_MICROS);
-        if (!objection) this.containers.set(id, container);
-        return objection;
+        await this.#make(
+          container,
+          calls.slice(0, failsAt && calls.findIndex(({ call }) => failsAt.test(call))),
+          CREATE_MICROS,
+        );
+        if (!failsAt) this.containers.set(id, container);
+        return failsAt;
       },
       spec,
     );
-    if (!objection) this.sim.spawn(`${this.#name} init ${id.slice(0, 12)}`, () => this.#init(container));
+    if (!failsAt) this.sim.spawn(`${this.#name} init ${id.slice(0, 12)}`, () => this.#init(container));
   }
 
   async start(id: string): Promise<void> {
-    const container = this.container(id);
+    const container = this.containers.get(id) as RunningContainer;
     await this.run('start', container, ['start', id], START_MICROS, async () => {
       await this.#make(container, startCalls(container), START_MICROS);
       container.fifo.send();
@@ -118,20 +131,10 @@ export class Runc {
   /** Makes system calls in their order; the time passes where one process hands over to another. */
   async #make({ id }: RunningContainer, calls: readonly SystemCall[], span: Micros): Promise<void> {
     const handOvers = calls.filter((call, index) => call.process !== calls[index + 1]?.process).length;
-    for (const [index, { process, call, result }] of calls.entries()) {
-      this.#emit(
-        'runc.syscall',
-        { container: id, process, call, ...(result !== undefined && { result }) },
-        { aside: true },
-      );
-      if (span > 0 && process !== calls[index + 1]?.process)
+    for (const [index, call] of calls.entries()) {
+      this.#emit('runc.syscall', { container: id, ...call }, { aside: true });
+      if (span > 0 && call.process !== calls[index + 1]?.process)
         await this.sim.sleep(micros(Math.floor(span / handOvers)));
     }
-  }
-
-  container(id: string): RunningContainer {
-    const container = this.containers.get(id);
-    if (!container) throw new Error(`runc knows no container ${id}`);
-    return container;
   }
 }

@@ -1,7 +1,7 @@
 /**
  * The significant system calls of `runc create` and `runc start`, derived from config.json, in the order of the
  * recording (golden/story/runc.json). Repeats are folded into one line with an ellipsis: one mount a kind, one device
- * node, one cgroup for all controllers. Numbers of descriptors are left out.
+ * node. Numbers of descriptors are left out. The recorded node has cgroup v1, and these calls are for v2.
  */
 import type { OciNamespace, OciSpec } from './oci-spec.ts';
 
@@ -18,8 +18,17 @@ export interface SystemCall {
   readonly result?: string;
 }
 
+/** What `call-details.ts` works out for a container that has more than the defaults. */
+export interface CallDetails {
+  /** Files of the cgroup, with their values. */
+  readonly settings?: readonly (readonly [file: string, value: string])[];
+  /** Capabilities that aren't in the bounding set. */
+  readonly dropped?: readonly string[];
+  readonly executable?: string;
+}
+
 /** The container as runc sees it: its id, where its files are, and the process ids that it gets. */
-export interface RuncContainer {
+export interface RuncContainer extends CallDetails {
   readonly id: string;
   readonly bundle: string;
   readonly spec: OciSpec;
@@ -32,15 +41,14 @@ const fifo = (id: string): string => `${stateDirectory(id)}/exec.fifo`;
 const quoted = (words: readonly string[]): string =>
   `[${words.map((word) => JSON.stringify(word)).join(', ')}]`;
 
-const cloneFlag = {
-  pid: 'CLONE_NEWPID',
-  ipc: 'CLONE_NEWIPC',
-  uts: 'CLONE_NEWUTS',
-  mount: 'CLONE_NEWNS',
-  network: 'CLONE_NEWNET',
-};
-/** In this order runc names the flags of one unshare. */
-const unshareOrder: readonly OciNamespace['type'][] = ['mount', 'uts', 'ipc', 'pid', 'network'];
+const cloneFlag = (type: OciNamespace['type']): string =>
+  `CLONE_NEW${type.replace('mount', 'ns').replace('work', '').toUpperCase()}`;
+/** In this order strace names the flags of one unshare. */
+const unshareOrder: readonly OciNamespace['type'][] = ['mount', 'cgroup', 'uts', 'ipc', 'pid', 'network'];
+
+/** The first two of a list of flags. */
+const some = (flags: readonly string[]): string =>
+  [...flags.slice(0, 2), ...(flags[2] ? ['…'] : [])].join('|');
 
 function calls(
   process: SystemCall['process'],
@@ -55,19 +63,26 @@ function calls(
 }
 
 /** Everything up to the wait in open() of the exec FIFO. */
-export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCall[] {
+export function createCalls({ id, bundle, spec, pids, ...details }: RuncContainer): SystemCall[] {
   const { process, linux } = spec;
-  const cgroup = `/sys/fs/cgroup/*${linux.cgroupsPath}`;
+  const cgroup = `/sys/fs/cgroup${linux.cgroupsPath}`;
   const joined = linux.namespaces.filter((namespace) => namespace.path);
   const unshared = unshareOrder.filter((type) =>
     linux.namespaces.some((namespace) => namespace.type === type && !namespace.path),
   );
   const binds = spec.mounts.filter((mount) => mount.type === 'bind');
   const { uid, gid, additionalGids } = process.user;
-  const { cpu, memory } = linux.resources;
+  const { cpu, unified } = linux.resources;
+  const {
+    settings = Object.entries({
+      'cpu.weight': 1,
+      ...(cpu.period && { 'cpu.max': `max ${cpu.period}` }),
+      ...unified,
+    }),
+    dropped = ['CAP_DAC_READ_SEARCH', 'CAP_LINUX_IMMUTABLE', '…'],
+  } = details;
   // The filter needs no_new_privs or CAP_SYS_ADMIN: without the first it goes in before capabilities are dropped.
   const seccomp = linux.seccomp && 'seccomp(SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW)';
-  const effective = process.capabilities.effective ?? [];
   return [
     ...calls(
       'runc create',
@@ -86,8 +101,8 @@ export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCa
     ...calls('runc:[0:PARENT]', ['clone(CLONE_PARENT|SIGCHLD)', String(pids[1])]),
     ...calls(
       'runc:[1:CHILD]',
-      ...joined.map(({ type, path }) => `setns("${path}", ${cloneFlag[type]})`),
-      `unshare(${unshared.map((type) => cloneFlag[type]).join('|')})`,
+      ...joined.map(({ type, path }) => `setns("${path}", ${cloneFlag(type)})`),
+      `unshare(${unshared.map(cloneFlag).join('|')})`,
       ['clone(CLONE_PARENT|SIGCHLD)', String(pids[2])],
     ),
     // endregion
@@ -97,7 +112,7 @@ export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCa
       `keyctl(KEYCTL_JOIN_SESSION_KEYRING, "_ses.${id}")`,
       'mount("", "/", MS_REC|MS_SLAVE)',
       ...spec.mounts
-        .filter((mount) => mount.type === 'proc' || mount.type === 'tmpfs' || mount.type === 'sysfs')
+        .filter((mount) => /proc|fs/.test(mount.type))
         .map(({ type, destination }) => `mount("${type}", "${destination}", "${type}")`),
       binds[0] &&
         `mount("${binds[0].source}", "${binds[0].destination}", MS_BIND|MS_REC)${binds.length > 1 ? ` … ${binds.length} bind mounts` : ''}`,
@@ -105,10 +120,8 @@ export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCa
     ),
     ...calls(
       'runc create',
-      `write("${cgroup}/devices.allow", "c 1:3 rwm") …`,
-      memory?.limit !== undefined && `write("${cgroup}/memory.limit_in_bytes", "${memory.limit}")`,
-      `write("${cgroup}/cpu.shares", "${cpu.shares}")`,
-      (cpu.quota ?? 0) > 0 && `write("${cgroup}/cpu.cfs_quota_us", "${cpu.quota}")`,
+      ...settings.map(([file, value]) => `write("${cgroup}/${file}", "${value}")`),
+      'bpf(BPF_PROG_ATTACH, BPF_CGROUP_DEVICE)',
     ),
     ...calls(
       'runc:[2:INIT]',
@@ -116,20 +129,15 @@ export function createCalls({ id, bundle, spec, pids }: RuncContainer): SystemCa
       'umount2(".", MNT_DETACH)',
       spec.root.readonly && 'mount("", "/", MS_RDONLY|MS_REMOUNT|MS_BIND)',
       spec.hostname !== undefined && `sethostname("${spec.hostname}")`,
-      'mount("/proc/bus", "/proc/bus", MS_BIND|MS_REC) … read-only paths',
-      'mount("tmpfs", "/proc/acpi", "tmpfs", MS_RDONLY) … masked paths',
+      linux.readonlyPaths && 'mount("/proc/bus", "/proc/bus", MS_BIND|MS_REC) … read-only paths',
+      linux.maskedPaths && 'mount("tmpfs", "/proc/acpi", "tmpfs", MS_RDONLY) … masked paths',
       process.noNewPrivileges ? 'prctl(PR_SET_NO_NEW_PRIVS, 1)' : seccomp,
-    ),
-    ...calls(
-      'runc:[2:INIT]',
-      'prctl(PR_CAPBSET_DROP, CAP_DAC_READ_SEARCH|CAP_LINUX_IMMUTABLE|CAP_NET_BROADCAST|…)',
+      dropped[0] && `prctl(PR_CAPBSET_DROP, ${some(dropped)})`,
       'prctl(PR_SET_KEEPCAPS, 1)',
       `setgroups([${additionalGids.join(', ')}])`,
       `setgid(${gid})`,
       `setuid(${uid})`,
-      effective.length > 0
-        ? `capset({effective=${effective.slice(0, 2).join('|')}|…})`
-        : 'capset({effective=0})',
+      `capset({effective=${some(process.capabilities.effective ?? []) || 0}})`,
       'prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_CLEAR_ALL)',
       process.noNewPrivileges && seccomp,
       [`openat("${fifo(id)}", O_WRONLY|O_CLOEXEC)`, 'blocks'],
@@ -147,11 +155,11 @@ export const startCalls = ({ id }: RuncContainer): SystemCall[] =>
   );
 
 /** What the init does when the FIFO opens: it becomes the container's program. */
-export const programCalls = ({ id, spec }: RuncContainer): SystemCall[] =>
+export const programCalls = ({ id, spec, executable }: RuncContainer): SystemCall[] =>
   calls(
     'runc:[2:INIT]',
     `write("${fifo(id)}", "0")`,
-    `execve("${spec.process.args[0]}", ${quoted(spec.process.args)})`,
+    `execve("${executable ?? spec.process.args[0]}", ${quoted(spec.process.args)})`,
   );
 
 export const startedCalls = ({ id }: RuncContainer): SystemCall[] =>

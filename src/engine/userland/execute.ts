@@ -1,9 +1,14 @@
 /** Finds the program that a process names, and runs it. */
 
+import { permit } from '../linux/credentials.ts';
+import { errnoOf } from '../linux/errno.ts';
 import { Errno } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
+import { dd } from './commands/bytes.ts';
 import { awk, sed } from './commands/editors.ts';
 import { filePrograms } from './commands/files.ts';
+import { ifconfig, ip } from './commands/ip.ts';
+import { kernelPrograms } from './commands/kernel.ts';
 import { networkPrograms } from './commands/network.ts';
 import { shell } from './commands/shell.ts';
 import { systemPrograms } from './commands/system.ts';
@@ -18,7 +23,6 @@ import { databaseClients } from './servers/database-clients.ts';
 import { databaseOf, redisCli, redisServer } from './servers/databases.ts';
 import { httpd, python } from './servers/file-servers.ts';
 import { dockerEntrypoint, nginx } from './servers/nginx.ts';
-import { Shell } from './shell/shell.ts';
 import { test } from './test-expression.ts';
 
 /** A program that does nothing that shows outside, and stops when it's told to. */
@@ -32,6 +36,10 @@ const programs: Readonly<Record<string, Program>> = {
   ...filePrograms,
   ...systemPrograms,
   ...networkPrograms,
+  ...kernelPrograms,
+  dd,
+  ifconfig,
+  ip,
   sh: shell,
   ash: shell,
   bash: shell,
@@ -95,18 +103,20 @@ async function which(process: LinuxProcess, names: readonly string[]): Promise<n
 export async function execute(process: LinuxProcess): Promise<number> {
   const [name = '', ...args] = process.argv;
   // An image that the engine knows nothing about.
-  if (name === '') return (appOf(process) ?? server)(process, args);
+  if (name === '') return attempt(process, appOf(process) ?? server, args);
   const path = locate(process, name);
   if (path === undefined) throw new NotExecutable('ENOENT');
   const { node, path: real } = process.group.files.find(path);
   if (node.kind !== 'file' || (node.mode & 0o111) === 0) throw new NotExecutable('EACCES');
+  const refused = errnoOf(() => permit(process.user, 'execve'));
+  if (refused) throw new NotExecutable(refused.code);
+  if (node.text.startsWith('#!')) return attempt(process, shell, [name.includes('/') ? name : path, ...args]);
   const base = path.split('/').pop() ?? '';
   const program = programs[base] ?? programs[real.split('/').pop() ?? ''] ?? databaseOf(base);
   if (program) return attempt(process, program, args);
-  if (node.text.startsWith('#!')) return new Shell(process, name).runScript(node.text);
   const { main } = process.group;
-  const isMain = process === main || process.parent === main;
-  return isMain ? (appOf(process) ?? server)(process, args) : notModeled(process, name);
+  const isMain = process === main || (main !== undefined && process.parent === main);
+  return isMain ? attempt(process, appOf(process) ?? server, args) : notModeled(process, name);
 }
 
 async function attempt(process: LinuxProcess, program: Program, args: readonly string[]): Promise<number> {

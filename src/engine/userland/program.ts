@@ -1,6 +1,9 @@
 /** What a program in an image is made of, and what most of them need. */
-import { Errno } from '../linux/files.ts';
+import { errnoOf } from '../linux/errno.ts';
+import { Errno, ZEROS } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
+import type { Input } from '../linux/streams.ts';
+import { UsageError } from './options.ts';
 
 /** Returns the exit status. */
 export type Program = (process: LinuxProcess, args: readonly string[]) => number | Promise<number>;
@@ -28,33 +31,44 @@ export async function forEachOperand(
   return status;
 }
 
+/** Makes system calls, and reports their error in the program's words. Returns the exit status. */
+export async function reportErrno(
+  process: LinuxProcess,
+  calls: () => unknown,
+  words: (error: Errno) => string,
+): Promise<number> {
+  const error = errnoOf(calls);
+  if (error) await process.complain(`${process.name}: ${words(error)}`);
+  return error ? 1 : 0;
+}
+
+export const TEXT_LENGTH_MAX: number = 32 * 1_048_576;
+
+export const tooMuchText = (): UsageError => new UsageError("this page can't hold more than 32 MiB of text");
+
 /** Everything that can be read from files, or from standard input if there are none. */
 export async function readAll(
   process: LinuxProcess,
   operands: readonly string[],
+  /** Count what comes from /dev/zero as the process's memory, instead of returning it. */
+  keepsZeros = false,
 ): Promise<{ text: string; status: number }> {
   let text = '';
-  if (operands.length === 0 || operands[0] === '-') {
+  const drain = async (input: Input): Promise<void> => {
     for (
-      let more = await process.input.read(process.wait);
+      let more = await input.read(process.wait);
       more !== undefined;
-      more = await process.input.read(process.wait)
-    )
-      text += more;
-    return { text, status: 0 };
-  }
+      more = await input.read(process.wait)
+    ) {
+      if (more === ZEROS && keepsZeros) process.allocate(more.length);
+      else text += more;
+      if (text.length > TEXT_LENGTH_MAX) throw tooMuchText();
+    }
+  };
   const status = await forEachOperand(
     process,
-    operands,
-    async (_, path) => {
-      const input = process.group.files.open(path, process.user);
-      for (
-        let more = await input.read(process.wait);
-        more !== undefined;
-        more = await input.read(process.wait)
-      )
-        text += more;
-    },
+    operands.length > 0 ? operands : ['-'],
+    (operand, path) => drain(operand === '-' ? process.input : process.group.files.open(path, process.user)),
     (operand, error) => `${openWords(process, operand)}: ${error.message}`,
   );
   return { text, status };
@@ -74,3 +88,17 @@ export const linesOf = (text: string): string[] => {
 };
 
 export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
+/** Lines whose cells start below each other. */
+export function columns(rows: readonly (readonly string[])[], gap = 1): string {
+  const widths =
+    rows[0]?.map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)) + gap) ?? [];
+  return joined(
+    rows.map((row) =>
+      row
+        .map((cell, index) => cell.padEnd(widths[index] ?? 0))
+        .join('')
+        .trimEnd(),
+    ),
+  );
+}

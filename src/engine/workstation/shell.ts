@@ -47,7 +47,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     },
   };
   // Signals don't end the first process of a machine.
-  const pids = new PidNamespace();
+  const pids = new PidNamespace<LinuxProcess>();
   pids.skip(1);
   const group = new ProcessGroup({
     sim,
@@ -55,7 +55,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     network: workstationNetwork(sim),
     // Its programs are those of busybox.
     image: { repository: 'library/busybox', tag: 'latest' },
-    hostname: 'workstation',
+    uts: { hostname: 'workstation' },
     execute: (process) => {
       const { name, argv } = process;
       const words = ['kubectl', 'k'].includes(name) ? argv.slice(1) : argv;
@@ -75,8 +75,6 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       if (name === 'diff') return diff(process);
       return name === 'jq' ? jq(process) : execute(process);
     },
-    memoryLimit: undefined,
-    coresMax: Number.POSITIVE_INFINITY,
     pids,
   });
   const environmentVariables = new Map([['HOME', HOME], ['PATH', '/bin'], ...Object.entries(env)]);
@@ -84,7 +82,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     argv: ['sh'],
     environment: environmentVariables,
     cwd: WORK,
-    user: { uid: 1000, gid: 1000, groups: [], overrides: true },
+    user: { uid: 1000, gid: 1000, groups: [], capabilities: ['CAP_DAC_OVERRIDE', 'CAP_FOWNER'] },
     input: new TextInput(stdin),
     output,
     errors,

@@ -3,6 +3,7 @@
  * right after the event that tells of it, all others right before; so theirs is read when the next event comes.
  */
 
+import { type Node as Runtime } from '../../../src/engine/containerd/task.ts';
 import type { Cluster } from '#engine';
 import { objectKey } from '../../../src/engine/api/object.ts';
 import type { Cni } from '../../../src/engine/cni/cni.ts';
@@ -64,15 +65,15 @@ export function tap(cluster: Cluster): Tapped {
 }
 
 function tapNode({ nodeName, options }: Kubelet, index: number, kubelets: readonly Kubelet[]): TappedNode {
-  const containerd = options.runtime as Containerd;
+  const containerd = privateField<Runtime>(options.runtime, '#node');
   return {
     name: nodeName,
     kubelet: () => kubelets[index] as Kubelet,
-    sandboxes: privateField(containerd, '#sandboxes'),
-    tasks: privateField(containerd, '#tasks'),
-    images: privateField<ImageStore>(containerd, '#images').images,
-    processes: privateField<Runc>(containerd, '#runc').containers,
-    leases: privateField<Cni>(containerd, '#cni').leases,
+    sandboxes: containerd.sandboxes,
+    tasks: containerd.tasks,
+    images: containerd.images.images,
+    processes: containerd.runc.containers,
+    leases: containerd.cni.leases,
   };
 }
 

@@ -43,12 +43,10 @@ export class TestContainer {
         },
         isReachable: async () => true,
       },
-      hostname: 'web',
+      uts: { hostname: 'web' },
       image: { repository: 'library/busybox', tag: 'latest' },
       pids: new PidNamespace(),
       execute,
-      memoryLimit: undefined,
-      coresMax: 1,
     });
   }
 
@@ -69,7 +67,7 @@ export class TestContainer {
           ['HOME', '/root'],
         ]),
         cwd: '/',
-        user: { uid: 0, gid: 0, groups: [], overrides: true },
+        user: { uid: 0, gid: 0, groups: [], capabilities: ['CAP_DAC_OVERRIDE', 'CAP_FOWNER'] },
         input: new TextInput(stdin),
         output,
         errors,

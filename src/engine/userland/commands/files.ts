@@ -1,7 +1,9 @@
 /** Programs that show and change files. Source: POSIX.1-2024, busybox 1.37. */
+import { permit } from '../../linux/credentials.ts';
 import {
   baseName,
   type Directory,
+  directory,
   Errno,
   type FileNode,
   file,
@@ -10,12 +12,18 @@ import {
   sizeOf,
 } from '../../linux/files.ts';
 import type { Micros } from '../../sim/time.ts';
-import { readOptions } from '../options.ts';
-import { forEachOperand, joined, type Program } from '../program.ts';
+import { readOptions, UsageError } from '../options.ts';
+import { forEachOperand, isBusybox, joined, type Program } from '../program.ts';
 import { matchesPattern } from '../shell/patterns.ts';
 import { formatDate } from './dates.ts';
 
-const users: Readonly<Record<number, string>> = { 0: 'root', 65534: 'nobody', 101: 'nginx', 999: 'redis' };
+const users: Readonly<Record<number, string>> = {
+  0: 'root',
+  33: 'www-data',
+  65534: 'nobody',
+  101: 'nginx',
+  999: 'redis',
+};
 export const userName = (id: number): string => users[id] ?? String(id);
 
 const ls: Program = async (process, args) => {
@@ -77,16 +85,22 @@ const mkdir: Program = async (process, args) => {
     process,
     operands,
     (_, path) => process.group.files.makeDirectory(path, process.user, flags.has('p')),
-    (operand, { message }) => `can't create directory '${operand}': ${message}`,
+    (operand, { message }) =>
+      `${isBusybox(process) ? "can't" : 'cannot'} create directory '${operand}': ${message}`,
   );
 };
 
 const touch: Program = async (process, args) => {
   const { files } = process.group;
-  return forEachOperand(process, readOptions(args, 'acmd:t:r:').operands, (_, path) => {
-    if (files.exists(path)) files.change(path, process.user).modified = process.sim.now;
-    else files.add(path, process.user, file(''));
-  });
+  return forEachOperand(
+    process,
+    readOptions(args, 'acmd:t:r:').operands,
+    (_, path) => {
+      if (files.exists(path)) files.change(path, process.user).modified = process.sim.now;
+      else files.add(path, process.user, file(''));
+    },
+    (operand, { message }) => `${isBusybox(process) ? operand : `cannot touch '${operand}'`}: ${message}`,
+  );
 };
 
 const rm: Program = async (process, args) => {
@@ -104,7 +118,7 @@ const rm: Program = async (process, args) => {
         if (!flags.has('f') || !(error instanceof Errno) || error.code !== 'ENOENT') throw error;
       }
     },
-    (operand, { message }) => `can't remove '${operand}': ${message}`,
+    (operand, { message }) => `${isBusybox(process) ? "can't" : 'cannot'} remove '${operand}': ${message}`,
   );
 };
 
@@ -118,7 +132,10 @@ const rmdir: Program = async (process, args) =>
 
 const copyOf = (node: FileNode): FileNode =>
   node.kind === 'directory'
-    ? { ...node, entries: new Map([...node.entries].map(([name, entry]) => [name, copyOf(entry)])) }
+    ? directory(
+        [...node.entries].map(([name, entry]) => [name, copyOf(entry)]),
+        node.mode,
+      )
     : node.kind === 'file'
       ? file(node.text, node.mode)
       : { ...node };
@@ -163,6 +180,7 @@ const ln: Program = async (process, args) => {
 const chmod: Program = async (process, args) => {
   const [mode = '', ...names] = args.filter((argument) => argument !== '-R');
   return forEachOperand(process, names, (_, path) => {
+    permit(process.user, isBusybox(process) ? 'chmod' : 'fchmodat');
     const node = process.group.files.change(path, process.user);
     node.mode = /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : symbolicMode(mode, node.mode);
   });
@@ -188,13 +206,23 @@ const chown: Program = async (process, args) => {
   const [owner = '', ...names] = args.filter((argument) => argument !== '-R');
   const [uid, gid] = owner
     .split(':')
-    .map((name) => Number(Object.entries(users).find(([, known]) => known === name)?.[0] ?? name));
-  return forEachOperand(process, names, (_, path) => {
-    const node = process.group.files.change(path, process.user);
-    if (!process.user.overrides) throw new Errno('EPERM');
-    if (uid !== undefined) node.uid = uid;
-    if (gid !== undefined) node.gid = gid;
-  });
+    .map((name) =>
+      name ? Number(Object.entries(users).find(([, known]) => known === name)?.[0] ?? name) : undefined,
+    );
+  if (Number.isNaN(uid) || Number.isNaN(gid)) throw new UsageError(`unknown user/group ${owner}`);
+  const { files } = process.group;
+  const change = (path: string): void => {
+    files.chown(path, process.user, uid, gid);
+    const { node } = files.find(path, { follow: false });
+    if (node.kind === 'directory' && args.includes('-R'))
+      for (const [name, { kind }] of node.entries) if (kind !== 'link') change(`${path}/${name}`);
+  };
+  return forEachOperand(
+    process,
+    names,
+    (_, path) => change(path),
+    (name, { message }) => `${isBusybox(process) ? name : `changing ownership of '${name}'`}: ${message}`,
+  );
 };
 
 const stat: Program = async (process, args) => {
@@ -254,7 +282,7 @@ const df: Program = async (process, args) => {
     (flags.has('h') ? `${(kibibytes / 1_048_576).toFixed(1)}G` : String(kibibytes)).padStart(9);
   const paths = process.group.files.mounts
     .map(({ path }) => path)
-    .filter((path) => !/^\/(proc|sys)(\/|$)/.test(path));
+    .filter((path) => !/^\/(proc|sys|dev\/pts|dev\/mqueue)(\/|$)/.test(path));
   const mountOf = (path: string): string =>
     paths
       .filter((mount) => mount === '/' || path === mount || path.startsWith(`${mount}/`))
@@ -281,15 +309,6 @@ const du: Program = async (process, args) => {
   return forEachOperand(process, operands.length > 0 ? operands : ['.'], (operand, path) =>
     process.print(`${total(process.group.files.find(path).node)}\t${operand}\n`),
   );
-};
-
-const mount: Program = async (process) => {
-  const rows = process.group.files.mounts.map(
-    ({ path, readOnly }) =>
-      `${path === '/' ? 'overlay' : '/dev/vda1'} on ${path} type ${path === '/' ? 'overlay' : 'ext4'} (${readOnly ? 'ro' : 'rw'},relatime)`,
-  );
-  await process.print(joined(rows));
-  return 0;
 };
 
 const resolve =
@@ -331,7 +350,6 @@ export const filePrograms: Readonly<Record<string, Program>> = {
   find,
   df,
   du,
-  mount,
   mktemp,
   readlink: resolve(false),
   realpath: resolve(true),

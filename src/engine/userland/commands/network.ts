@@ -1,10 +1,14 @@
 /** Programs that connect to others. Source: busybox 1.37, curl 8.14. */
+
+import { errnoOf } from '../../linux/errno.ts';
 import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
+import { bind, openClientSocket, openPingSocket } from '../../linux/sockets.ts';
 import type { Wait } from '../../linux/streams.ts';
 import { micros } from '../../sim/time.ts';
 import { type Options, readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
+import { dig, host, nslookup } from './dns.ts';
 import { seconds } from './system.ts';
 
 interface Target {
@@ -51,6 +55,7 @@ async function fetchUrl(
   sent: Sent,
 ): Promise<Fetched> {
   const { network } = process.group;
+  openClientSocket(process);
   const wait = waitUntil(process, sent.timeoutSeconds);
   const address = (await network.resolve(host, sent.isPatientWithNames ? process.wait : wait))?.addresses[0];
   if (address === undefined) throw new ConnectionError('unknown host');
@@ -292,6 +297,7 @@ const nc: Program = async (process, args) => {
 
 /** `nc -l`: prints what it's sent. */
 async function listen(process: LinuxProcess, port: number): Promise<number> {
+  bind(process, port);
   process.group.network.ports.set(port, {
     text: (line) => {
       void process.output.write(`${line}\n`, process.wait);
@@ -305,24 +311,6 @@ async function listen(process: LinuxProcess, port: number): Promise<number> {
   }
 }
 
-const nslookup: Program = async (process, args) => {
-  const [name = '', server = '10.96.0.10'] = args.filter((argument) => !argument.startsWith('-'));
-  const found = await process.group.network.resolve(name, process.wait);
-  if (found?.addresses.length === 0) {
-    await process.print(';; connection timed out; no servers could be reached\n\n');
-    return 1;
-  }
-  await process.print(`Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
-  if (!found) {
-    await process.print(`** server can't find ${name}: NXDOMAIN\n\n`);
-    return 1;
-  }
-  await process.print(
-    `${found.addresses.map((address) => `Name:\t${found.name}\nAddress: ${address}\n`).join('')}\n`,
-  );
-  return 0;
-};
-
 const ping: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'c:w:W:i:q46');
   const [host = ''] = operands;
@@ -332,6 +320,11 @@ const ping: Program = async (process, args) => {
     return 1;
   }
   await process.print(`PING ${host} (${address}): 56 data bytes\n`);
+  // The ping in the busybox image only knows raw sockets.
+  if (errnoOf(() => openPingSocket(process, process.group.image.repository === 'library/busybox'))) {
+    await process.complain('ping: permission denied (are you root?)');
+    return 1;
+  }
   const count = Number(flags.get('c') ?? Number.POSITIVE_INFINITY);
   let received = 0;
   for (let turn = 0; turn < count; turn++) {
@@ -349,21 +342,6 @@ const ping: Program = async (process, args) => {
   return received > 0 ? 0 : 1;
 };
 
-const ip: Program = async (process, args) => {
-  const { address } = process.group.network;
-  if (args[0]?.startsWith('r')) {
-    const gateway = address.replace(/\d+$/, '1');
-    await process.print(
-      `default via ${gateway} dev eth0 \n${gateway} dev eth0 scope link  src ${address} \n`,
-    );
-    return 0;
-  }
-  await process.print(
-    `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n    inet 127.0.0.1/8 scope host lo\n2: eth0@if5: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue qlen 1000\n    inet ${address}/24 brd ${address.replace(/\d+$/, '255')} scope global eth0\n`,
-  );
-  return 0;
-};
-
 const netstat: Program = async (process) => {
   const rows = [...process.group.network.ports.keys()].map(
     (port) => `tcp        0      0 ${`0.0.0.0:${port}`.padEnd(23)} 0.0.0.0:*               LISTEN`,
@@ -371,56 +349,6 @@ const netstat: Program = async (process) => {
   await process.print(
     `Active Internet connections (only servers)\nProto Recv-Q Send-Q Local Address           Foreign Address         State\n${rows.map((row) => `${row}\n`).join('')}`,
   );
-  return 0;
-};
-
-/** Source: busybox 1.37, networking/interface.c. */
-const ifconfig: Program = async (process) => {
-  const { address } = process.group.network;
-  const hardware = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0').toUpperCase());
-  await process.print(
-    `eth0      Link encap:Ethernet  HWaddr 02:42:${hardware.join(':')}  \n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1\n\nlo        Link encap:Local Loopback  \n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n`,
-  );
-  return 0;
-};
-
-/** Source: bind 9.20, bin/dig. A name is taken as it is, without the domains to search. */
-const dig: Program = async (process, args) => {
-  const words = args.filter((word) => !/^[-+@]/.test(word) && !/^(a|in)$/i.test(word));
-  const other = words.find((word) => /^(aaaa|any|cname|mx|ns|ptr|soa|srv|txt)$/i.test(word));
-  if (other || args.includes('-x')) {
-    await process.complain(`dig: this page's DNS only has A records`);
-    return 1;
-  }
-  const full = `${(words[0] ?? '').replace(/\.$/, '')}.`;
-  const searched = args.includes('+search') ? (words[0] ?? '') : full;
-  const found = await process.group.network.resolve(searched, process.wait);
-  if (found?.addresses.length === 0) {
-    await process.print(
-      ';; communications error to 10.96.0.10#53: timed out\n;; no servers could be reached\n',
-    );
-    return 9;
-  }
-  const { name = '', addresses = [] } = found ?? {};
-  if (args.includes('+short')) {
-    await process.print(addresses.map((address) => `${address}\n`).join(''));
-    return 0;
-  }
-  const answers = addresses.map((address) => `${name.replace(/\.$/, '')}.\t30\tIN\tA\t${address}\n`).join('');
-  await process.print(
-    `\n; <<>> DiG 9.20.15 <<>> ${args.join(' ')}\n;; global options: +cmd\n;; Got answer:\n;; ->>HEADER<<- opcode: QUERY, status: ${found ? 'NOERROR' : 'NXDOMAIN'}, id: 21524\n;; flags: qr aa rd; QUERY: 1, ANSWER: ${addresses.length}, AUTHORITY: 0, ADDITIONAL: 1\n\n;; QUESTION SECTION:\n;${full}\tIN\tA\n\n${answers && `;; ANSWER SECTION:\n${answers}\n`};; SERVER: 10.96.0.10#53(10.96.0.10) (UDP)\n\n`,
-  );
-  return 0;
-};
-
-const host: Program = async (process, args) => {
-  const name = args.find((word) => !word.startsWith('-')) ?? '';
-  const found = await process.group.network.resolve(name, process.wait);
-  if (!found?.addresses.length) {
-    await process.print(found ? ';; no servers could be reached\n' : `Host ${name} not found: 3(NXDOMAIN)\n`);
-    return 1;
-  }
-  await process.print(found.addresses.map((address) => `${found.name} has address ${address}\n`).join(''));
   return 0;
 };
 
@@ -432,8 +360,6 @@ export const networkPrograms: Readonly<Record<string, Program>> = {
   dig,
   host,
   ping,
-  ip,
-  ifconfig,
   netstat,
   ss: netstat,
 };

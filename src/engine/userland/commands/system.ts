@@ -1,14 +1,22 @@
 /** Programs about processes, users, time and the machine. Source: POSIX.1-2024, busybox 1.37. */
+import { permit } from '../../linux/credentials.ts';
+import { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { signalNames, signalNumber } from '../../linux/signals.ts';
 import { type Micros, micros } from '../../sim/time.ts';
-import { readOptions } from '../options.ts';
-import { joined, type Program } from '../program.ts';
+import { readOptions, UsageError } from '../options.ts';
+import { forEachOperand, isBusybox, joined, type Program, reportErrno } from '../program.ts';
 import { formatDate } from './dates.ts';
 import { userName } from './files.ts';
 
 const date: Program = async (process, args) => {
-  const { operands } = readOptions(args, 'uRId:r:');
+  const { flags, operands } = readOptions(args, 'uRId:r:s:');
+  if (flags.has('s')) {
+    const words = ({ message }: Errno): string =>
+      `${isBusybox(process) ? "can't" : 'cannot'} set date: ${message}`;
+    if (await reportErrno(process, () => permit(process.user, 'clock_settime', 'SYS_TIME'), words)) return 1;
+    throw new UsageError("the kernel would allow this, but this page's clock can't be set");
+  }
   const format = operands[0]?.startsWith('+')
     ? operands[0].slice(1)
     : args.includes('-R')
@@ -70,7 +78,9 @@ const printenv: Program = async (process, args) => {
 
 const id: Program = async (process, args) => {
   const { flags } = readOptions(args, 'ugnG');
-  const { uid, gid, groups } = process.user;
+  const { appearsAs } = process.user;
+  const { uid, gid, groups } =
+    appearsAs === undefined ? process.user : { uid: appearsAs, gid: appearsAs, groups: [] };
   // The kernel keeps them in order.
   const all = [...new Set([gid, ...groups])].sort((a, b) => a - b);
   const named = (number: number): string =>
@@ -84,17 +94,12 @@ const id: Program = async (process, args) => {
 };
 
 const whoami: Program = async (process) => {
-  const name = userName(process.user.uid);
+  const name = userName(process.user.appearsAs ?? process.user.uid);
   if (name === String(process.user.uid)) {
     await process.complain(`whoami: unknown uid ${name}`);
     return 1;
   }
   await process.print(`${name}\n`);
-  return 0;
-};
-
-const hostname: Program = async (process, args) => {
-  await process.print(`${args.includes('-i') ? process.group.network.address : process.group.hostname}\n`);
   return 0;
 };
 
@@ -116,7 +121,16 @@ const uname: Program = async (process, args) => {
 };
 
 const ps: Program = async (process, args) => {
-  const rows = [...process.group.processes.values()].sort((a, b) => a.pid - b.pid);
+  const { group } = process;
+  const rows = [...group.processes.values()]
+    .map((each) => ({
+      ...each.seenBy(group),
+      argv: each.argv,
+      command: each.command,
+      startedAt: each.startedAt,
+      parent: each.parent?.seenBy(group),
+    }))
+    .sort((a, b) => a.pid - b.pid);
   const busybox = process.group.files.exists('/bin/busybox');
   await process.print(
     joined(
@@ -125,7 +139,7 @@ const ps: Program = async (process, args) => {
             'PID   USER     TIME  COMMAND',
             ...rows.map(
               (row) =>
-                `${String(row.pid).padStart(5)} ${userName(row.user.uid).padEnd(8)}  0:00 ${row.argv.join(' ')}`,
+                `${String(row.pid).padStart(5)} ${userName(row.uid).padEnd(8)}  0:00 ${row.argv.join(' ')}`,
             ),
           ]
         : args.length > 0
@@ -133,12 +147,12 @@ const ps: Program = async (process, args) => {
               'UID          PID    PPID  C STIME TTY          TIME CMD',
               ...rows.map(
                 (row) =>
-                  `${userName(row.user.uid).padEnd(8)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${formatDate(row.startedAt, '%R')} ?        00:00:00 ${row.argv.join(' ')}`,
+                  `${userName(row.uid).padEnd(8)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${formatDate(row.startedAt, '%R')} ?        00:00:00 ${row.argv.join(' ')}`,
               ),
             ]
           : [
               '    PID TTY          TIME CMD',
-              ...rows.map((row) => `${String(row.pid).padStart(7)} ?        00:00:00 ${row.argv[0]}`),
+              ...rows.map((row) => `${String(row.pid).padStart(7)} ?        00:00:00 ${row.command}`),
             ],
     ),
   );
@@ -157,40 +171,55 @@ const kill: Program = async (process, args) => {
     await process.complain(`sh: bad signal name '${named}'`);
     return 1;
   }
-  let status = 0;
-  for (const pid of pids) {
-    const target = process.group.processes.get(Number(pid));
-    if (target) sendSignal(target, signal);
-    else {
-      await process.complain(`sh: can't kill pid ${pid}: No such process`);
-      status = 1;
-    }
-  }
-  return status;
+  return forEachOperand(
+    process,
+    pids,
+    (pid) => sendSignal(process, Number(pid), signal),
+    (pid, { message }) => `can't kill pid ${pid}: ${message}`,
+  );
 };
 
-/** From inside a container, SIGKILL doesn't reach its first process. */
-function sendSignal(target: LinuxProcess, signal: number): void {
-  if (signal > 0 && (target.pid !== 1 || signal !== 9)) target.signal(signal);
+/** Another user's process takes CAP_KILL. From inside a container, SIGKILL doesn't reach its first process. */
+function sendSignal({ group, user }: LinuxProcess, pid: number, signal: number): void {
+  const target = group.processes.get(pid);
+  if (!target) throw new Errno('ESRCH');
+  permit(user, 'kill', target.seenBy(group).uid === user.uid ? undefined : 'KILL');
+  if (signal > 0 && (pid !== 1 || signal !== 9)) target.signal(signal);
 }
 
 /** `pkill`, `killall` and `pgrep`: processes by a part of their name. */
 const byName =
   (kills: boolean): Program =>
   async (process, args) => {
-    const { operands } = readOptions(
+    const { flags, operands } = readOptions(
       args.map((argument) => (/^-[A-Z0-9]{2,}$|^-\d$/.test(argument) ? '-f' : argument)),
-      'flxn',
+      'flxno',
     );
     const signal =
       signalNumber(args.find((argument) => /^-[A-Z0-9]+$/.test(argument))?.slice(1) ?? 'TERM') ?? 15;
-    const found = [...process.group.processes.values()].filter(
-      (other) => other !== process && other.argv.join(' ').includes(operands[0] ?? ''),
+    const { group } = process;
+    const [pattern] = operands;
+    if (!pattern) throw new UsageError('no matching criteria specified');
+    const matches = (other: LinuxProcess): boolean =>
+      other !== process &&
+      (args.some((argument) => /^-[a-z]*f/.test(argument)) ? other.argv.join(' ') : other.command).includes(
+        pattern,
+      );
+    const all = [...group.processes]
+      .filter(([, other]) => matches(other))
+      .map(([pid]) => pid)
+      .sort((a, b) => a - b);
+    const found = flags.has('o') ? all.slice(0, 1) : flags.has('n') ? all.slice(-1) : all;
+    const status = await forEachOperand(
+      process,
+      found.map(String),
+      async (pid) => {
+        if (!kills) await process.print(`${pid}\n`);
+        else if (group.processes.has(Number(pid))) sendSignal(process, Number(pid), signal);
+      },
+      (pid, { message }) => `killing pid ${pid} failed: ${message}`,
     );
-    for (const other of found)
-      if (kills) sendSignal(other, signal);
-      else await process.print(`${other.pid}\n`);
-    return found.length > 0 ? 0 : 1;
+    return found.length > 0 ? status : 1;
   };
 
 const timeout: Program = async (process, args) => {
@@ -250,7 +279,6 @@ export const systemPrograms: Readonly<Record<string, Program>> = {
   printenv,
   id,
   whoami,
-  hostname,
   uname,
   ps,
   kill,
@@ -264,6 +292,7 @@ export const systemPrograms: Readonly<Record<string, Program>> = {
   free,
   uptime,
   nohup: runner,
+  sudo: runner,
   nice: runner,
   nproc: async (process) => {
     await process.print('4\n');

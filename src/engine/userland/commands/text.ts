@@ -1,11 +1,13 @@
 /** Programs that read text and write what they make of it. Source: POSIX.1-2024, busybox 1.37. */
+
 import { base64 as toBase64 } from '../../api/base64.ts';
 import { fromBase64, fromUtf8 } from '../../api/base64-text.ts';
 import { utf8 } from '../../api/utf8.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
-import { joined, linesOf, type Program, readAll } from '../program.ts';
+import { forEachOperand, joined, linesOf, type Program, readAll } from '../program.ts';
 import { classSource } from '../shell/patterns.ts';
+import { bytesOf, copy } from './bytes.ts';
 
 /** A program that reads all of its input first. */
 const filter =
@@ -19,13 +21,12 @@ const filter =
 
 const cat: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'nbeAETtuv');
-  if (operands.length === 0) {
-    for (
-      let text = await process.input.read(process.wait);
-      text !== undefined;
-      text = await process.input.read(process.wait)
-    )
-      await process.print(text);
+  if (operands.length === 0 || operands[0] === '/dev/zero') {
+    await copy(
+      process,
+      operands[0] ? process.group.files.open(operands[0], process.user) : process.input,
+      process.output,
+    );
     return 0;
   }
   const { text, status } = await readAll(process, operands);
@@ -44,12 +45,16 @@ const withCount = (args: readonly string[]): string[] =>
 const head: Program = async (process, args) => {
   const { flags, operands } = readOptions(withCount(args), 'n:c:qv');
   const count = Number(flags.get('n') ?? 10);
-  if (operands.length > 0 || flags.has('c')) {
+  const bytes = flags.get('c');
+  if (bytes !== undefined)
+    return forEachOperand(process, operands.length > 0 ? operands : ['-'], async (operand, path) => {
+      const input = operand === '-' ? process.input : process.group.files.open(path, process.user);
+      await copy(process, input, process.output, bytesOf(bytes));
+    });
+  if (operands.length > 0) {
     const { text, status } = await readAll(process, operands);
     const lines = linesOf(text);
-    await process.print(
-      flags.has('c') ? text.slice(0, Number(flags.get('c'))) : joined(lines.slice(0, count)),
-    );
+    await process.print(joined(lines.slice(0, count)));
     return status;
   }
   for (let at = 0; at < count; at++) {
@@ -66,7 +71,7 @@ const tail: Program = async (process, args) => {
   // It keeps everything that could be its last lines, and there's no end.
   if (operand === '/dev/zero') {
     for (;;) {
-      process.group.allocate(64 * 1_048_576);
+      process.allocate(64 * 1_048_576);
       await process.sleep('10ms');
     }
   }
@@ -76,7 +81,7 @@ const tail: Program = async (process, args) => {
       await process.complain(`tail: can't open '${operand}': No such file or directory`);
     while (!process.group.files.exists(path)) await process.sleep('1s');
   }
-  const { text, status } = await readAll(process, operands);
+  const { text, status } = await readAll(process, operands, true);
   const count = flags.get('n') ?? '10';
   const lines = linesOf(text);
   await process.print(

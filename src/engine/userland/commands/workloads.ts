@@ -1,7 +1,9 @@
 /** Programs that examples run to have something to do: they compute, or use memory. */
+
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
+import { bytesOf } from './bytes.ts';
 
 /** `perl -Mbignum=bpi -wle 'print bpi(2000)'`, the Job of Kubernetes' documentation, and simple prints. */
 export const perl: Program = async (process, args) => {
@@ -37,21 +39,6 @@ function piDigits(count: number): string {
   return `${digits[0]}.${digits.slice(1)}`;
 }
 
-const units: Readonly<Record<string, number>> = {
-  '': 1,
-  K: 1_024,
-  M: 1_048_576,
-  G: 1_073_741_824,
-  Ki: 1_024,
-  Mi: 1_048_576,
-  Gi: 1_073_741_824,
-};
-
-const bytesOf = (text: string): number => {
-  const [, count = '0', unit = ''] = /^(\d+)([KMG]i?)?/.exec(text) ?? [];
-  return Number(count) * (units[unit] ?? 1);
-};
-
 /** `stress --vm 1 --vm-bytes 250M`. */
 export const stress: Program = async (process, args) => {
   const { flags } = readOptions(args, 'c:m:i:d:t:v', ['vm', 'vm-bytes', 'vm-hang', 'cpu', 'io', 'timeout']);
@@ -60,7 +47,7 @@ export const stress: Program = async (process, args) => {
     `stress: info: [${process.pid}] dispatching hogs: ${flags.get('cpu') ?? flags.get('c') ?? 0} cpu, ${flags.get('io') ?? 0} io, ${workers} vm, 0 hdd\n`,
   );
   const cores = Number(flags.get('cpu') ?? flags.get('c') ?? 0);
-  process.group.keepBusy(cores);
+  process.group.cgroup.keepBusy(cores);
   try {
     return await use(
       process,
@@ -68,14 +55,14 @@ export const stress: Program = async (process, args) => {
       Number.parseInt(flags.get('timeout') ?? flags.get('t') ?? '0', 10),
     );
   } finally {
-    process.group.keepBusy(-cores);
+    process.group.cgroup.keepBusy(-cores);
   }
 };
 
 async function use(process: LinuxProcess, bytes: number, seconds: number): Promise<number> {
   const step = 16 * 1_048_576;
   for (let used = 0; used < bytes; used += step) {
-    process.group.allocate(Math.min(step, bytes - used));
+    process.allocate(Math.min(step, bytes - used));
     await process.sleep('20ms');
   }
   if (seconds === 0) return process.wait('a signal', () => {});

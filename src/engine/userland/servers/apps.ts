@@ -2,8 +2,10 @@
  * Small web servers that tutorials use, by the repository of their image. What they answer is what their source says:
  * kubernetes/kubernetes test/images/agnhost, GoogleCloudPlatform/kubernetes-engine-samples, hashicorp/http-echo.
  */
+
 import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
+import { bind } from '../../linux/sockets.ts';
 import { type Micros, millis } from '../../sim/time.ts';
 import { formatDate } from '../commands/dates.ts';
 import { readOptions } from '../options.ts';
@@ -77,7 +79,7 @@ const apps: Readonly<Record<string, App>> = {
   'hpa-example': {
     ports: [80],
     answer: ({ group }) => {
-      group.useCpu(millis(10));
+      group.cgroup.useCpu(millis(10));
       return 'OK!';
     },
   },
@@ -113,6 +115,7 @@ async function serveApp(process: LinuxProcess, app: App, args: readonly string[]
   const { network } = process.group;
   const asked = option(args, 'http-port') ?? option(args, 'listen')?.replace(/^.*:/, '');
   const ports = asked ? [Number(asked)] : app.ports;
+  for (const port of ports) bind(process, port);
   await process.print(app.started?.(process) ?? '');
   for (const port of ports)
     network.ports.set(port, {

@@ -2,7 +2,9 @@
  * Databases, as far as a Pod shows them: what they need to start, their port, and whether they answer. Redis keeps keys.
  * Source: docker-library's entrypoints, redis 8.
  */
+
 import type { LinuxProcess } from '../../linux/process.ts';
+import { bind } from '../../linux/sockets.ts';
 import { readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
 
@@ -56,6 +58,7 @@ async function serveDatabase(
 
 async function listen(process: LinuxProcess, port: number, text: (line: string) => string): Promise<number> {
   const { ports } = process.group.network;
+  bind(process, port);
   ports.set(port, { text });
   try {
     return await process.wait<number>('a signal', (wake) => {

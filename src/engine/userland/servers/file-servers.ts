@@ -1,6 +1,8 @@
 /** Programs that serve a folder's files: `python3 -m http.server 8080` and busybox's `httpd -p 80 -h /www`. */
+
 import type { HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
+import { bind } from '../../linux/sockets.ts';
 import { formatDate } from '../commands/dates.ts';
 import { readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
@@ -39,6 +41,7 @@ async function serveFolder(
   log: (line: string) => Promise<void> = async () => {},
 ): Promise<number> {
   const { network, files } = process.group;
+  bind(process, port);
   network.ports.set(port, {
     http: async ({ method, path, client }): Promise<HttpResponse> => {
       const file = `${folder === '/' ? '' : folder}${path.replace(/\?.*/, '')}`;

@@ -2,6 +2,7 @@
  * nginx in its official image: the entrypoint's scripts, the master and its workers, files from /usr/share/nginx/html,
  * and both logs. Source: nginxinc/docker-nginx, nginx 1.30.
  */
+
 import { Errno } from '../../linux/files.ts';
 import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
@@ -9,18 +10,18 @@ import { signalNumber } from '../../linux/signals.ts';
 import { formatDate } from '../commands/dates.ts';
 import type { Program } from '../program.ts';
 import { type NginxServer, readConfiguration } from './nginx-configuration.ts';
+import {
+  bindPorts,
+  makeFolders,
+  pidFile,
+  setting,
+  switchUser,
+  workerUser,
+  writePidFile,
+} from './nginx-startup.ts';
 import { fillInTemplates } from './nginx-templates.ts';
 
 const VERSION = 'nginx/1.30.6';
-/** Folders that nginx makes when it starts. */
-const temporary = ['client_temp', 'proxy_temp', 'fastcgi_temp', 'uwsgi_temp', 'scgi_temp'];
-const errnoNumbers: Readonly<Partial<Record<Errno['code'], number>>> = {
-  ENOENT: 2,
-  EACCES: 13,
-  ENOTDIR: 20,
-  EISDIR: 21,
-  EROFS: 30,
-};
 
 /** `/docker-entrypoint.sh`: prepares the configuration if the command is nginx, and becomes the command. */
 export const dockerEntrypoint: Program = async (process, args) => {
@@ -68,12 +69,13 @@ export const nginx: Program = async (process, args) => {
   const log = logOf(process);
   const fail = async (text: string): Promise<number> => {
     await log('emerg', text);
+    await process.complain(`nginx: [emerg] ${text}`);
     if (args.includes('-t'))
       await process.complain('nginx: configuration file /etc/nginx/nginx.conf test failed');
     return 1;
   };
   if (args[0] === '-s') return sendToMaster(process, args[1] ?? '');
-  if (process.user.uid !== 0)
+  if (process.user.uid !== 0 && setting(process, 'user'))
     await log(
       'warn',
       'the "user" directive makes sense only if the master process runs with super-user privileges, ignored in /etc/nginx/nginx.conf:2',
@@ -83,16 +85,16 @@ export const nginx: Program = async (process, args) => {
     return fail('unexpected end of parameter, expecting ";" in command line');
   const configuration = readConfiguration(process.group.files, process.user);
   if ('error' in configuration) return fail(configuration.error);
-  const objection = prepare(process);
+  const objection = makeFolders(process) ?? (args.includes('-t') ? writePidFile(process, true) : undefined);
   if (objection) return fail(objection);
   if (args.includes('-t')) {
     await process.complain('nginx: the configuration file /etc/nginx/nginx.conf syntax is ok');
     await process.complain('nginx: configuration file /etc/nginx/nginx.conf test is successful');
     return 0;
   }
-  const { ports } = process.group.network;
-  for (const { port } of configuration.servers)
-    if (ports.has(port)) return fail(`bind() to 0.0.0.0:${port} failed (98: Address already in use)`);
+  const ports = configuration.servers.map(({ port }) => port);
+  const obstacle = (await bindPorts(process, ports, fail)) ?? writePidFile(process);
+  if (obstacle) return fail(obstacle);
   await log('notice', 'using the "epoll" event method');
   await log('notice', VERSION);
   await log('notice', 'built by gcc 14.2.0 (Debian 14.2.0-19) ');
@@ -103,7 +105,7 @@ export const nginx: Program = async (process, args) => {
   // nginx goes on in the background, unless this is the container's first process: the container ends with it.
   if (process !== process.group.main) {
     const master = process.fork({});
-    process.group.files.write('/run/nginx.pid', process.user, `${master.pid}\n`);
+    writePidFile(master);
     process.sim.spawn(`process ${master.pid} of ${process.group.hostname}`, async () => {
       await master.run(() => serve(master, configuration.servers));
     });
@@ -124,26 +126,6 @@ const logOf =
   (level, text, pid = process.pid) =>
     process.complain(`${formatDate(process.group.now, '%Y/%m/%d %T')} [${level}] ${pid}#${pid}: ${text}`);
 
-/** Makes what nginx needs to write to. Returns why it can't, if it can't. */
-function prepare({ group, pid, user }: LinuxProcess): string | undefined {
-  const attempt = (call: string, path: string, body: () => void): string | undefined => {
-    try {
-      body();
-    } catch (error) {
-      if (error instanceof Errno)
-        return `${call}() "${path}" failed (${errnoNumbers[error.code] ?? 5}: ${error.message})`;
-      throw error;
-    }
-    return undefined;
-  };
-  for (const name of temporary) {
-    const path = `/var/cache/nginx/${name}`;
-    const why = attempt('mkdir', path, () => group.files.makeDirectory(path, user, group.files.exists(path)));
-    if (why) return why;
-  }
-  return attempt('open', '/run/nginx.pid', () => group.files.write('/run/nginx.pid', user, `${pid}\n`));
-}
-
 async function sendToMaster(process: LinuxProcess, order: string): Promise<number> {
   const signal = signalNumber({ stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' }[order] ?? '');
   if (signal === undefined) {
@@ -151,7 +133,7 @@ async function sendToMaster(process: LinuxProcess, order: string): Promise<numbe
     return 1;
   }
   process.group.processes
-    .get(Number(process.group.files.read('/run/nginx.pid', process.user)))
+    .get(Number(process.group.files.read(pidFile(process), process.user)))
     ?.signal(signal);
   return 0;
 }
@@ -164,31 +146,44 @@ async function serve(process: LinuxProcess, initial: readonly NginxServer[]): Pr
   process.argv = ['nginx:', 'master', 'process', ...process.argv];
   group.pids.skip(9);
   const workers = Array.from({ length: WORKERS }, () =>
-    process.fork({ argv: ['nginx:', 'worker', 'process'], user: { ...process.user, uid: 101, gid: 101 } }),
+    process.fork({ argv: ['nginx:', 'worker', 'process'], user: workerUser(process) }),
   );
   for (const { pid } of workers) await log('notice', `start worker process ${pid}`);
+  const fatal = switchUser(process);
+  if (fatal)
+    for (const each of workers) {
+      await log('emerg', fatal, each.pid);
+      await log('alert', `worker process ${each.pid} exited with fatal code 2 and cannot be respawned`);
+      each.exit();
+    }
   let connections = 0;
   const [worker = process] = workers;
   const listen = (): void => {
+    // Without workers, the ports are open, but nothing answers.
     for (const port of new Set(servers.map((server) => server.port)))
-      group.network.ports.set(port, {
-        http: async (request) => {
-          const answer = await respond(
-            process,
-            servers.filter((server) => server.port === port),
-            request,
-          );
-          connections++;
-          if (answer.error)
-            await log(
-              'error',
-              `*${connections} ${answer.error}, client: ${request.client}, server: localhost, request: "${request.method} ${request.path} HTTP/1.1", host: "${request.headers.host}"`,
-              worker.pid,
-            );
-          await process.print(accessLine(process, request, answer.response));
-          return answer.response;
-        },
-      });
+      group.network.ports.set(
+        port,
+        fatal
+          ? {}
+          : {
+              http: async (request) => {
+                const answer = await respond(
+                  process,
+                  servers.filter((server) => server.port === port),
+                  request,
+                );
+                connections++;
+                if (answer.error)
+                  await log(
+                    'error',
+                    `*${connections} ${answer.error}, client: ${request.client}, server: localhost, request: "${request.method} ${request.path} HTTP/1.1", host: "${request.headers.host}"`,
+                    worker.pid,
+                  );
+                await process.print(accessLine(process, request, answer.response));
+                return answer.response;
+              },
+            },
+      );
   };
   listen();
   let stop: ((signal: number) => void) | undefined;
@@ -215,6 +210,7 @@ async function serve(process: LinuxProcess, initial: readonly NginxServer[]): Pr
       }
     }
   } finally {
+    for (const each of workers) each.exit();
     for (const { port } of servers) group.network.ports.delete(port);
   }
 }
@@ -279,7 +275,7 @@ async function respond(
   }
   const root = location?.root ?? server?.root ?? '/usr/share/nginx/html';
   const { files } = process.group;
-  const user = { ...process.user, uid: 101, gid: 101, overrides: false };
+  const user = workerUser(process);
   const file = `${root}${path}${path.endsWith('/') ? 'index.html' : ''}`;
   try {
     const { node } = files.find(file);
@@ -297,7 +293,7 @@ async function respond(
     const status = error.code === 'EACCES' ? 403 : 404;
     return {
       response: reply(status, errorPage(status)),
-      error: `open() "${file}" failed (${errnoNumbers[error.code] ?? 5}: ${error.message})`,
+      error: `open() "${file}" failed (${error.number}: ${error.message})`,
     };
   }
 }

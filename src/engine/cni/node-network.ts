@@ -1,0 +1,78 @@
+/** The namespaces, veth pairs and routes that ptp has set up on a node. Source: containernetworking/plugins 1.9.1. */
+import {
+  addressText,
+  addressValue,
+  DEFAULT_ROUTE,
+  NetworkStack,
+  rangeSize,
+  withoutPrefix,
+} from '../linux/network-stack.ts';
+import type { CniResult, CniState } from './plugin.ts';
+
+/** The router of the network between the nodes. */
+export const NODE_GATEWAY = '172.18.0.1';
+
+export interface NodeNetwork {
+  readonly host: NetworkStack;
+  /** By the id of the sandbox. */
+  readonly pods: Map<string, NetworkStack>;
+}
+
+const networks = new WeakMap<CniState, NodeNetwork>();
+
+export function networkOf(node: CniState): NodeNetwork {
+  const network = networks.get(node) ?? { host: hostAt(node.nodeAddress), pods: new Map() };
+  networks.set(node, network);
+  for (const [id, result] of node.newPairs) network.pods.set(id, connect(network.host, result));
+  node.newPairs.clear();
+  return network;
+}
+
+function hostAt(address: string): NetworkStack {
+  const host = new NetworkStack();
+  const mac = `02:42${addressValue(address).toString(16).replace(/../g, ':$&')}`;
+  const link = host.addLink('eth0', mac, `${address}/16`);
+  host.routes.push(
+    { destination: DEFAULT_ROUTE, link, via: NODE_GATEWAY },
+    { destination: subnetOf(`${address}/16`), link, scope: 'link', source: address },
+  );
+  return host;
+}
+
+/** A Pod's only neighbor is the node, so even packets for its own subnet go through the gateway. */
+function connect(host: NetworkStack, { interfaces = [], ips = [], routes = [] }: CniResult): NetworkStack {
+  const [outer, inner] = interfaces;
+  const pod = new NetworkStack(inner?.sandbox?.split('/').pop());
+  if (!outer || !inner || !ips[0]) return pod;
+  const { address, gateway = '' } = ips[0];
+  const source = withoutPrefix(address);
+  const link = pod.addLink(inner.name, inner.mac, address);
+  link.peer = host.addLink(outer.name, outer.mac, `${gateway}/32`);
+  link.peer.peer = link;
+  pod.routes.push(
+    { destination: gateway, link, scope: 'link', source },
+    { destination: subnetOf(address), link, via: gateway, source },
+    ...routes.map(({ dst }) => ({ destination: dst, link, via: gateway })),
+  );
+  host.routes.push({ destination: source, link: link.peer, scope: 'host' });
+  return pod;
+}
+
+/** `10.244.1.0/24` for `10.244.1.2/24`. */
+export const subnetOf = (address: string): string =>
+  address.replace(/[^/]+/, addressText(addressValue(address) - (addressValue(address) % rangeSize(address))));
+
+/** Where portmap's rules send a connection to a port of the node. */
+export function forwardedPort(
+  { portMaps }: CniState,
+  port: number,
+): { address: string; port: number } | undefined {
+  for (const { runtimeConfig, prevResult } of portMaps.values()) {
+    const mapping = runtimeConfig?.portMappings.find(
+      ({ hostPort, protocol }) => hostPort === port && /tcp/i.test(protocol),
+    );
+    if (mapping)
+      return { address: withoutPrefix(prevResult?.ips?.[0]?.address ?? ''), port: mapping.containerPort };
+  }
+  return undefined;
+}

@@ -1,0 +1,134 @@
+/**
+ * The files in each layer of an image, as far as programs and readers look for them.
+ * Source: the official images of Debian, busybox and nginx.
+ */
+
+import { errnoOf } from '../linux/errno.ts';
+import {
+  absolutePath,
+  baseName,
+  type Directory,
+  directory,
+  type FileNode,
+  file,
+  find,
+  link,
+  makeDirectories,
+  place,
+} from '../linux/files.ts';
+import { overlay, upperLayer } from '../linux/overlay.ts';
+import { type ImagePrograms, mayHave, programsOf } from './image-programs.ts';
+import { addNginx, nginxScripts } from './nginx-layers.ts';
+import type { RegistryImage } from './registry.ts';
+import type { Task } from './task.ts';
+
+/** Folders for data, and clients, which people start by `kubectl exec`. */
+const inDatabases: Readonly<Record<string, string>> = {
+  'library/redis': '/data',
+  'library/mongo': '/data/db /usr/bin/mongosh /usr/bin/mongodump',
+  'library/mysql': '/var/lib/mysql /usr/bin/mysql /usr/bin/mysqldump /usr/bin/mysqladmin',
+  'library/mariadb': '/var/lib/mysql /usr/bin/mariadb /usr/bin/mariadb-dump /usr/bin/mariadb-admin',
+  'library/postgres': '/var/lib/postgresql/data /usr/bin/psql /usr/bin/pg_dump /usr/bin/pg_isready',
+};
+
+/** What an image that isn't known has besides is anyone's guess. These are what people look for. */
+const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
+
+const PASSWD = `root:x:0:0:root:/root:/bin/sh
+bin:x:1:1:bin:/bin:/sbin/nologin
+daemon:x:2:2:daemon:/sbin:/sbin/nologin
+www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
+nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
+`;
+
+const releases = {
+  busybox: 'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.22.2\n',
+  debian: 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\nID=debian\n',
+};
+
+const executable = (): FileNode => file('', 0o755);
+
+/** The first layer of most images: a Linux system without a kernel. */
+export function systemLayer(system: ImagePrograms['system'], programs: readonly string[]): Directory {
+  const root = directory();
+  place(
+    root,
+    system === 'busybox' ? '/bin' : '/usr/bin',
+    directory(['sh', ...programs].map((name) => [name, executable()])),
+  );
+  if (system === 'debian') place(root, '/bin', link('usr/bin'));
+  for (const name of 'home lib media mnt opt run srv usr/local/bin var/cache var/log'.split(' '))
+    makeDirectories(root, name);
+  place(root, '/var/run', link('../run'));
+  place(root, '/root', directory([], 0o700));
+  place(root, '/tmp', directory([], 0o1777));
+  place(root, '/etc/passwd', file(PASSWD));
+  place(root, '/etc/group', file('root:x:0:\nbin:x:1:\ndaemon:x:2:\nwww-data:x:33:\nnogroup:x:65534:\n'));
+  place(root, '/etc/os-release', file(releases[system]));
+  return root;
+}
+
+/** New trees, one for each layer, the base first. The image's own programs are in the largest layer above the base. */
+export function layersOf(image: RegistryImage): Directory[] {
+  const { repository, tag } = image.reference;
+  if (repository === 'pause') return [directory([['pause', executable()]])];
+  const { system, programs, own, open } = programsOf(image);
+  const layers = image.layers.map((_, index) => (index === 0 ? systemLayer(system, programs) : directory()));
+  const sizes = image.layers.map(({ size }, index) => (index === 0 ? 0 : size));
+  const add = (path: string, node: FileNode, layer = sizes.indexOf(Math.max(...sizes))): unknown =>
+    place(layers[layer] as Directory, path, node);
+  const [first = ''] = image.settings.entrypoint ?? image.settings.cmd ?? [];
+  for (const name of own)
+    if (!programs.includes(name) && first !== `/${name}`) add(`/usr/sbin/${name}`, executable());
+  if (open) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
+  for (const path of inDatabases[repository]?.split(' ') ?? [])
+    add(path, path.includes('/bin/') ? executable() : directory());
+  if (own.includes('nginx')) {
+    addNginx(add);
+    add('/etc/passwd', file(`${PASSWD}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`));
+    for (const [index, path] of nginxScripts.entries()) add(path, executable(), index + 2);
+  } else if (first === `/${baseName(first)}`) add(first, executable());
+  if (repository.endsWith('/kubernetes-bootcamp'))
+    add('/server.js', file(BOOTCAMP_SERVER.replace('VERSION', tag === 'v2' ? '2' : '1')));
+  if (own.includes('httpd'))
+    add('/usr/local/apache2/htdocs/index.html', file('<html><body><h1>It works!</h1></body></html>\n'));
+  return layers;
+}
+
+/** All layers of a container's image as one new tree. It has the container's program if the real image might. */
+export function imageFiles({ image, spec: { process } }: Task): Directory {
+  const root = layersOf(image).reduce(overlay);
+  const [program] = process.args;
+  if (!program || !mayHave(image, program)) return root;
+  const path = program.includes('/') ? absolutePath(program, process.cwd) : `/usr/bin/${program}`;
+  // If the path leads through a file, runc says so later.
+  if (errnoOf(() => find(root, path))?.code === 'ENOENT') place(root, path, executable());
+  return root;
+}
+
+/** The container's own layer: what it has changed outside of its mounts. */
+export function writtenBy(task: Task): Directory {
+  const { files } = task;
+  return files
+    ? upperLayer(
+        imageFiles(task),
+        files.root,
+        files.mounts.map(({ path }) => path),
+      )
+    : directory();
+}
+
+/** What the image of Kubernetes' basics tutorial runs. It does what userland/servers/apps.ts does. */
+const BOOTCAMP_SERVER = `const http = require('node:http');
+const os = require('node:os');
+
+const version = VERSION;
+
+http
+  .createServer((request, response) => {
+    response.end(\`Hello Kubernetes bootcamp! | Running on: \${os.hostname()} | v=\${version}\\n\`);
+  })
+  .listen(8080, () => {
+    console.log('Kubernetes Bootcamp App Started At:', new Date().toISOString(), '| Running On: ', os.hostname(), '\\n');
+  });
+`;

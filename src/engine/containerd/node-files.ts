@@ -1,0 +1,71 @@
+/** A node's own files: its programs, the CNI plugins, containerd's snapshots and bundles, and the cgroups. */
+import { installCni } from '../cni/installation.ts';
+import { devices } from '../linux/devices.ts';
+import { type Directory, directory, file, liveDirectory, place } from '../linux/files.ts';
+import { diskOf } from '../linux/machine.ts';
+import { overlay } from '../linux/overlay.ts';
+import { layersOf, systemLayer, writtenBy } from './image-layers.ts';
+import { systemPrograms } from './image-programs.ts';
+import { cgroupTree, runningOn } from './kernel.ts';
+import { completeSpec } from './made-containers.ts';
+import { bundleOf } from './oci-spec.ts';
+import { type Node, nodeNameOf } from './task.ts';
+
+export const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
+
+const tools = 'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl uptime wget'.split(' ');
+
+const installed = new WeakSet<Node>();
+
+/** The node's disk. Until something can see more than a Pod's own folders, it only has those. */
+export function nodeFiles(node: Node): Directory {
+  const name = nodeNameOf(node);
+  const disk = diskOf(node.sim, name);
+  if (installed.has(node)) return disk;
+  installed.add(node);
+  overlay(disk, systemLayer('debian', [...systemPrograms('debian'), ...tools]));
+  place(disk, '/etc/hostname', file(`${name}\n`));
+  place(disk, '/etc/hosts', file(`127.0.0.1\tlocalhost\n${node.cni.nodeAddress}\t${name}\n`));
+  place(disk, '/dev', devices(node.sim));
+  place(
+    disk,
+    '/sys/fs/cgroup',
+    liveDirectory(() => cgroupTree(node).entries),
+  );
+  place(
+    disk,
+    SNAPSHOTS,
+    liveDirectory(() =>
+      [...node.images.snapshots].map(([key, number]) => [
+        String(number),
+        liveDirectory(() => [['fs', snapshot(node, key)]]),
+      ]),
+    ),
+  );
+  place(
+    disk,
+    bundleOf(''),
+    liveDirectory(() =>
+      runningOn(node).map(({ id, spec }) => [
+        id,
+        liveDirectory(() => [
+          ['config.json', file(`${JSON.stringify(completeSpec(spec))}\n`)],
+          ['init.pid', file(String(node.runc.pid(id)))],
+        ]),
+      ]),
+    ),
+  );
+  installCni(node.cni, disk);
+  return disk;
+}
+
+/** @param key a layer's digest, or a container's id */
+function snapshot({ tasks, images }: Node, key: string): Directory {
+  const task = tasks.get(key);
+  if (task) return writtenBy(task);
+  for (const image of images.images.values()) {
+    const index = image.layers.findIndex(({ digest }) => digest === key);
+    if (index >= 0) return layersOf(image)[index] as Directory;
+  }
+  return directory();
+}

@@ -1,0 +1,77 @@
+/**
+ * A sandbox that has more than the defaults, and one that can't be set up.
+ * Source: containerd 2.1, internal/cri/server/sandbox_run.go and podsandbox/sandbox_run_linux.go.
+ */
+import { CriError, type PodSandboxConfig } from '../api/cri-v1.ts';
+import type { DeepReadonly } from '../api/object.ts';
+import type { SandboxNetwork } from '../cni/cni.ts';
+import { forgetNetwork, removeNetwork } from '../cni/remove.ts';
+import type { OciNamespace, OciSpec } from '../runc/oci-spec.ts';
+import { PAUSE_IMAGE, volatileDirectory } from './oci-spec.ts';
+import { idMappings, userOf } from './security-context.ts';
+import type { Node } from './task.ts';
+
+export function securedSandboxSpec(
+  id: string,
+  spec: OciSpec,
+  { linux: asked }: DeepReadonly<PodSandboxConfig>,
+): OciSpec {
+  const { namespaceOptions, runAsUser, privileged } = asked.securityContext;
+  const { network, pid, ipc } = namespaceOptions;
+  const modes: Partial<Record<OciNamespace['type'], string | undefined>> = {
+    network,
+    uts: network,
+    pid,
+    ipc,
+  };
+  const namespaces = spec.linux.namespaces.filter(({ type }) => modes[type] !== 'NODE');
+  const mappings = idMappings(namespaceOptions);
+  const {
+    hostname = '',
+    linux: { sysctl: usual, seccomp, ...linux },
+    ...rest
+  } = spec;
+  const sysctl = { ...(!network && usual) };
+  if (mappings) {
+    namespaces.push({ type: 'user', path: `${volatileDirectory(id)}/pinned-namespaces/user` });
+    delete sysctl['net.ipv4.ping_group_range'];
+  }
+  const { user } = spec.process;
+  return {
+    ...rest,
+    ...(!network && { hostname }),
+    process: {
+      ...spec.process,
+      user: userOf(asked.securityContext, user.uid, runAsUser ? {} : { [user.uid]: user.gid }),
+    },
+    linux: {
+      ...linux,
+      ...mappings,
+      namespaces,
+      sysctl: { ...sysctl, ...asked.sysctls },
+      ...(seccomp && !privileged && { seccomp }),
+    },
+  };
+}
+
+/** Gives back what a failed sandbox has taken. Returns the error for the kubelet. */
+export async function abandon(
+  { sim, cni }: Node,
+  network: SandboxNetwork | undefined,
+  error: unknown,
+): Promise<CriError> {
+  if (network) {
+    const { id } = network;
+    // The plugin that failed to add the network may fail again. Its namespace is removed anyway.
+    await sim.inStep(18, () => removeNetwork(cni, network)).catch(() => forgetNetwork(cni, id));
+  }
+  if (error instanceof CriError)
+    return new CriError(
+      error.code,
+      `failed to get sandbox image "${PAUSE_IMAGE}": failed to pull image "${PAUSE_IMAGE}": ${error.message}`,
+    );
+  return new CriError(
+    'Unknown',
+    `failed to setup network for sandbox "${network?.id}": ${(error as Error).message}`,
+  );
+}

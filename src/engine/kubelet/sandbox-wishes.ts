@@ -1,0 +1,121 @@
+/**
+ * What few Pods ask of their sandbox: a hostname, DNS settings, ports or namespaces of the node, a user, sysctls.
+ * Source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, pkg/kubelet/network/dns, pkg/kubelet/userns, 1.36.4.
+ */
+import type { Pod } from '../api/core-v1.ts';
+import type { NamespaceOptions, PodSandboxConfig } from '../api/cri-v1.ts';
+import type { DeepReadonly } from '../api/object.ts';
+import { type FileNode, file, makeDirectories, parentOf } from '../linux/files.ts';
+import { diskOf } from '../linux/machine.ts';
+import { podDirectory } from './container-config.ts';
+import { securityContextOf } from './security-context.ts';
+import type { WorkerContext } from './worker-context.ts';
+
+/** The server in a node's own /etc/resolv.conf. */
+const NODE_DNS = '172.18.0.1';
+const IDS_PER_POD = 65_536;
+
+export function withWishes(
+  context: WorkerContext,
+  pod: DeepReadonly<Pod>,
+  config: PodSandboxConfig,
+): PodSandboxConfig {
+  const { spec } = pod;
+  const portMappings = spec.containers
+    .flatMap(({ ports = [] }) => ports)
+    .flatMap(({ protocol = 'TCP', containerPort, hostPort }) =>
+      hostPort ? { protocol, containerPort, hostPort } : [],
+    );
+  // pause always has the default seccomp profile.
+  const { seccomp: _, ...user } = securityContextOf(pod, { name: '' });
+  const privileged = [...spec.containers, ...(spec.initContainers ?? [])].some(
+    ({ securityContext }) => securityContext?.privileged,
+  );
+  const sysctls = spec.securityContext?.sysctls;
+  return {
+    ...config,
+    hostname: hostnameOf(pod),
+    dnsConfig: dnsOf(pod, config.dnsConfig),
+    ...(portMappings.length > 0 && { portMappings }),
+    linux: {
+      ...config.linux,
+      securityContext: {
+        namespaceOptions: namespaceOptions(context, pod),
+        seccomp: {},
+        ...user,
+        ...(privileged && { privileged }),
+      },
+      ...(sysctls && {
+        sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value])),
+      }),
+    },
+  };
+}
+
+/** Empty if the Pod has the node's name. */
+function hostnameOf({ metadata, spec }: DeepReadonly<Pod>): string {
+  const {
+    hostname = metadata.name ?? '',
+    subdomain,
+    setHostnameAsFQDN,
+    hostnameOverride,
+    hostNetwork,
+  } = spec;
+  if (hostNetwork) return '';
+  return (
+    hostnameOverride ??
+    (subdomain && setHostnameAsFQDN
+      ? `${hostname}.${subdomain}.${metadata.namespace}.svc.cluster.local`
+      : hostname)
+  );
+}
+
+function dnsOf(
+  { spec }: DeepReadonly<Pod>,
+  ofCluster: PodSandboxConfig['dnsConfig'],
+): PodSandboxConfig['dnsConfig'] {
+  const { dnsPolicy, hostNetwork, dnsConfig: own = {} } = spec;
+  const usesCluster =
+    dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
+  const base = usesCluster
+    ? ofCluster
+    : { servers: dnsPolicy === 'None' ? [] : [NODE_DNS], searches: [], options: [] };
+  const options = [
+    ...base.options,
+    ...(own.options ?? []).map(({ name = '', value }) => (value ? `${name}:${value}` : name)),
+  ];
+  return {
+    servers: [...new Set([...base.servers, ...(own.nameservers ?? [])])],
+    searches: [...new Set([...base.searches, ...(own.searches ?? [])])],
+    options: [...new Map(options.map((option) => [option.split(':')[0], option])).values()],
+  };
+}
+
+/** A namespace that is the Pod's own is CRI's zero value, POD, and left out. */
+export function namespaceOptions(context: WorkerContext, pod: DeepReadonly<Pod>): NamespaceOptions {
+  const { hostNetwork, hostPID, hostIPC, hostUsers, shareProcessNamespace } = pod.spec;
+  const ids = hostUsers === false && [{ hostId: firstHostId(context, pod), length: IDS_PER_POD }];
+  return {
+    ...(hostNetwork && { network: 'NODE' }),
+    ...(hostPID ? { pid: 'NODE' } : !shareProcessNamespace && { pid: 'CONTAINER' }),
+    ...(hostIPC && { ipc: 'NODE' }),
+    ...(ids && { usernsOptions: { uids: ids, gids: ids } }),
+  };
+}
+
+/** Each Pod gets a range of ids that no other has. It's noted in the Pod's folder, and free when that's gone. */
+function firstHostId({ sim, name }: WorkerContext, pod: DeepReadonly<Pod>): number {
+  const disk = diskOf(sim, name.slice('kubelet/'.length));
+  const noted = (folder: FileNode): number => {
+    const note = folder.kind === 'directory' ? folder.entries.get('userns') : undefined;
+    return Number(note?.kind === 'file' && /\d+/.exec(note.text)?.[0]);
+  };
+  const own = makeDirectories(disk, podDirectory(pod));
+  if (noted(own)) return noted(own);
+  const taken = [...makeDirectories(disk, parentOf(podDirectory(pod))).entries.values()].map(noted);
+  let hostId = IDS_PER_POD;
+  while (taken.includes(hostId)) hostId += IDS_PER_POD;
+  const mappings = [{ hostId, containerId: 0, length: IDS_PER_POD }];
+  own.entries.set('userns', file(JSON.stringify({ uidMappings: mappings, gidMappings: mappings })));
+  return hostId;
+}

@@ -1,0 +1,142 @@
+/** A cgroup of version 2: it counts and limits CPU time and memory. Source: the kernel's admin-guide/cgroup-v2. */
+import type { Simulation } from '../sim/simulation.ts';
+import { type Micros, micros } from '../sim/time.ts';
+import { Errno } from './errno.ts';
+import { type FileNode, liveFile } from './files.ts';
+
+const PAGE_BYTES = 4_096;
+const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
+
+/** The files that can be written: what's in them at first, and what they accept. */
+const settable: Readonly<Record<string, readonly [string, RegExp]>> = {
+  'cpu.max': ['max 100000', /^(max|[1-9]\d{3,})( [1-9]\d{3,})?$/],
+  'cpu.weight': ['100', /^([1-9]\d{0,3}|10000)$/],
+  'memory.max': ['max', /^(max|\d+[KMG]?)$/],
+  'memory.swap.max': ['max', /^(max|\d+[KMG]?)$/],
+  'memory.oom.group': ['0', /^[01]$/],
+};
+
+/** A process, as its cgroup sees it. */
+export interface Member {
+  readonly hostPid: number;
+  readonly memory: number;
+  killForMemory(): void;
+}
+
+export class Cgroup {
+  readonly path: string;
+  readonly members: Set<Member> = new Set();
+  /** In bytes, including the cgroups below this one. */
+  memory = 0;
+  /** How many processes the kernel has killed, here or below. */
+  oomKills = 0;
+  readonly #sim: Simulation;
+  /** This cgroup, and those above it. */
+  readonly #lineage: readonly Cgroup[];
+  readonly #settings = new Map<string, string>();
+  #ooms = 0;
+  #groupKills = 0;
+  #peak = 0;
+  #cpuTime = 0;
+  #busyCores = 0;
+  #busySince: Micros;
+
+  constructor(sim: Simulation, path: string, parent?: Cgroup) {
+    this.#sim = sim;
+    this.path = path;
+    this.#lineage = parent ? [this, ...parent.#lineage] : [this];
+    this.#busySince = sim.now;
+  }
+
+  read(name: string): string {
+    return this.#settings.get(name) ?? settable[name]?.[0] ?? '';
+  }
+
+  /** Throws EINVAL if the file doesn't accept the value. */
+  write(name: string, value: string): void {
+    if (!settable[name]?.[1].test(value)) throw new Errno('EINVAL');
+    this.keepBusy(0);
+    this.#settings.set(name, this.#normalized(name, value));
+    this.charge(0);
+  }
+
+  /** How much CPU time the processes have used. */
+  get cpuTime(): Micros {
+    const [quota = 0, period = 1] = this.read('cpu.max').split(' ').map(Number);
+    const cores = quota ? Math.min(this.#busyCores, quota / period) : this.#busyCores;
+    return micros(this.#cpuTime + cores * (this.#sim.now - this.#busySince));
+  }
+
+  /** Declares that a program has just used some CPU time, such as for a request. */
+  useCpu(span: Micros): void {
+    for (const cgroup of this.#lineage) cgroup.#cpuTime += span;
+  }
+
+  /** Declares that a program keeps so many cores busy from now on. A negative number ends that. */
+  keepBusy(cores: number): void {
+    for (const cgroup of this.#lineage) {
+      cgroup.#cpuTime = cgroup.cpuTime;
+      cgroup.#busySince = this.#sim.now;
+      cgroup.#busyCores += cores;
+    }
+  }
+
+  // region: charge
+  /** Counts memory that a process takes or gives back. Beyond a limit, the kernel kills a process, or all of them. */
+  charge(bytes: number): void {
+    for (const cgroup of this.#lineage) {
+      cgroup.memory += bytes;
+      cgroup.#peak = Math.max(cgroup.#peak, Math.min(cgroup.memory, cgroup.#memoryMax));
+    }
+    if (bytes < 0 || this.#lineage.every((cgroup) => cgroup.memory <= cgroup.#memoryMax)) return;
+    const largestFirst = [...this.members].sort((a, b) => b.memory - a.memory);
+    const asGroup = this.read('memory.oom.group') === '1';
+    const victims = asGroup ? largestFirst : largestFirst.slice(0, 1);
+    for (const cgroup of this.#lineage) cgroup.#count(victims.length, asGroup);
+    for (const victim of victims) victim.killForMemory();
+  }
+  // endregion
+
+  /** What's in its folder under /sys/fs/cgroup. */
+  files(): [string, FileNode][] {
+    const counters: Readonly<Record<string, () => string | number>> = {
+      'cgroup.controllers': () => 'cpu memory',
+      'cpu.stat': () => `usage_usec ${Math.round(this.cpuTime)}`,
+      'memory.current': () => this.memory,
+      'memory.peak': () => this.#peak,
+      'memory.events': () =>
+        `low 0\nhigh 0\nmax ${this.#ooms}\noom ${this.#ooms}\noom_kill ${this.oomKills}\noom_group_kill ${this.#groupKills}`,
+    };
+    return [
+      ...Object.entries(counters).map(([name, read]): [string, FileNode] => [
+        name,
+        liveFile(() => `${read()}\n`),
+      ]),
+      ...Object.keys(settable).map((name): [string, FileNode] => [
+        name,
+        liveFile(
+          () => `${this.read(name)}\n`,
+          (text) => this.write(name, text.trim()),
+        ),
+      ]),
+    ];
+  }
+
+  get #memoryMax(): number {
+    return Number(this.read('memory.max').replace('max', 'Infinity'));
+  }
+
+  #count(kills: number, asGroup: boolean): void {
+    if (kills === 0) return;
+    this.#ooms++;
+    this.oomKills += kills;
+    if (asGroup) this.#groupKills++;
+  }
+
+  #normalized(name: string, value: string): string {
+    if (name === 'cpu.max') return value.includes(' ') ? value : this.read(name).replace(/^\w+/, value);
+    if (!name.endsWith('.max') || value === 'max') return value;
+    const bytes = Number.parseInt(value, 10) * (units[value.slice(-1)] ?? 1);
+    return String(bytes - (bytes % PAGE_BYTES));
+  }
+}

@@ -1,0 +1,90 @@
+/** Who a process is, and what the kernel lets it do. Source: credentials(7), capabilities(7), seccomp(2). */
+import { Errno } from './errno.ts';
+
+export interface User {
+  readonly uid: number;
+  readonly gid: number;
+  readonly groups: readonly number[];
+  /** The effective set, with `CAP_`. */
+  readonly capabilities: readonly string[];
+  /** The most that the process could ever get. */
+  readonly bounding?: readonly string[];
+  readonly noNewPrivileges?: boolean;
+  readonly seccomp?: SeccompProfile;
+  /** In a user namespace: the node's id for the namespace's root. */
+  readonly hostId?: number;
+  /** After `unshare --user`: the id that the process sees as its own. */
+  readonly appearsAs?: number;
+}
+
+/** A rule of a seccomp profile. With `args`, it only counts for calls with such arguments. */
+export interface SeccompRule {
+  readonly names: readonly string[];
+  readonly action: string;
+  readonly errnoRet?: number;
+  readonly args?: readonly {
+    readonly index: number;
+    readonly value: number;
+    readonly valueTwo?: number;
+    readonly op: string;
+  }[];
+}
+
+/** Which system calls a process may make. */
+export interface SeccompProfile {
+  readonly defaultAction: string;
+  readonly defaultErrnoRet?: number;
+  readonly architectures?: readonly string[];
+  readonly syscalls?: readonly SeccompRule[];
+}
+
+/** In the order of their bits. */
+export const everyCapability: readonly string[] =
+  `CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE
+  NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN
+  SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE
+  MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE`
+    .split(/\s+/)
+    .map((name) => `CAP_${name}`);
+
+export const superuser: User = { uid: 0, gid: 0, groups: [], capabilities: everyCapability };
+
+/** These affect the whole machine, so they don't count in a user namespace. */
+const machineWide = ['SYS_TIME', 'SYS_MODULE', 'MKNOD', 'SYSLOG'];
+
+/** The seccomp filter kills the process, with SIGSYS. */
+export class BadSystemCall extends Error {
+  override readonly name = 'BadSystemCall';
+}
+
+// region: permit
+export const isCapable = ({ capabilities, hostId }: User, capability: string): boolean =>
+  capabilities.includes(`CAP_${capability}`) && (hostId === undefined || !machineWide.includes(capability));
+
+/** What every system call starts with: the seccomp filter, then the capability that it needs, if any. */
+export function permit(user: User, call: string, capability?: string, args: readonly number[] = []): void {
+  if (user.seccomp) filter(user.seccomp, call, args);
+  if (capability && !isCapable(user, capability)) throw new Errno('EPERM');
+}
+// endregion
+
+function filter(profile: SeccompProfile, call: string, args: readonly number[]): void {
+  const { action, errnoRet = 1 } = profile.syscalls?.find((rule) => applies(rule, call, args)) ?? {
+    action: profile.defaultAction,
+    errnoRet: profile.defaultErrnoRet,
+  };
+  if (/KILL|TRAP/.test(action)) throw new BadSystemCall();
+  if (action === 'SCMP_ACT_ERRNO') throw Errno.numbered(errnoRet);
+}
+
+const applies = (
+  { names, args: conditions = [] }: SeccompRule,
+  call: string,
+  args: readonly number[],
+): boolean =>
+  names.includes(call) &&
+  conditions.every(({ index, value, valueTwo = 0, op }) => {
+    const given = args[index] ?? 0;
+    if (op === 'SCMP_CMP_MASKED_EQ') return (given & value) === valueTwo;
+    return (given === value ? /EQ|LE|GE/ : given < value ? /NE|LT|LE/ : /NE|GT|GE/).test(op);
+  });

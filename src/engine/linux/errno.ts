@@ -1,0 +1,49 @@
+/** The errors of system calls. Source: errno(3). */
+const errors = {
+  EPERM: [1, 'Operation not permitted'],
+  ENOENT: [2, 'No such file or directory'],
+  ESRCH: [3, 'No such process'],
+  EACCES: [13, 'Permission denied'],
+  EBUSY: [16, 'Resource busy'],
+  EEXIST: [17, 'File exists'],
+  ENOTDIR: [20, 'Not a directory'],
+  EISDIR: [21, 'Is a directory'],
+  EINVAL: [22, 'Invalid argument'],
+  EROFS: [30, 'Read-only file system'],
+  ENOSYS: [38, 'Function not implemented'],
+  ENOTEMPTY: [39, 'Directory not empty'],
+  ELOOP: [40, 'Too many levels of symbolic links'],
+  EOPNOTSUPP: [95, 'Operation not supported'],
+  EADDRINUSE: [98, 'Address already in use'],
+  ENETUNREACH: [101, 'Network is unreachable'],
+} as const;
+
+/** An error of a system call. Its message is what a program prints of it. */
+export class Errno extends Error {
+  override readonly name = 'Errno';
+  readonly code: keyof typeof errors;
+  readonly number: number;
+
+  constructor(code: keyof typeof errors) {
+    super(errors[code][1]);
+    this.code = code;
+    this.number = errors[code][0];
+  }
+
+  /** A number that isn't in the table counts as EPERM. */
+  static numbered(number: number): Errno {
+    const codes = Object.keys(errors) as Errno['code'][];
+    return new Errno(codes.find((code) => errors[code][0] === number) ?? 'EPERM');
+  }
+}
+
+/** Runs system calls, and returns their error if they fail. */
+export function errnoOf(calls: () => unknown): Errno | undefined {
+  try {
+    calls();
+    return undefined;
+  } catch (error) {
+    if (error instanceof Errno) return error;
+    throw error;
+  }
+}

@@ -1,0 +1,24 @@
+/** Processes that see each other. A container's namespace is inside the node's. Source: pid_namespaces(7). */
+export class PidNamespace<Process> {
+  /** By the id that each has in this namespace. */
+  readonly processes: Map<number, Process> = new Map();
+  readonly parent: PidNamespace<Process> | undefined;
+  readonly #counter: { lastPid: number };
+
+  constructor(parent?: PidNamespace<Process>, counter: { lastPid: number } = { lastPid: 0 }) {
+    this.parent = parent;
+    this.#counter = counter;
+  }
+
+  /** Returns the process's id here and on the node. runc has chosen the second one for a container's first process. */
+  add(process: Process, hostPid?: number): readonly [pid: number, hostPid: number] {
+    const pid = (!this.parent && hostPid) || ++this.#counter.lastPid;
+    this.processes.set(pid, process);
+    return [pid, this.parent?.add(process, hostPid)[1] ?? pid];
+  }
+
+  /** Process ids that others had, which have ended. */
+  skip(count: number): void {
+    this.#counter.lastPid += count;
+  }
+}

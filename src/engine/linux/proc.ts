@@ -1,0 +1,131 @@
+/** The files in /proc, as a group of processes sees them. Source: proc(5), proc_pid_status(5). */
+import { everyCapability } from './credentials.ts';
+import {
+  type Directory,
+  directory,
+  type FileNode,
+  file,
+  link,
+  liveDirectory,
+  liveFile,
+  place,
+} from './files.ts';
+import type { LinuxProcess, ProcessGroup } from './process.ts';
+
+const fixed: Readonly<Record<string, string>> = {
+  cpuinfo: [0, 1, 2, 3].map((cpu) => `processor\t: ${cpu}\nmodel name\t: Virtual CPU\n\n`).join(''),
+  interrupts: '           CPU0\n  0:         27   IO-APIC   2-edge      timer\n',
+  meminfo: 'MemTotal:       16384000 kB\nMemFree:        12582912 kB\n',
+  version: 'Linux version 6.18.44\n',
+};
+
+/** @param masked paths that runc has hidden under an empty file */
+export function procOf(viewer: ProcessGroup, masked: readonly string[] = []): Directory {
+  return liveDirectory(() => {
+    const processes = [...viewer.processes];
+    // The process that reads a file is nearly always the newest one.
+    const [self = 1] = processes.findLast(([, { group }]) => group === viewer) ?? [];
+    return [
+      ...processes.map(
+        ([pid, process]) => [String(pid), liveDirectory(() => filesOf(process, viewer))] as const,
+      ),
+      ...Object.entries(fixed).map(([name, text]) => [name, liveFile(() => text)] as const),
+      ...masked
+        .filter((path) => path.startsWith('/proc/'))
+        .map((path) => [path.slice('/proc/'.length), file('', 0o666)] as const),
+      ['self', link(String(self))],
+      ['mounts', link('self/mounts')],
+      ['sys', liveDirectory(() => sysctlFiles(viewer).entries)],
+    ];
+  });
+}
+
+function sysctlFiles({ network }: ProcessGroup): Directory {
+  const root = directory();
+  const sysctls = network.stack?.sysctls ?? new Map<string, string>();
+  for (const name of sysctls.keys())
+    place(
+      root,
+      name.replaceAll('.', '/'),
+      liveFile(
+        () => `${sysctls.get(name)}\n`,
+        (text) => sysctls.set(name, text.trim()),
+      ),
+    );
+  return root;
+}
+
+function filesOf(process: LinuxProcess, viewer: ProcessGroup): (readonly [string, FileNode])[] {
+  const { argv, environment, group, user } = process;
+  const range = user.hostId === undefined ? [0, 0, 4_294_967_295] : [0, user.hostId, 65_536];
+  const idMap = `${range.map((id) => String(id).padStart(10)).join(' ')}\n`;
+  const texts: Readonly<Record<string, string>> = {
+    cgroup: `0::${cgroupPath(group, viewer)}\n`,
+    cmdline: `${argv.join('\0')}\0`,
+    comm: `${process.command}\n`,
+    environ: [...environment].map((pair) => `${pair.join('=')}\0`).join(''),
+    gid_map: idMap,
+    mounts: group.files.mounts
+      .map(
+        ({ source, path, type, readOnly }) =>
+          `${source} ${path} ${type} ${readOnly ? 'ro' : 'rw'},relatime 0 0\n`,
+      )
+      .join(''),
+    oom_score_adj: `${group.oomScoreAdj}\n`,
+    status: status(process, viewer),
+    uid_map: idMap,
+  };
+  return [
+    ...Object.entries(texts).map(([name, text]) => [name, liveFile(() => text)] as const),
+    ['ns', directory(Object.entries(group.namespaces).map(([type, id]) => [type, link(`${type}:[${id}]`)]))],
+  ];
+}
+
+/** In a cgroup namespace, paths start at the viewer's own cgroup. */
+function cgroupPath({ cgroup }: ProcessGroup, viewer: ProcessGroup): string {
+  if (viewer.namespaces.cgroup === nodeNamespaces.cgroup) return cgroup.path;
+  const [from = [], to = []] = [viewer.cgroup, cgroup].map(({ path }) => path.split('/'));
+  const common = from.findIndex((name, index) => name !== to[index]);
+  return common < 0 ? '/' : `/${[...from.slice(common).fill('..'), ...to.slice(common)].join('/')}`;
+}
+
+/** The numbers of the namespaces that a machine starts with. */
+export const nodeNamespaces: Readonly<Record<string, number>> = {
+  cgroup: 4_026_531_835,
+  ipc: 4_026_531_839,
+  mnt: 4_026_531_832,
+  net: 4_026_531_833,
+  pid: 4_026_531_836,
+  user: 4_026_531_837,
+  uts: 4_026_531_838,
+};
+
+function status(process: LinuxProcess, viewer: ProcessGroup): string {
+  const { user } = process;
+  const mask = (names: readonly string[] = []): string =>
+    everyCapability
+      .reduce((sum, name, bit) => (names.includes(name) ? sum + (1n << BigInt(bit)) : sum), 0n)
+      .toString(16)
+      .padStart(16, '0');
+  const { pid, uid, gid } = process.seenBy(viewer);
+  const rows: Readonly<Record<string, string | number>> = {
+    Name: process.command,
+    State: 'S (sleeping)',
+    Pid: pid,
+    PPid: process.parent?.seenBy(viewer).pid ?? 0,
+    Uid: Array(4).fill(uid).join('\t'),
+    Gid: Array(4).fill(gid).join('\t'),
+    Groups: [...user.groups].sort((a, b) => a - b).join(' '),
+    NSpid: [...new Set([pid, process.pid])].join('\t'),
+    CapInh: mask(),
+    CapPrm: mask(user.capabilities),
+    CapEff: mask(user.capabilities),
+    CapBnd: mask(user.bounding ?? everyCapability),
+    CapAmb: mask(),
+    NoNewPrivs: user.noNewPrivileges ? 1 : 0,
+    Seccomp: user.seccomp ? 2 : 0,
+  };
+  return Object.entries(rows)
+    .map(([name, value]) => `${name}:\t${value}\n`)
+    .join('');
+}

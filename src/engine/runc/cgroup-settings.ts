@@ -1,0 +1,37 @@
+/** What runc writes into the files of a container's cgroup. Source: opencontainers/cgroups, fs2. */
+import type { OciSpec } from './oci-spec.ts';
+
+/** Each file with its value, in the order in which runc writes them. */
+export function cgroupSettings({
+  cpu,
+  memory = {},
+  unified = {},
+}: OciSpec['linux']['resources']): [string, string][] {
+  const settings: [string, string][] = [];
+  if (memory.limit) settings.push(['memory.max', String(memory.limit)]);
+  settings.push(['cpu.weight', String(cpuWeight(cpu.shares))]);
+  if (cpu.period) settings.push(['cpu.max', `${(cpu.quota ?? 0) > 0 ? cpu.quota : 'max'} ${cpu.period}`]);
+  return [...settings, ...Object.entries(unified)];
+}
+
+/** A curve through the smallest, default and largest values of both scales: 2 is 1, 1024 is 100, 262144 is 10000. */
+export function cpuWeight(shares: number): number {
+  const bits = log2(Math.min(Math.max(shares, 2), 262_144));
+  const wanted = (((bits - 1) * (bits + 126)) / 612) * log2(10);
+  let [low, high] = [1, 10_000];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (log2(middle) + ROUNDING >= wanted) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+const ROUNDING = 1e-11;
+
+/** Bit by bit, because the last digits of Math.log2 depend on the browser. */
+function log2(value: number): number {
+  let [rest, result] = [value, 0];
+  for (let bit = 1; bit > 1e-14; bit /= 2, rest *= rest) for (; rest >= 2; rest /= 2) result += bit;
+  return result;
+}

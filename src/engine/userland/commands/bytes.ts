@@ -1,0 +1,69 @@
+import type { LinuxProcess } from '../../linux/process.ts';
+import type { Input, Output } from '../../linux/streams.ts';
+import { millis } from '../../sim/time.ts';
+import { UsageError } from '../options.ts';
+import { forEachOperand, isBusybox, type Program, TEXT_LENGTH_MAX, tooMuchText } from '../program.ts';
+
+const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
+
+/** `250M`, `1Gi`, `512` */
+export function bytesOf(text: string): number {
+  const [, count, unit = ''] = /^(\d+)([KMG]?)I?B?$/.exec(text.toUpperCase()) ?? [];
+  if (count === undefined) throw new UsageError(`invalid number '${text}'`);
+  return Number(count) * (units[unit] ?? 1);
+}
+
+/** Copies until the input ends, or up to a limit. Returns how much it has copied. */
+export async function copy(
+  { wait }: LinuxProcess,
+  input: Input,
+  output: Output,
+  limit: number = Number.POSITIVE_INFINITY,
+): Promise<number> {
+  let copied = 0;
+  while (copied < limit) {
+    const text = (await input.read(wait))?.slice(0, limit - copied);
+    if (text === undefined) break;
+    copied += text.length;
+    if (copied > TEXT_LENGTH_MAX && !output.takesAnyAmount) throw tooMuchText();
+    await output.write(text, wait);
+  }
+  return copied;
+}
+
+/** It holds one block in memory, so a large `bs` can get it killed. */
+export const dd: Program = async (process, args) => {
+  const {
+    user,
+    group: { files },
+  } = process;
+  const given = new Map(args.map((argument) => argument.split('=') as [string, string]));
+  const streams: { input: Input; output: Output } = { input: process.input, output: process.output };
+  const status = await forEachOperand(
+    process,
+    ['if', 'of'].filter((name) => given.has(name)),
+    (name) => {
+      const path = process.path(given.get(name) ?? '');
+      if (name === 'if') streams.input = files.open(path, user);
+      else streams.output = files.create(path, user);
+    },
+    (name, { message }) =>
+      `${isBusybox(process) ? "can't" : 'failed to'} open '${given.get(name)}': ${message}`,
+  );
+  if (status !== 0) return status;
+  const block = bytesOf(given.get('bs') ?? '512') || 1;
+  const count = given.get('count');
+  await process.sleep(FILL_MICROS);
+  process.allocate(block);
+  const copied = await copy(
+    process,
+    streams.input,
+    streams.output,
+    count ? block * bytesOf(count) : undefined,
+  );
+  const records = `${Math.floor(copied / block)}+${copied % block ? 1 : 0} records`;
+  await process.complain(`${records} in\n${records} out\n${copied} bytes copied`);
+  return 0;
+};
+
+const FILL_MICROS = millis(40);

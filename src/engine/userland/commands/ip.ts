@@ -1,0 +1,218 @@
+/** Programs that show and change interfaces and routes. Source: iproute2 6.16, busybox 1.37. */
+import { permit } from '../../linux/credentials.ts';
+import { Errno } from '../../linux/errno.ts';
+import {
+  addressText,
+  addressValue,
+  DEFAULT_ROUTE,
+  hasCarrier,
+  type Link,
+  NetworkStack,
+  type Route,
+  rangeSize,
+  withoutPrefix,
+} from '../../linux/network-stack.ts';
+import type { LinuxProcess } from '../../linux/process.ts';
+import { UsageError } from '../options.ts';
+import { isBusybox, joined, type Program } from '../program.ts';
+
+/** `ip route add default via 10.244.1.1` has the verb `add`, and the rest as `words`. */
+interface Request {
+  readonly stack: NetworkStack;
+  readonly verb: string;
+  readonly words: readonly string[];
+  readonly brief: boolean;
+  /** Throws unless the process may change the network. */
+  mayChange(): void;
+}
+
+const stackOf = ({ group }: LinuxProcess): NetworkStack => group.network.stack ?? new NetworkStack();
+
+/** Words can be shortened: `ip r`, `ip link del`. */
+const inFull = (word: string, choices: readonly string[]): string =>
+  choices.find((choice) => choice.startsWith(word)) ?? word;
+
+export const ip: Program = async (process, args) => {
+  const [object = '?', verb = 'show', ...words] = args.filter((word) => !/^-(4|br|brief|c)$/.test(word));
+  const answer = { address: addresses, route: routes, link: links }[
+    inFull(object, ['address', 'route', 'link'])
+  ];
+  const request: Request = {
+    stack: stackOf(process),
+    verb: inFull(verb, ['show', 'list', 'set', 'add', 'delete', 'get', 'flush']).replace('list', 'show'),
+    words,
+    brief: args.some((word) => word.startsWith('-br')),
+    mayChange: () => permit(process.user, 'sendmsg', 'NET_ADMIN'),
+  };
+  try {
+    if (!answer) throw unsupported();
+    await process.print(joined(answer(request)));
+    return 0;
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
+    await process.complain(`${isBusybox(process) ? 'ip: ' : ''}RTNETLINK answers: ${error.message}`);
+    return 2;
+  }
+};
+
+const unsupported = (): UsageError =>
+  new UsageError(
+    'on this page, use address (show, add, del, flush), link (show, set up, set down, del) or route (show, get, add, del)',
+  );
+
+const after = (words: readonly string[], keyword: string): string | undefined =>
+  words.includes(keyword) ? words[words.indexOf(keyword) + 1] : undefined;
+
+function linkIn({ stack, words }: Request): Link {
+  const name = after(words, 'dev') ?? words[0] ?? '';
+  const link = stack.links.get(name);
+  if (!link) throw new UsageError(`Cannot find device "${name}"`);
+  return link;
+}
+
+function range(word = ''): string {
+  if (word === 'default') return DEFAULT_ROUTE;
+  if (!/^\d{1,3}(\.\d{1,3}){3}(\/([12]?\d|3[0-2]))?$/.test(word))
+    throw new UsageError(`any valid prefix is expected rather than "${word}"`);
+  return word.replace('/32', '');
+}
+
+function links(request: Request): string[] {
+  const { stack, verb, words } = request;
+  if (verb === 'show') return show(request, false);
+  request.mayChange();
+  if (verb === 'delete') stack.removeLink(linkIn(request));
+  else if (verb === 'set' && /^(up|down)$/.test(words.at(-1) ?? ''))
+    stack.setUp(linkIn(request), words.includes('up'));
+  else throw unsupported();
+  return [];
+}
+
+function addresses(request: Request): string[] {
+  const { stack, verb, words } = request;
+  if (verb === 'show') return show(request, true);
+  request.mayChange();
+  const link = linkIn(request);
+  if (verb === 'add') link.addresses.push(range(words[0]).replace(/^[^/]+$/, '$&/32'));
+  else if (verb === 'delete')
+    link.addresses = link.addresses.filter((each) => withoutPrefix(each) !== withoutPrefix(range(words[0])));
+  else if (verb === 'flush') link.addresses = [];
+  else throw unsupported();
+  if (link.addresses.length === 0) stack.routes = stack.routes.filter((route) => route.link !== link);
+  return [];
+}
+
+function show(request: Request, withAddresses: boolean): string[] {
+  return (request.words.length > 0 ? [linkIn(request)] : [...request.stack.links.values()]).flatMap(
+    (link) => {
+      const { index, mac, peer, up } = link;
+      const isLoopback = link.name === 'lo';
+      const name = peer ? `${link.name}@if${peer.index}` : link.name;
+      const state = !hasCarrier(link) ? 'DOWN' : isLoopback ? 'UNKNOWN' : 'UP';
+      const flags = [
+        up && !hasCarrier(link) && 'NO-CARRIER',
+        isLoopback ? 'LOOPBACK' : 'BROADCAST,MULTICAST',
+        up && 'UP',
+        hasCarrier(link) && 'LOWER_UP',
+      ].filter(Boolean);
+      if (request.brief)
+        return `${name.padEnd(16)} ${state.padEnd(14)} ${withAddresses ? link.addresses.join(' ') : `${mac} <${flags}>`} `;
+      const otherEnd = !peer ? '' : peer.stack.name ? ` link-netns ${peer.stack.name}` : ' link-netnsid 0';
+      return [
+        `${index}: ${name}: <${flags}> mtu ${isLoopback ? 65_536 : 1_500} qdisc noqueue state ${state}`,
+        isLoopback
+          ? `    link/loopback ${mac} brd ${mac}`
+          : `    link/ether ${mac} brd ff:ff:ff:ff:ff:ff${otherEnd}`,
+        ...(withAddresses ? link.addresses : []).map(
+          (address) =>
+            `    inet ${address}${isLoopback || rangeSize(address) === 1 ? '' : ` brd ${broadcastOf(address)}`} scope ${isLoopback ? 'host' : 'global'} ${link.name}`,
+        ),
+      ];
+    },
+  );
+}
+
+const broadcastOf = (address: string): string =>
+  addressText(addressValue(address) | (rangeSize(address) - 1));
+
+function routes(request: Request): string[] {
+  const { stack, verb, words } = request;
+  if (verb === 'show')
+    return stack.routes
+      .filter(
+        (route) =>
+          words.length === 0 ||
+          (words[0] === 'dev' ? route.link === linkIn(request) : route.destination === range(words[0])),
+      )
+      .sort((a, b) => addressValue(a.destination) - addressValue(b.destination))
+      .map(routeLine);
+  if (!['get', 'add', 'delete'].includes(verb)) throw unsupported();
+  const destination = range(words[0]);
+  if (verb === 'get') {
+    if (stack.owns(destination)) return [`local ${destination} dev lo src ${destination} `];
+    const route = stack.routeTo(destination);
+    if (!route) throw new Errno('ENETUNREACH');
+    return [
+      routeLine({
+        ...route,
+        destination,
+        scope: undefined,
+        source: withoutPrefix(route.link.addresses[0] ?? ''),
+      }),
+    ];
+  }
+  request.mayChange();
+  const index = stack.routes.findIndex((route) => route.destination === destination);
+  if (verb === 'delete') {
+    if (index < 0) throw new Errno('ESRCH');
+    stack.routes.splice(index, 1);
+  } else {
+    if (index >= 0) throw new Errno('EEXIST');
+    stack.routes.push(newRoute(request, destination));
+  }
+  return [];
+}
+
+function newRoute(request: Request, destination: string): Route {
+  const via = after(request.words, 'via');
+  if (!via) return { destination, link: linkIn(request), scope: 'link' };
+  const toGateway = request.stack.routeTo(range(via));
+  if (!toGateway || toGateway.via) throw new UsageError('Nexthop has invalid gateway.');
+  return { destination, link: toGateway.link, via };
+}
+
+const routeLine = ({ destination, via, link, scope, source }: Route): string =>
+  [
+    destination === DEFAULT_ROUTE ? 'default' : destination,
+    via && `via ${via}`,
+    `dev ${link.name}`,
+    scope && `scope ${scope}`,
+    source && `src ${source}`,
+    link.up && !hasCarrier(link) && 'linkdown',
+  ]
+    .map((part) => (part ? `${part} ` : ''))
+    .join('');
+
+export const ifconfig: Program = async (process, [name, state]) => {
+  if (name && state) return ip(process, ['link', 'set', name, state]);
+  for (const link of [...stackOf(process).links.values()].reverse()) {
+    if (name ? name !== '-a' && name !== link.name : !link.up) continue;
+    const isLoopback = link.name === 'lo';
+    const flags = [
+      link.up && 'UP',
+      isLoopback ? 'LOOPBACK' : 'BROADCAST',
+      hasCarrier(link) && 'RUNNING',
+      !isLoopback && 'MULTICAST',
+    ];
+    const lines = [
+      `Link encap:${isLoopback ? 'Local Loopback' : `Ethernet  HWaddr ${link.mac.toUpperCase()}`}  `,
+      ...link.addresses.map(
+        (address) =>
+          `inet addr:${withoutPrefix(address)}${isLoopback ? '' : `  Bcast:${broadcastOf(address)}`}  Mask:${addressText(-rangeSize(address))}`,
+      ),
+      `${flags.filter(Boolean).join(' ')}  MTU:${isLoopback ? 65_536 : 1_500}  Metric:1`,
+    ];
+    await process.print(`${link.name.padEnd(9)} ${lines.join('\n          ')}\n\n`);
+  }
+  return 0;
+};

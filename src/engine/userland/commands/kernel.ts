@@ -1,0 +1,215 @@
+/** Programs that ask the kernel for something that takes privileges. Source: busybox 1.37, util-linux 2.41. */
+import { permit } from '../../linux/credentials.ts';
+import { device } from '../../linux/devices.ts';
+import { Errno } from '../../linux/errno.ts';
+import { type Directory, directory } from '../../linux/files.ts';
+import { leavesOf } from '../../linux/overlay.ts';
+import { readOptions, UsageError } from '../options.ts';
+import { columns, forEachOperand, isBusybox, joined, type Program, reportErrno } from '../program.ts';
+import { userName } from './files.ts';
+
+const hostname: Program = async (process, args) => {
+  const { group, user } = process;
+  const name = args.find((argument) => !argument.startsWith('-'));
+  if (name === undefined) {
+    await process.print(
+      `${args.includes('-i') || args.includes('-I') ? group.network.address : group.hostname}\n`,
+    );
+    return 0;
+  }
+  return reportErrno(
+    process,
+    () => {
+      permit(user, 'sethostname', 'SYS_ADMIN');
+      group.uts.hostname = name;
+    },
+    ({ message }) =>
+      isBusybox(process) ? `sethostname: ${message}` : 'you must be root to change the host name',
+  );
+};
+
+const mount: Program = async (process, args) => {
+  const { flags, operands } = readOptions(args, 't:o:r');
+  const { files } = process.group;
+  const [source, target = source] = operands;
+  if (source === undefined || target === undefined) {
+    await process.print(
+      joined(
+        files.mounts.map(
+          (each) =>
+            `${each.source} on ${each.path} type ${each.type} (${each.readOnly ? 'ro' : 'rw'},relatime)`,
+        ),
+      ),
+    );
+    return 0;
+  }
+  const options = [...(flags.get('o')?.split(',') ?? []), ...flags.keys()];
+  const readOnly = options.includes('ro') || flags.has('r');
+  return reportErrno(
+    process,
+    () => {
+      permit(process.user, 'mount', 'SYS_ADMIN');
+      const { path } = files.find(process.path(target));
+      if (options.includes('remount')) files.remount(path, readOnly);
+      else if (flags.get('t') === 'tmpfs') files.mount(path, directory([], 0o1777), readOnly, 'tmpfs');
+      else throw new UsageError('on this page, use -t tmpfs or -o remount');
+    },
+    ({ code, message }) => {
+      if (code !== 'EPERM') return `mounting ${source} on ${target} failed: ${message}`;
+      return isBusybox(process) ? 'permission denied (are you root?)' : `${target}: permission denied.`;
+    },
+  );
+};
+
+const umount: Program = (process, args) =>
+  forEachOperand(
+    process,
+    readOptions(args, 'lf').operands,
+    (_, path) => {
+      permit(process.user, 'umount2', 'SYS_ADMIN');
+      process.group.files.unmount(path);
+    },
+    (operand, { message }) => `can't unmount ${operand}: ${message}`,
+  );
+
+/** The new file can't be opened, because the container's cgroup doesn't allow the device. */
+const mknod: Program = (process, args) =>
+  forEachOperand(process, readOptions(args, 'm:').operands.slice(0, 1), (_, path) => {
+    const refuse = (): never => {
+      throw new Errno('EPERM');
+    };
+    if (args.at(-1) === 'p') throw new UsageError("this page doesn't have named pipes");
+    permit(process.user, 'mknodat', 'MKNOD');
+    if (process.group.files.exists(path)) throw new Errno('EEXIST');
+    process.group.files.add(path, process.user, device({ input: refuse, output: refuse }));
+  });
+
+const chroot: Program = async (process, [root = '/', ...command]) => {
+  let { files } = process.group;
+  const status = await reportErrno(
+    process,
+    () => {
+      permit(process.user, 'chroot', 'SYS_CHROOT');
+      files = files.below(process.path(root));
+    },
+    ({ message }) =>
+      `${isBusybox(process) ? "can't" : 'cannot'} change root directory to '${root}': ${message}`,
+  );
+  return (
+    status ||
+    process.fork({ argv: orShell(command), cwd: '/', tty: process.tty }, process.group.with({ files })).run()
+  );
+};
+
+const orShell = (command: readonly string[]): readonly string[] => (command.length > 0 ? command : ['sh']);
+
+const CLONE_NEWUSER = 0x1000_0000;
+const CLONE_NEWUTS = 0x0400_0000;
+const cloneFlags: readonly (readonly [short: string, long: string, flag: number])[] = [
+  ['U', 'user', CLONE_NEWUSER],
+  ['r', 'map-root-user', CLONE_NEWUSER],
+  ['u', 'uts', CLONE_NEWUTS],
+  ['m', 'mount', 0x2_0000],
+  ['i', 'ipc', 0x0800_0000],
+  ['p', 'pid', 0x2000_0000],
+  ['n', 'net', 0x4000_0000],
+];
+const NOBODY = 65_534;
+
+/** Anyone can create a user namespace, so only a seccomp filter prevents that. */
+const unshare: Program = async (process, args) => {
+  const end = [...args, ''].findIndex((argument) => !argument.startsWith('-'));
+  const { flags } = readOptions(args.slice(0, end), 'Urumipnf');
+  const asked = cloneFlags.reduce(
+    (sum, [short, long, flag]) => (flags.has(short) || flags.has(long) ? sum | flag : sum),
+    0,
+  );
+  const { group, user, tty } = process;
+  const status = await reportErrno(
+    process,
+    () => permit(user, 'unshare', asked & CLONE_NEWUSER || !asked ? undefined : 'SYS_ADMIN', [asked]),
+    ({ message }) =>
+      `${isBusybox(process) ? `unshare(0x${asked.toString(16)})` : 'unshare failed'}: ${message}`,
+  );
+  if (status !== 0) return status;
+  if (![0, CLONE_NEWUSER, CLONE_NEWUTS].includes(asked))
+    throw new UsageError(
+      'the kernel would allow this, but on this page, you can only use either --user or --uts',
+    );
+  const appearsAs = flags.has('r') || flags.has('map-root-user') ? 0 : NOBODY;
+  return process
+    .fork(
+      {
+        argv: orShell(args.slice(end)),
+        tty,
+        ...(asked === CLONE_NEWUSER && { user: { ...user, appearsAs, capabilities: [] } }),
+      },
+      asked === CLONE_NEWUTS ? group.with({ uts: { ...group.uts } }) : group,
+    )
+    .run();
+};
+
+const sysctl: Program = (process, args) => {
+  const { flags, operands } = readOptions(args, 'wnaq');
+  const { files } = process.group;
+  const all = (): string[] =>
+    leavesOf(files.find('/proc/sys').node as Directory).map(([path]) => path.slice(1).replaceAll('/', '.'));
+  return forEachOperand(
+    process,
+    flags.has('a') ? all() : operands,
+    async (operand) => {
+      const [name = '', value] = operand.split('=');
+      const { path } = files.find(`/proc/sys/${name.replaceAll('.', '/')}`);
+      if (value !== undefined) files.write(path, process.user, value);
+      await process.print(`${flags.has('n') ? '' : `${name} = `}${files.read(path, process.user)}`);
+    },
+    (operand, { code, message }) => {
+      const [name] = operand.split('=');
+      return code === 'ENOENT'
+        ? `error: '${name}' is an unknown key`
+        : `error setting key '${name}': ${message}`;
+    },
+  );
+};
+
+const dmesg: Program = async (process) => {
+  const status = await reportErrno(
+    process,
+    () => permit(process.user, 'syslog', 'SYSLOG'),
+    ({ message }) => `${isBusybox(process) ? 'klogctl' : 'read kernel buffer failed'}: ${message}`,
+  );
+  if (status === 0) await process.print(joined(process.group.kernelLog));
+  return status;
+};
+
+const lsns: Program = async (process, args) => {
+  const { flags } = readOptions(args, 't:p:', ['type']);
+  const { group } = process;
+  const all = [...group.processes].sort(([a], [b]) => a - b).map(([, each]) => each);
+  const rows = all.flatMap((first) =>
+    Object.entries(first.group.namespaces).flatMap(([type, id]) => {
+      const members = all.filter((other) => other.group.namespaces[type] === id);
+      const isWanted =
+        type === (flags.get('t') ?? flags.get('type') ?? type) &&
+        (!flags.has('p') || members.some((member) => member.seenBy(group).pid === Number(flags.get('p'))));
+      const { pid, uid } = first.seenBy(group);
+      return members[0] === first && isWanted
+        ? [[id, type, members.length, pid, userName(uid), first.argv.join(' ')].map(String)]
+        : [];
+    }),
+  );
+  await process.print(columns([['NS', 'TYPE', 'NPROCS', 'PID', 'USER', 'COMMAND'], ...rows.sort()]));
+  return 0;
+};
+
+export const kernelPrograms: Readonly<Record<string, Program>> = {
+  chroot,
+  dmesg,
+  hostname,
+  lsns,
+  mknod,
+  mount,
+  sysctl,
+  umount,
+  unshare,
+};

@@ -1,0 +1,81 @@
+/** What nginx asks of the kernel before it can serve. Each function returns nginx's message if a call fails. */
+import { permit, superuser, type User } from '../../linux/credentials.ts';
+import { errnoOf } from '../../linux/errno.ts';
+import type { LinuxProcess } from '../../linux/process.ts';
+import { bind } from '../../linux/sockets.ts';
+
+const NGINX_ID = 101;
+const BIND_TRIES = 5;
+
+function attempt(call: string, body: () => void): string | undefined {
+  const error = errnoOf(body);
+  return error && `${call} failed (${error.number}: ${error.message})`;
+}
+
+/** The value of a directive in the main configuration file. */
+export function setting({ group: { files } }: LinuxProcess, name: string): string | undefined {
+  const path = '/etc/nginx/nginx.conf';
+  const text = files.exists(path) ? files.read(path, superuser).replaceAll(/#.*/g, '') : '';
+  return new RegExp(`(?:^|[;{}])\\s*${name}\\s+"?([^\\s;"]+)`).exec(text)?.[1];
+}
+
+export const pidFile = (process: LinuxProcess): string => setting(process, 'pid') ?? '/run/nginx.pid';
+
+/** Only a master that runs as root gives its workers another user. */
+export const workerUser = ({ user }: LinuxProcess): User =>
+  user.uid === 0 ? { ...user, uid: NGINX_ID, gid: NGINX_ID, groups: [NGINX_ID], capabilities: [] } : user;
+
+export const switchUser = ({ user }: LinuxProcess): string | undefined =>
+  user.uid === 0
+    ? (attempt(`setgid(${NGINX_ID})`, () => permit(user, 'setgid', 'SETGID')) ??
+      attempt(`setuid(${NGINX_ID})`, () => permit(user, 'setuid', 'SETUID')))
+    : undefined;
+
+/** Makes the folders for temporary files, and hands them to the workers' user. */
+export function makeFolders(process: LinuxProcess): string | undefined {
+  const {
+    user,
+    group: { files },
+  } = process;
+  for (const name of ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']) {
+    const path =
+      setting(process, `${name}_temp_path`) ?? `/var/cache/nginx/${name.replace('_body', '')}_temp`;
+    const why =
+      attempt(`mkdir() "${path}"`, () => files.makeDirectory(path, user, files.exists(path))) ??
+      attempt(`chown("${path}", ${NGINX_ID})`, () => {
+        if (user.uid === 0 && files.find(path).node.uid !== NGINX_ID) files.chown(path, user, NGINX_ID);
+      });
+    if (why) return why;
+  }
+  return undefined;
+}
+
+/** `nginx -t` only checks that the file can be opened. */
+export function writePidFile(process: LinuxProcess, isTest = false): string | undefined {
+  const {
+    group: { files },
+    user,
+    pid,
+  } = process;
+  const path = pidFile(process);
+  return attempt(`open() "${path}"`, () =>
+    isTest ? files.create(path, user, true) : files.write(path, user, `${pid}\n`),
+  );
+}
+
+/** If another program has one of the ports, nginx reports that and tries again. */
+export async function bindPorts(
+  process: LinuxProcess,
+  ports: readonly number[],
+  report: (text: string) => Promise<unknown>,
+): Promise<string | undefined> {
+  for (let tries = 0; tries < BIND_TRIES; tries++) {
+    const why = ports
+      .map((port) => attempt(`bind() to 0.0.0.0:${port}`, () => bind(process, port)))
+      .find(Boolean);
+    if (!why?.includes('in use')) return why;
+    await report(why);
+    await process.sleep('500ms');
+  }
+  return 'still could not bind()';
+}
