@@ -12,7 +12,7 @@ claims:
   namespaces:
     - { ledger: c33 }
     - { recording: story/runc.json, at: processes, holds: [PID 1 of the new PID namespace] }
-    - { cell: first-breath/four-processes.ts, holds: [setns, 'unshare(CLONE_NEWNS|CLONE_NEWPID)'] }
+    - { cell: first-breath/four-processes.ts, holds: [setns, 'unshare(CLONE_NEWNS|CLONE_NEWCGROUP|CLONE_NEWPID)'] }
   pivot:
     - { ledger: c35 }
     - { ledger: c34 }

@@ -33,6 +33,7 @@ export type { ClusterOptions } from './cluster/options.ts';
 export type { PromptAnswer, PromptRequest } from './cluster/prompt.ts';
 export type { Actor, EventData, EventKind, TraceEvent } from './cluster/trace-events.ts';
 export type { ReceivedEvent, WatchLog } from './cluster/watch-log.ts';
+export type { Layer, Layers } from './containerd/layers.ts';
 export type { Pulls, RegistryRequest } from './containerd/pulls.ts';
 export type {
   ByteRow,

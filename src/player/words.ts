@@ -213,6 +213,7 @@ export function describe(event: TraceEvent): string {
 function faultWords(fault: Fault): string {
   if ('node' in fault) return `${fault.node} has no connection`;
   if ('component' in fault) return `${fault.component} is stopped`;
+  if ('image' in fault) return `the image ${fault.image} is damaged`;
   return `${'registry' in fault ? fault.registry : fault.hook} doesn't answer`;
 }
 

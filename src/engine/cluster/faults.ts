@@ -2,6 +2,8 @@
  * Faults that a program injects: `new Cluster({ faults })` from the beginning, `cluster.setFaults` at a moment. Each
  * takes something away that others count on, and what they make of it is theirs: nothing else here changes anything.
  */
+import { setDamaged } from '../containerd/registries.ts';
+import type { Node } from '../containerd/task.ts';
 import type { Step } from '../sim/step.ts';
 import type { ClusterParts, Switch } from './parts.ts';
 import { switchesOf } from './switches.ts';
@@ -18,6 +20,8 @@ export type Fault =
   | { readonly component: string }
   /** The registry, such as `docker.io`, doesn't respond. New pulls fail after 30 seconds. */
   | { readonly registry: string }
+  /** One layer of the image, such as `nginx`, is damaged in the registry. Nodes that download it reject it. */
+  | { readonly image: string }
   /** The webhook doesn't respond, so the API server waits for the hook's `timeoutSeconds`. */
   | { readonly hook: string };
 
@@ -31,6 +35,7 @@ export interface FaultEvents {
 function outOfOrder(fault: Fault): string[] {
   if ('node' in fault) return [`kubelet/${fault.node}`, `containerd/${fault.node}`];
   if ('component' in fault) return [fault.component];
+  if ('image' in fault) return [];
   return 'registry' in fault ? [`registry ${fault.registry}`] : [`webhook ${fault.hook}`];
 }
 
@@ -51,7 +56,11 @@ export async function changeFaults(change: FaultChange, parts: ClusterParts): Pr
   const { sim, trace, kubelets } = parts;
   const switches = switchesOf(parts);
   const switchOf = (fault: Fault): Switch | undefined =>
-    'component' in fault ? switches.get(fault.component) : undefined;
+    'component' in fault
+      ? switches.get(fault.component)
+      : 'image' in fault
+        ? damage(fault.image, parts)
+        : undefined;
   const named = 'length' in change ? change : [{ component: 'stop' in change ? change.stop : change.start }];
   const nodes = kubelets.map(({ nodeName }) => nodeName);
   for (const fault of named) check(fault, nodes, [...switches.keys()]);
@@ -70,6 +79,13 @@ export async function changeFaults(change: FaultChange, parts: ClusterParts): Pr
   for (const fault of ended) await switchOf(fault)?.start?.();
 }
 
+function damage(image: string, { sim, kubelets }: ClusterParts): Switch {
+  // All nodes use the same registry.
+  const node = sim.shared.get(`containerd/${kubelets[0]?.nodeName}`) as Node | undefined;
+  const set = (isDamaged: boolean) => () => node && setDamaged(node.images.puller.registry, image, isDamaged);
+  return { step: 19, stop: set(true), start: set(false) };
+}
+
 function check(fault: Fault, nodes: readonly string[], components: readonly string[]): void {
   const [key = '', ...others] = Object.keys(fault);
   const name = (fault as Readonly<Record<string, unknown>>)[key];
@@ -80,7 +96,7 @@ function check(fault: Fault, nodes: readonly string[], components: readonly stri
   };
   if (
     others.length > 0 ||
-    !['node', 'component', 'registry', 'hook'].includes(key) ||
+    !['node', 'component', 'registry', 'image', 'hook'].includes(key) ||
     typeof name !== 'string'
   )
     return refuse("it doesn't name one part of the cluster");

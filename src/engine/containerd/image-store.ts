@@ -29,7 +29,7 @@ const UNPACK_BYTES_PER_MICRO = 35;
 const UNPACK_LAYER_MICROS = millis(4);
 
 export class ImageStore {
-  readonly #puller: Puller;
+  readonly puller: Puller;
   /** By id, the digest of the config. */
   readonly images: Map<string, RegistryImage> = new Map();
   /** The number of each snapshot's folder: by digest for a layer, by id for what a container writes. */
@@ -38,7 +38,7 @@ export class ImageStore {
 
   constructor(sim: Simulation, trace: Trace, nodeName: string, registry: Registry) {
     const name = `containerd/${nodeName}`;
-    this.#puller = {
+    this.puller = {
       sim,
       name,
       registry,
@@ -60,7 +60,7 @@ export class ImageStore {
 
   /** An image that is on the node before time begins. */
   preload(name: string): void {
-    const image = this.#puller.registry.image(parseReference(name));
+    const image = this.puller.registry.image(parseReference(name));
     this.images.set(image.config.digest, image);
     for (const { digest } of image.layers) this.addSnapshot(digest);
   }
@@ -72,7 +72,7 @@ export class ImageStore {
   // region: pull
   /** Always resolves the tag, then fetches and unpacks what the node doesn't have. Returns the image. */
   async pull(name: string, auth?: AuthConfig): Promise<RegistryImage> {
-    const { sim, emit } = this.#puller;
+    const { sim, emit } = this.puller;
     const image = await this.#resolve(name, auth);
     const id = image.config.digest;
     if (this.images.has(id)) {
@@ -92,7 +92,7 @@ export class ImageStore {
 
   /** Downloads a document or a layer, and checks its digest. */
   async #fetch(image: RegistryImage, kind: string, wanted: Descriptor): Promise<string> {
-    const { sim, emit, emitAsRegistry, registry } = this.#puller;
+    const { sim, emit, emitAsRegistry, registry } = this.puller;
     const { digest, size, mediaType } = wanted;
     const uri = uriOf(image.reference, kind, digest);
     emit('registry.requested', { method: 'GET', uri });
@@ -105,29 +105,29 @@ export class ImageStore {
   // endregion
 
   async #resolve(name: string, auth: AuthConfig | undefined): Promise<RegistryImage> {
-    const { sim, emit, emitAsRegistry, registry } = this.#puller;
+    const { sim, emit, emitAsRegistry, registry } = this.puller;
     const reference = parseReference(name);
     const uri = uriOf(reference, 'manifests', name.split('@')[1] ?? reference.tag);
     emit('registry.requested', { method: 'HEAD', uri });
     const isPlain =
       /^(nginx:latest|registry.k8s.io.pause:3.10)$/.test(name) &&
       !sim.outages.has(`registry ${reference.registry}`) &&
-      !sim.outages.has(this.#puller.name);
+      !sim.outages.has(this.puller.name);
     await sim.sleep(RESOLVE_MICROS);
     const image = isPlain
       ? registry.image(reference)
-      : await (await this.#registries()).answerHead(this.#puller, name, uri, auth);
+      : await (await this.#registries()).answerHead(this.puller, name, uri, auth);
     const { size, mediaType } = image.index;
     emitAsRegistry('registry.answered', { uri, status: 200, bytes: size, mediaType });
     return image;
   }
 
   #registries(): Promise<typeof import('./registries.ts')> {
-    return this.#puller.sim.load(() => import('./registries.ts'));
+    return this.puller.sim.load(() => import('./registries.ts'));
   }
 
   async #fetchLayers(image: RegistryImage, waiting: Descriptor[]): Promise<void> {
-    const { sim, name } = this.#puller;
+    const { sim, name } = this.puller;
     const errors: unknown[] = [];
     const downloads = waiting.slice(0, CONCURRENT_DOWNLOADS).map((_, lane) =>
       sim.spawn(`${name} download ${lane + 1}`, async () => {
@@ -141,9 +141,9 @@ export class ImageStore {
 
   async #unpack({ digest, size }: Descriptor): Promise<void> {
     const span = micros(UNPACK_LAYER_MICROS + size / UNPACK_BYTES_PER_MICRO);
-    await this.#puller.sim.sleep(span);
+    await this.puller.sim.sleep(span);
     this.addSnapshot(digest);
-    this.#puller.emit('layer.unpacked', { digest, bytes: size, micros: span });
+    this.puller.emit('layer.unpacked', { digest, bytes: size, micros: span });
   }
 }
 

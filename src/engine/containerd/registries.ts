@@ -141,3 +141,9 @@ export function damaged(
     `failed to pull and unpack image "${formatReference(reference)}": failed commit on ref "${kind}-${digest}": unexpected commit digest ${digestOf(content)}, expected ${digest}: failed precondition`,
   );
 }
+
+/** Adds a byte to the registry's copy of an image's last layer, or takes it away again. */
+export function setDamaged(registry: Registry, name: string, isDamaged: boolean): void {
+  const { digest } = registry.image(parseReference(name)).layers.at(-1) as Descriptor;
+  registry.blobs.set(digest, (registry.blobs.get(digest) ?? '').replace(/\0?$/, isDamaged ? '\0' : ''));
+}

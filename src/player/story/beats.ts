@@ -366,7 +366,9 @@ class BeatWriter {
         ? `${data.node} ${began ? 'loses its connection' : 'is connected again'}`
         : 'component' in data
           ? `${data.component} ${began ? 'stops' : 'is back'}`
-          : `${'registry' in data ? data.registry : data.hook} ${began ? 'stops answering' : 'answers again'}`;
+          : 'image' in data
+            ? `The image ${data.image} is ${began ? 'damaged' : 'repaired'}`
+            : `${'registry' in data ? data.registry : data.hook} ${began ? 'stops answering' : 'answers again'}`;
     this.#add(1, 'cluster', words);
   }
 }

@@ -14,6 +14,8 @@ test.each([
   ['--image nginx --command -- ngnix', '"ngnix": executable file not found in $PATH'],
   ['--image busybox -- slep 100', '"slep": executable file not found in $PATH'],
   ['--image alpine --command -- /bin/bash', '"/bin/bash": stat /bin/bash: no such file or directory'],
+  ['--image nginx --command -- /start.sh', '"/start.sh": stat /start.sh: no such file or directory'],
+  ['--image nginx --command -- /etc/passwd', '"/etc/passwd": permission denied'],
   ['--image redis:8-alpine --command -- bash', '"bash": executable file not found in $PATH'],
 ])('%s', async (command, why) => {
   const { cluster, status } = await started(command);
@@ -32,7 +34,6 @@ test.each([
   '--image nginx --command -- nginx -g "daemon off;"',
   '--image debian -- /usr/bin/sleep 100',
   '--image busybox -- httpd -f',
-  '--image nginx --command -- /scripts/start.sh',
   '--image registry.example.com/shop:1 --command -- anything',
 ])('%s runs', async (command) => {
   expect((await started(command)).status.phase).toBe('Running');

@@ -62,6 +62,7 @@ describe('kubectl run nginx --image nginx, on the node', () => {
     const recorded = (method: string): Record<string, unknown> =>
       recording.timeline.find((entry) => entry.method === method)?.request as Record<string, unknown>;
     // Left out by the engine: empty messages (overhead, usernsOptions, runAsUser) and huge pages.
+    // `unified` is for cgroup v2, which the recorded node doesn't have.
     const compact = (value: unknown): unknown =>
       JSON.parse(
         JSON.stringify(steady(value), (key, item) =>
@@ -70,6 +71,7 @@ describe('kubectl run nginx --image nginx, on the node', () => {
             'usernsOptions',
             'runAsUser',
             'hugepageLimits',
+            'unified',
             'envs',
             'oomScoreAdj',
             'io.kubernetes.container.hash',

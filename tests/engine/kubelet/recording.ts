@@ -1,5 +1,7 @@
 /** The recordings of the real 1.36.4 that the node is held to: the copies that the golden runner reads too. */
+
 import { readFileSync } from 'node:fs';
+import { onCgroupV2 } from '../../golden/adapters/cgroup-v2.ts';
 
 export interface RecordedEntry {
   readonly id: string;
@@ -53,7 +55,13 @@ const read = (name: string): unknown =>
   JSON.parse(readFileSync(new URL(`../../golden/recordings/story/${name}.json`, import.meta.url), 'utf8'));
 
 export const story = (name: string): Recording => read(name) as Recording;
-export const runcStory = (): RuncRecording => read('runc') as RuncRecording;
+
+export function runcStory(): RuncRecording {
+  const recorded = Object.entries((read('runc') as RuncRecording).containers);
+  return {
+    containers: Object.fromEntries(recorded.map(([name, container]) => [name, onCgroupV2(container)])),
+  } as RuncRecording;
+}
 
 /** Times, ids, addresses and digests differ from run to run: each becomes one word. */
 export function steady<T>(value: T): T {

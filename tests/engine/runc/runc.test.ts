@@ -20,13 +20,17 @@ beforeAll(() =>
 /** The engine's calls of the first or second container, as the recording writes them. */
 function calls(index: number, program: 'create' | 'start'): RecordedCall[] {
   const ids = [...new Set(node.trace.ofKind('runc.called').map(({ data }) => data.container))];
-  return node.trace
-    .ofKind('runc.syscall')
-    .filter(
-      ({ data }) =>
-        data.container === ids[index] && (data.process === 'runc start') === (program === 'start'),
-    )
-    .map(({ data }) => ({ process: data.process, call: data.call.slice(0, data.call.indexOf('(')) }));
+  return (
+    node.trace
+      .ofKind('runc.syscall')
+      .filter(
+        ({ data }) =>
+          data.container === ids[index] && (data.process === 'runc start') === (program === 'start'),
+      )
+      // cgroup v1 doesn't have these two files.
+      .filter(({ data }) => !/memory\.(oom\.group|swap\.max)/.test(data.call))
+      .map(({ data }) => ({ process: data.process, call: data.call.slice(0, data.call.indexOf('(')) }))
+  );
 }
 
 describe.each([

@@ -3,6 +3,8 @@
  * config.json. The engine folds repeats and leaves out what only serves the Go runtime, so its calls have to come in
  * the recorded order, none of them anywhere else, and none of the steps that the recording names may be missing.
  */
+
+import { callDetails } from '../../../src/engine/runc/call-details.ts';
 import type { OciSpec } from '../../../src/engine/runc/oci-spec.ts';
 import {
   createCalls,
@@ -12,10 +14,14 @@ import {
   startedCalls,
 } from '../../../src/engine/runc/system-calls.ts';
 import type { Adapter, Comparison } from '../adapter.ts';
+import { onCgroupV2 } from './cgroup-v2.ts';
 
 interface Call {
   readonly process: string;
   readonly call: string;
+  readonly args?: string;
+  /** The file behind a descriptor. */
+  readonly on?: string;
 }
 
 interface RecordedContainer {
@@ -38,7 +44,8 @@ export const runc: Adapter = {
   },
   *cases(content) {
     for (const [name, container] of Object.entries((content as RuncRecording).containers)) {
-      yield { topic: 'runc', name: `${name}-create`, compare: () => compareCreate(container) };
+      yield { topic: 'runc', name: `${name}-create`, compare: () => compareCreate(onCgroupV2(container)) };
+      yield { topic: 'runc', name: `${name}-arguments`, compare: () => compareArguments(container) };
       yield { topic: 'runc', name: `${name}-start`, compare: () => compareStart(container) };
     }
   },
@@ -68,7 +75,41 @@ function compareStart({ 'config.json': spec, start }: RecordedContainer): Compar
   };
 }
 
+/** The arguments that depend on config.json, as strace and the engine both write them. */
+const telling: Readonly<Record<string, RegExp>> = {
+  joined: /^setns\(.*(CLONE_NEW(?!NS)\w+)/,
+  unshared: /^unshare\((CLONE_NEW.*)\)/,
+  hostname: /^sethostname\("(.*)"/,
+  dropped: /^prctl\(PR_CAPBSET_DROP, (\w+(?:\|\w+)?)/,
+  groups: /^setgroups\(.*(\[.*\])/,
+  // Stage 2 always becomes root first.
+  gid: /^setgid\(([1-9]\d*)/,
+  uid: /^setuid\(([1-9]\d*)/,
+  capabilities: /^capset\(.*effective=(?:1<<)?(\w+)/,
+  oomScoreAdj: /^write\(.*oom_score_adj.*?, "(-?\d+)/,
+  memory: /^write\(.*memory\.(?:max|limit_in_bytes).*?, "(\d+)/,
+  cpuQuota: /^write\(.*cpu\.(?:max|cfs_quota_us).*?, "(\d+)/,
+};
+
+function compareArguments({ 'config.json': spec, create }: RecordedContainer): Comparison {
+  const valuesIn = (calls: readonly string[]) =>
+    Object.fromEntries(
+      Object.entries(telling).map(([name, pattern]) => [
+        name,
+        [...new Set(calls.flatMap((call) => pattern.exec(call)?.[1] ?? []))],
+      ]),
+    );
+  return {
+    expected: valuesIn(
+      create.calls.map(({ call, args, on }) => `${call}(${call === 'write' ? on : ''}${args})`),
+    ),
+    actual: valuesIn(createCalls(containerOf(spec)).map(({ call }) => call)),
+    confirms: ['runc.syscall'],
+  };
+}
+
 const containerOf = (spec: OciSpec) => ({
+  ...callDetails(spec),
   id: 'c0ffee',
   bundle: '/run/containerd/io.containerd.runtime.v2.task/k8s.io/c0ffee',
   spec,

@@ -1,0 +1,52 @@
+/** Every field of config.json is as in golden/story/runc.json, except for what its `artefacts` say about that machine. */
+import { expect, test } from 'vitest';
+import type { Container, OciSpec, Pod } from '#engine';
+import { runcStory, steady } from '../kubelet/recording.ts';
+import { Pods } from './pods.ts';
+
+const recorded = runcStory().containers as unknown as Record<string, { 'config.json': OciSpec }>;
+const specOf = (name: string): OciSpec => recorded[name]?.['config.json'] as OciSpec;
+const seccompProfile = { type: 'RuntimeDefault' };
+
+/** The kubelet keeps variables in a map, so they have no order. */
+const comparable = (spec: OciSpec): OciSpec =>
+  steady({ ...spec, process: { ...spec.process, env: spec.process.env.toSorted() } });
+
+function onCgroupV2({ linux, ...spec }: OciSpec): OciSpec {
+  const limit = linux.resources.memory?.limit;
+  const unified = { 'memory.oom.group': '1', 'memory.swap.max': '0' };
+  const resources = { ...linux.resources, memory: limit ? { limit } : {}, unified };
+  return { ...spec, linux: { ...linux, resources, namespaces: [...linux.namespaces, { type: 'cgroup' }] } };
+}
+
+test.each<[string, string, Partial<Container>, Partial<Pod['spec']>]>([
+  ['nginx', 'pause', {}, {}],
+  ['seccomp-only', 'pause-of-seccomp-only', {}, { securityContext: { seccompProfile } }],
+  [
+    'hardened',
+    'pause-of-hardened',
+    {
+      command: [...specOf('hardened').process.args],
+      resources: { requests: { cpu: '250m', memory: '64Mi' }, limits: { cpu: '500m', memory: '128Mi' } },
+      securityContext: {
+        readOnlyRootFilesystem: true,
+        allowPrivilegeEscalation: false,
+        capabilities: { drop: ['ALL'] },
+      },
+    },
+    { securityContext: { runAsUser: 101, runAsGroup: 101, seccompProfile } },
+  ],
+])('%s and %s', async (key, pauseKey, container, spec) => {
+  const about = (field: string): string => specOf(key).annotations[`io.kubernetes.cri.${field}`] ?? '';
+  const pod = about('sandbox-name');
+  const { cluster } = await new Pods().run(
+    pod,
+    { name: about('container-name'), image: about('image-name'), ...container },
+    spec,
+  );
+  expect(comparable(await cluster.containerSpec(pod))).toEqual(comparable(onCgroupV2(specOf(key))));
+  const pause = specOf(pauseKey);
+  expect(comparable(await cluster.containerSpec(pod, 'pause'))).toEqual(
+    comparable({ ...pause, process: { ...pause.process, oomScoreAdj: -998 } }),
+  );
+});

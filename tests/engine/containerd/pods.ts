@@ -1,0 +1,48 @@
+/** A cluster with Pods in it, and short ways to run commands in them and on their nodes. */
+import { Cluster, type ClusterOptions, type CommandResult, type Container, type Pod } from '#engine';
+
+const printed = ({ stdout, stderr }: CommandResult): string =>
+  (stdout + stderr).replace(/command terminated.*/, '').trimEnd();
+
+export class Pods {
+  readonly cluster: Cluster;
+
+  constructor(options?: ClusterOptions) {
+    this.cluster = new Cluster(options);
+  }
+
+  /** Without an image, the container is a busybox that sleeps. It's on node-1 unless `spec` says otherwise. */
+  async run(
+    name: string,
+    container: Partial<Container> = {},
+    spec: Partial<Pod['spec']> = {},
+  ): Promise<this> {
+    const containers = [
+      { name, ...(!container.image && { image: 'busybox', command: ['sleep', '1d'] }), ...container },
+    ];
+    await this.cluster.create({
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name },
+      spec: { nodeName: 'node-1', containers, ...spec },
+    });
+    await this.cluster.sleep('6s');
+    return this;
+  }
+
+  async kubectl(line: string): Promise<string> {
+    return printed(await this.cluster.kubectl(line));
+  }
+
+  sh(pod: string, script: string): Promise<string> {
+    return this.kubectl(`exec ${pod} -- sh -c '${script}'`);
+  }
+
+  async ssh(line: string, node = 'node-1'): Promise<string> {
+    return printed(await this.cluster.ssh(node, line));
+  }
+
+  status(pod: string) {
+    return this.cluster.pod(pod)?.status.containerStatuses?.[0];
+  }
+}

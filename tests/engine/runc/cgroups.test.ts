@@ -1,0 +1,71 @@
+/** Limits end up in the files of cgroup v2, and the kernel enforces what's in them. */
+import { expect, test } from 'vitest';
+import { cpuWeight } from '../../../src/engine/runc/cgroup-settings.ts';
+import { Pods } from '../containerd/pods.ts';
+
+const resources = { requests: { cpu: '250m' }, limits: { cpu: '500m', memory: '64Mi' } };
+const POD = '/sys/fs/cgroup/kubepods/burstable/pod*';
+
+test('a container can read its limits, but not change them', async () => {
+  const pods = await new Pods().run('a', { resources });
+  expect(
+    await pods.sh(
+      'a',
+      'cd /sys/fs/cgroup; cat cpu.max cpu.weight memory.max memory.oom.group /proc/1/cgroup',
+    ),
+  ).toBe('50000 100000\n35\n67108864\n1\n0::/');
+  expect(await pods.sh('a', 'echo max > /sys/fs/cgroup/memory.max')).toContain('Read-only file system');
+  expect(await pods.ssh(`cat ${POD}/memory.max ${POD}/cpu.weight`)).toBe('67108864\n10');
+});
+
+test.each([
+  'tail /dev/zero',
+  'head -c 100m /dev/zero | tail',
+  'cat /dev/zero | tail',
+  'dd if=/dev/zero of=/dev/null bs=100M count=1',
+])('%s gets the whole container killed', async (script) => {
+  const pods = await new Pods().run('a', { resources });
+  await pods.sh('a', script);
+  await pods.cluster.sleep('5s');
+  expect(pods.status('a')?.lastState?.terminated).toMatchObject({ reason: 'OOMKilled', exitCode: 137 });
+  expect(await pods.ssh(`cat ${POD}/memory.events ${POD}/memory.peak`)).toMatch(
+    /oom 1\n.*oom_group_kill 1\n67108864$/s,
+  );
+  expect(await pods.ssh('dmesg')).toMatch(/Memory cgroup out of memory: Killed process \d+ \(sleep\)/);
+});
+
+test('memory is free again when its process ends', async () => {
+  const pods = await new Pods().run('a', { resources });
+  const script =
+    'cd /sys/fs/cgroup; cat memory.current; for i in 1 2 3; do head -c 40m /dev/zero | tail; done; cat memory.current memory.peak';
+  const [before = 0, after, peak] = (await pods.sh('a', script)).split('\n').map(Number);
+  expect([after, peak]).toEqual([before, before + 40 * 2 ** 20]);
+});
+
+test('a limit that is written on the node counts', async () => {
+  const pods = await new Pods().run('a', { image: 'nginx', resources }, { restartPolicy: 'Never' });
+  const folder = `cd ${POD}/$(crictl ps -q)`;
+  expect(await pods.ssh(`${folder}; echo lots > memory.max`)).toContain('Invalid argument');
+  await pods.ssh(`${folder}; echo 1M > memory.max`);
+  await pods.cluster.sleep('5s');
+  expect(await pods.kubectl('get pod a')).toContain('OOMKilled');
+  expect(await pods.ssh('ls /sys/fs/cgroup/kubepods/burstable')).toBe('');
+});
+
+test('a tiny limit is too small for runc itself', async () => {
+  const pods = await new Pods().run('a', { image: 'nginx', resources: { limits: { memory: '1Mi' } } });
+  expect(await pods.kubectl('get events')).toContain('container init was OOM-killed (memory limit too low?)');
+});
+
+test.each(['cat /dev/zero | sort', 'sort /dev/zero'])('%s ends with a message', async (script) => {
+  const pods = await new Pods().run('a');
+  expect(await pods.sh('a', script)).toContain("can't hold more than 32 MiB");
+});
+
+test("cpu.weight follows runc's curve", () => {
+  expect([2, 1024, 262_144].map(cpuWeight)).toEqual([1, 100, 10_000]);
+  for (let shares = 3; shares < 262_144; shares += 97) {
+    const bits = Math.log2(shares);
+    expect(cpuWeight(shares)).toBe(Math.ceil(10 ** ((bits * bits + 125 * bits) / 612 - 7 / 34)));
+  }
+});
