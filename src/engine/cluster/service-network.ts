@@ -94,6 +94,10 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
       [...tables.nodes.values()].flatMap(
         ({ status }) => status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? [],
       ),
+    ssh: async (node, line) =>
+      sim.shared.has(`containerd/${node}`)
+        ? (await sim.load(() => import('./node-access.ts'))).ssh(sim, node, line)
+        : undefined,
     async request({ address, port }, request) {
       const found = sandboxAt(sim, address);
       if (!found) throw new ConnectionError('unreachable');

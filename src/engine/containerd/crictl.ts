@@ -34,6 +34,10 @@ async function answer(node: Node, args: readonly string[]): Promise<string> {
     flags,
     operands: [command, prefix = ''],
   } = readOptions(args, 'aq', ['name']);
+  if (node.sim.outages.has(`stopped ${node.name}`))
+    throw new UsageError(
+      'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"',
+    );
   const unknown = [...flags.keys()].find(
     (flag) => !['a', 'all', 'q', 'quiet', 'name', 'digests'].includes(flag),
   );

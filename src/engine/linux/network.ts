@@ -60,6 +60,8 @@ export interface ServiceNetwork {
 export interface ClusterNetwork extends ServiceNetwork {
   /** The nodes' addresses. */
   nodes(): readonly string[];
+  /** Runs a command line on a node. Undefined if there's no such node. */
+  ssh(node: string, line: string): Promise<{ stdout: string; stderr: string; exitCode: number } | undefined>;
   /** Sends a request to what listens in a Pod. Rejects with a ConnectionError. */
   request(
     target: { readonly address: string; readonly port: number },

@@ -21,9 +21,10 @@ import { jq } from './jq.ts';
 import { runKubectl } from './kubectl-process.ts';
 import { minikube } from './minikube.ts';
 import { workstationNetwork } from './network.ts';
+import { ssh } from './ssh.ts';
 
 const programs =
-  'awk base64 basename cat chmod cp curl cut date diff dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printf pwd rev rm sed seq sh sleep sort stat tac tail tar tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
+  'awk base64 basename cat chmod cp curl cut date diff dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printf pwd rev rm sed seq sh sleep sort ssh stat tac tail tar tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
     ' ',
   );
 
@@ -71,6 +72,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
         });
       };
       if (isKubectl) return runs(words);
+      if (name === 'ssh') return ssh(process);
       if (name === 'minikube') return minikube(process, runs);
       if (name === 'diff') return diff(process);
       return name === 'jq' ? jq(process) : execute(process);

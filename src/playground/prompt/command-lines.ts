@@ -78,7 +78,7 @@ const elsewhere = new Set(
 
 /** Programs that can begin a shell line. */
 const programs = new Set(
-  'awk base64 cat curl date echo egrep env exit export for grep head if jq ls minikube more printf pwd seq sleep sort tail test time timeout uniq until watch wc which while xargs'.split(
+  'awk base64 cat curl date echo egrep env exit export for grep head if jq ls minikube more printf pwd seq sleep sort ssh tail test time timeout uniq until watch wc which while xargs'.split(
     ' ',
   ),
 );

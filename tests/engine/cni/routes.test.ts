@@ -104,3 +104,16 @@ test('ssh names the nodes, and stops a command that never ends', async () => {
   );
   expect(await pods.ssh('sleep infinity')).toContain('The command was stopped');
 });
+
+test('ssh works at the prompt', async () => {
+  const pods = await new Pods().run('a');
+  expect(await pods.kubectl('ssh node-1 crictl pods')).toMatch(/Ready +a +default/);
+  expect(await pods.kubectl('ssh node-9 ls')).toContain('Could not resolve hostname node-9');
+});
+
+test("containers keep answering while containerd is stopped, but crictl doesn't", async () => {
+  const pods = await twoPods();
+  await pods.cluster.stop('containerd/node-1');
+  expect(await pods.sh('client', CURL)).toContain('Welcome to nginx!');
+  expect(await pods.ssh('crictl ps')).toContain('containerd.sock');
+});

@@ -135,9 +135,11 @@ async function startKubelets(
 ): Promise<void> {
   const registry = new Registry();
   for (const nodeName of names) {
-    const podCidr = server.lookup<Node>('', 'nodes', '', nodeName)?.spec.podCIDR;
+    const node = server.lookup<Node>('', 'nodes', '', nodeName);
+    const podCidr = node?.spec.podCIDR;
+    const address = node?.status.addresses?.[0]?.address ?? '';
     if (!podCidr) continue;
-    const runtime = new Containerd({ sim, trace, nodeName, podCidr, registry, images: [] });
+    const runtime = new Containerd({ sim, trace, nodeName, podCidr, address, registry, images: [] });
     const client = connect(`kubelet/${nodeName}`, `system:node:${nodeName}`, ['system:nodes']);
     await new Kubelet({ sim, trace, client, nodeName, runtime }).start();
   }
