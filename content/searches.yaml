@@ -41,6 +41,8 @@ create-container:
 runc:
   - executable file not found in $PATH
   - RunContainerError
+  - OOMKilled
+  - exit code 137
 pleg:
   - PLEG is not healthy
   - CrashLoopBackOff

@@ -39,6 +39,15 @@ claims:
   two-ends:
     - { recording: story/nginx.json, at: e0089, holds: [veth90a5c29e, sandbox] }
     - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
+  cut:
+    - { cell: node/cut-the-cable.ts, holds: [veth, 200 OK] }
+    - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
+  routes:
+    - { cell: node/between-nodes.ts, holds: [10.244.1.2 dev veth, 10.244.2.0/24 via] }
+    - { source: plugins/main/ptp/ptp.go, function: setupHostVeth, project: CNI plugins }
+  check:
+    - { cell: node/check-network.ts, holds: [kindnet/10.244.1.2, CHECK passed] }
+    - { source: plugins/main/ptp/ptp.go, function: cmdCheck, project: CNI plugins }
 waived:
   said again:
     - You can run a plugin by

@@ -39,6 +39,11 @@ claims:
     - { ledger: m22 }
   one-shim:
     - { ledger: m24 }
+  read-only:
+    - { cell: node/read-only.ts, holds: [/run/nginx.pid, Read-only file system] }
+  port-80:
+    - { recording: story/runc.json, at: containers.pause.config.json.linux.sysctl, holds: net.ipv4.ip_unprivileged_port_start }
+    - { cell: node/port-80.ts, holds: [ip_unprivileged_port_start = 0, Running] }
 waived:
   said again:
     - By now, your Pod's YAML is

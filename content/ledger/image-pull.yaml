@@ -45,6 +45,13 @@ claims:
     - { recording: story/nginx.json, at: e0154, holds: [registry-mirror, ns=docker.io] }
   asks-at-once:
     - { ledger: m20 }
+  checked:
+    - { source: plugins/content/local/writer.go, function: writer.Commit, project: containerd }
+  own-layer:
+    - { cell: node/layers.ts, holds: /hello }
+    - { source: plugins/snapshots/overlay/overlay.go, function: snapshotter.mounts, project: containerd }
+  damaged:
+    - { cell: node/damaged-layer.ts, holds: unexpected commit digest }
 waived:
   said again:
     - You typed --image nginx

@@ -25,6 +25,9 @@ claims:
   pinned:
     - { ledger: m17 }
     - { source: pkg/kubelet/images/image_gc_manager.go, function: realImageGCManager.imagesInEvictionOrder }
+  kill-pause:
+    - { cell: node/kill-pause.ts, holds: 'after:  10.244.1.2' }
+    - { source: pkg/kubelet/kuberuntime/util/util.go, function: PodSandboxChanged }
 waived:
   said again:
     - The column NSFS shows the file

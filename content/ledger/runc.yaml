@@ -53,6 +53,17 @@ claims:
     - { ledger: c39 }
   cgroup-v2:
     - { recording: story/runc.json, at: artefacts, holds: [cgroup v2, a cgroup namespace is unshared as well] }
+  oom:
+    - { cell: first-breath/out-of-memory.ts, holds: [memory.max, '67108864'] }
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
+  root-can:
+    - { recording: story/runc.json, at: containers.nginx.config.json.process.capabilities, holds: [CAP_CHOWN, CAP_NET_RAW] }
+    - { cell: first-breath/what-root-can-do.ts, holds: 'sethostname: Operation not permitted' }
+  user-namespace:
+    - { source: pkg/kubelet/userns/userns_manager.go, function: UsernsManager.GetOrCreateUserNamespaceMappings }
+  cgroup-v1:
+    - { recording: story/runc.json, at: artefacts, holds: [cgroup v1, 'cpu.max, cpu.weight, memory.max'] }
+    - { source: pkg/kubelet/apis/config/v1beta1/defaults.go, function: SetDefaults_KubeletConfiguration }
 waived:
   guess:
     - If your own program is missing

@@ -34,7 +34,7 @@ async function answer(node: Node, args: readonly string[]): Promise<string> {
     flags,
     operands: [command, prefix = ''],
   } = readOptions(args, 'aq', ['name']);
-  if (node.sim.outages.has(`stopped ${node.name}`))
+  if (node.sim.outages.has(`${node.name} stopped`))
     throw new UsageError(
       'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"',
     );

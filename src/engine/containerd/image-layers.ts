@@ -79,7 +79,8 @@ export function layersOf(image: RegistryImage): Directory[] {
     place(layers[layer] as Directory, path, node);
   const [first = ''] = image.settings.entrypoint ?? image.settings.cmd ?? [];
   for (const name of own)
-    if (!programs.includes(name) && first !== `/${name}`) add(`/usr/sbin/${name}`, executable());
+    if (!programs.includes(name) && first !== `/${name}`)
+      add(`/usr/${name.startsWith('nginx') ? 'sbin' : 'bin'}/${name}`, executable());
   if (open) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
   for (const path of inDatabases[repository]?.split(' ') ?? [])
     add(path, path.includes('/bin/') ? executable() : directory());

@@ -107,8 +107,8 @@ test('ssh names the nodes, and stops a command that never ends', async () => {
 
 test('ssh works at the prompt', async () => {
   const pods = await new Pods().run('a');
-  expect(await pods.kubectl('ssh node-1 crictl pods')).toMatch(/Ready +a +default/);
-  expect(await pods.kubectl('ssh node-9 ls')).toContain('Could not resolve hostname node-9');
+  expect(await pods.kubectl('ssh node-1 crictl pods | cat')).toMatch(/Ready +a +default/);
+  expect(await pods.kubectl('ssh node-9 ls | cat')).toContain('Could not resolve hostname node-9');
 });
 
 test("containers keep answering while containerd is stopped, but crictl doesn't", async () => {

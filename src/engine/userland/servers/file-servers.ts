@@ -5,15 +5,17 @@ import type { LinuxProcess } from '../../linux/process.ts';
 import { bind } from '../../linux/sockets.ts';
 import { formatDate } from '../commands/dates.ts';
 import { readOptions } from '../options.ts';
-import type { Program } from '../program.ts';
+import { type Program, reportErrno } from '../program.ts';
 
-export const httpd: Program = (process, args) => {
+export const httpd: Program = async (process, args) => {
   const { flags } = readOptions(args, 'fvp:h:c:r:u:');
-  return serveFolder(
+  const port = Number((flags.get('p') ?? '80').replace(/^.*:/, ''));
+  const status = await reportErrno(
     process,
-    process.path(flags.get('h') ?? '.'),
-    Number((flags.get('p') ?? '80').replace(/^.*:/, '')),
+    () => bind(process, port),
+    ({ message }) => `bind: ${message}`,
   );
+  return status || serveFolder(process, process.path(flags.get('h') ?? '.'), port);
 };
 
 export const python: Program = async (process, args) => {

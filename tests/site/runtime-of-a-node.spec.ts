@@ -1,0 +1,70 @@
+/** Readers change what a container may do, its memory and its network, and see what the kernel makes of it. */
+import { basename } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+import { desktop, expect, test } from './fixtures.ts';
+
+test.use({ viewport: desktop });
+
+/** Runs a program with one change, and returns its output. */
+async function changed(page: Page, file: string, before: string, after: string): Promise<Locator> {
+  await page.goto(`${pageOf(file)}#${basename(file, '.ts')}`);
+  const card = cell(page, file);
+  await rewrite(card, (source) => source.replace(before, after));
+  await run(card);
+  return outputOf(card);
+}
+
+async function answerTo(page: Page, command: string): Promise<Locator> {
+  const prompt = page.getByRole('textbox', { name: 'kubectl command' });
+  await prompt.fill(command);
+  await prompt.press('Enter');
+  return page.locator('one-pod-prompt .answer').last();
+}
+
+test("a security context gets the kernel's errors, and a user namespace changes who root is", async ({
+  page,
+}) => {
+  const securityContext = {
+    runAsUser: 1000,
+    capabilities: { drop: ['ALL'] },
+    readOnlyRootFilesystem: true,
+    seccompProfile: { type: 'RuntimeDefault' },
+  };
+  const output = await changed(
+    page,
+    'first-breath/what-root-can-do.ts',
+    '= {}',
+    `= ${JSON.stringify(securityContext)}`,
+  );
+  await expect(output).toContainText('touch: /hello: Read-only file system');
+  await expect(output).toContainText('ping: permission denied');
+  await expect(output).toContainText('unshare(0x10000000): Operation not permitted');
+  await expect(await answerTo(page, 'exec box -- id')).toContainText('uid=1000');
+  await expect(
+    await changed(page, 'first-breath/user-namespace.ts', 'hostUsers: true', 'hostUsers: false'),
+  ).toContainText(/65536 .*sleep 1h/);
+});
+
+test('a container that exceeds its memory limit is killed, and the cgroup files say so', async ({ page }) => {
+  const output = await changed(page, 'first-breath/out-of-memory.ts', '40m', '100m');
+  await expect(output).toContainText('OOMKilled, exit code 137');
+  await expect(output).toContainText(/oom_kill [1-9]/);
+  await expect(await answerTo(page, 'exec web -- cat /sys/fs/cgroup/memory.max')).toContainText('67108864');
+});
+
+test('curl only gets a reply while the cable is plugged in', async ({ page }) => {
+  const output = await changed(page, 'node/cut-the-cable.ts', '} up`', '} down`');
+  await expect(output).toContainText('curl: (7) Failed to connect');
+  const [, cable] = /(veth\w+)@if2 +DOWN/.exec(await output.innerText()) ?? [];
+  await expect(await answerTo(page, `ssh node-1 'ip link set ${cable} up; ip route'`)).toContainText(
+    `10.244.1.2 dev ${cable}`,
+  );
+  await expect(await answerTo(page, 'exec client -- curl -s 10.244.1.2')).toContainText('Welcome to nginx!');
+});
+
+test("a deleted file is still in the image's layer", async ({ page }) => {
+  const output = await changed(page, 'node/layers.ts', 'touch /hello', 'rm /docker-entrypoint.sh');
+  await expect(output).toContainText('/docker-entrypoint.sh (deleted)');
+  await expect(output.getByRole('row', { name: 'image 3' })).toContainText('/docker-entrypoint.sh');
+});
