@@ -40,10 +40,10 @@ claims:
     - { recording: story/nginx.json, at: e0089, holds: [veth90a5c29e, sandbox] }
     - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
   cut:
-    - { cell: node/cut-the-cable.ts, holds: [veth, 200 OK] }
+    - { cell: node/cut-the-cable.ts, holds: [10.244.1.1/32, 200 OK] }
     - { source: plugins/main/ptp/ptp.go, function: setupContainerVeth, project: CNI plugins }
   routes:
-    - { cell: node/between-nodes.ts, holds: [10.244.1.2 dev veth, 10.244.2.0/24 via] }
+    - { cell: node/between-nodes.ts, holds: [10.244.1.2 dev, 10.244.2.0/24 via] }
     - { source: plugins/main/ptp/ptp.go, function: setupHostVeth, project: CNI plugins }
   check:
     - { cell: node/check-network.ts, holds: [kindnet/10.244.1.2, CHECK passed] }
@@ -56,4 +56,5 @@ waived:
     - When nginx starts
     - That's why you have to install
   direction:
+    - Try ssh node-1
     - So your Pod gets its address

@@ -56,7 +56,7 @@ test('a container that exceeds its memory limit is killed, and the cgroup files 
 test('curl only gets a reply while the cable is plugged in', async ({ page }) => {
   const output = await changed(page, 'node/cut-the-cable.ts', '} up`', '} down`');
   await expect(output).toContainText('curl: (7) Failed to connect');
-  const [, cable] = /(veth\w+)@if2 +DOWN/.exec(await output.innerText()) ?? [];
+  const [, cable] = /(veth\w+)@if2 +DOWN/.exec((await output.textContent()) ?? '') ?? [];
   await expect(await answerTo(page, `ssh node-1 'ip link set ${cable} up; ip route'`)).toContainText(
     `10.244.1.2 dev ${cable}`,
   );

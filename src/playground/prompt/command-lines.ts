@@ -71,7 +71,7 @@ function isOpen(line: string): boolean {
 
 /** Programs that readers type out of habit, and that this page doesn't have. */
 const elsewhere = new Set(
-  'alias apt apt-get brew cd chmod cp crictl ctr docker etcdctl git helm k9s kind kubeadm kubelet man mkdir mv nano nerdctl node npm ping podman ps python rm source ssh sudo touch vi vim wget yq'.split(
+  'alias apt apt-get brew cd chmod cp crictl ctr docker etcdctl git helm k9s kind kubeadm kubelet man mkdir mv nano nerdctl node npm ping podman ps python rm source sudo touch vi vim wget yq'.split(
     ' ',
   ),
 );
