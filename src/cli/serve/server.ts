@@ -57,6 +57,7 @@ export async function startServer(options: ServeOptions, surroundings: Surroundi
   const backend: Backend = {
     clients,
     identify,
+    stallMs: limits.requestMs ?? defaultLimits.requestMs,
     ...(journal && { saved: () => journal.saved() }),
   };
   // A certificate that's missing or not valid doesn't end the handshake: the client may have a token.
