@@ -20,6 +20,8 @@ validating-admission:
 etcd-and-raft:
   - "etcdserver: request timed out"
   - kubectl hangs
+  - etcd leader election
+  - split brain
 filter:
   - pod stays Pending
   - 0/4 nodes are available

@@ -9,7 +9,20 @@ claims:
     - { ledger: c12 }
   gives-up:
     - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
+    - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go, function: createHandler }
+    - { source: client/v3/retry_interceptor.go, function: Client.unaryClientInterceptor, project: etcd }
+  two-of-three:
+    - { cell: gate/three-members.ts, holds: pod/nginx created }
+  stored-anyway:
+    - { cell: gate/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
+    - { source: server/etcdserver/v3_server.go, function: EtcdServer.processInternalRaftRequestOnce, project: etcd }
+  new-leader:
+    - { cell: gate/new-leader.ts, holds: [pod/nginx created, pre-candidate] }
+    - { source: raft/raft.go, function: stepLeader, project: etcd }
+  slow-disk:
+    - { cell: gate/slow-disk.ts, holds: took 97 ms }
   raft:
+    - { source: raft/raft.go, function: raft.maybeCommit and raft.tickElection, project: etcd }
     - { source: server/etcdserver/v3_server.go, function: EtcdServer.processInternalRaftRequestOnce, project: etcd }
     - { ledger: c12 }
   one-winner:
@@ -42,5 +55,3 @@ waived:
     - Maybe only the network
     - Then you'd have two
     - If you sent a resourceVersion, it
-    - The cluster on this page
-    - It stored your Pod as revision

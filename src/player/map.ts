@@ -110,7 +110,7 @@ function etcd(box: Box, moment: Moment, places: Places): string {
     text(x + 12, y + 37, written ? storedWords(written.key) : '', 'note'),
     ...(members.length < 2 ? [] : members).map((member, index) => {
       const cell = { x: x + 8 + index * (each + 4), y: y + 44, width: each, height: 16 };
-      return `<g class="member${member.role === 'leader' ? ' leader' : ''}">${rectangle(cell, 3)}${text(cell.x + each / 2, cell.y + 12, shorten(member.name, Math.floor(each / 5.6)), 'tiny middle')}</g>`;
+      return `<g class="member ${escapeHtml(member.role ?? '')}">${rectangle(cell, 3)}${text(cell.x + each / 2, cell.y + 12, each > 34 ? member.name : member.name.replace('etcd-', ''), 'tiny middle')}</g>`;
     }),
   ].join('');
 }

@@ -1,6 +1,6 @@
 /**
  * What `<one-pod-player>` does once a reader touches it: it holds the run and the position, draws at most once a frame,
- * plays, and answers buttons and keys. The other two views are in views.ts.
+ * plays, and answers buttons and keys. The other views are in views.ts.
  */
 import type { TraceEvent } from '#engine';
 import { idle } from '../playground/first-interaction.ts';
@@ -11,7 +11,7 @@ import { type MomentMessage, type ShownRun, tellMoment, tellWhose } from './mome
 import { redraw } from './redraw.ts';
 import { type EventFilter, PlayerRun, type RunOrigin } from './run.ts';
 import { drawLabels, drawTicks } from './scrubber.ts';
-import { momentAt, wordsAt } from './story/story.ts';
+import { momentAt, type StoryMoment, wordsAt } from './story/story.ts';
 import { timeWords } from './time-words.ts';
 import { drawTimeline } from './timeline.ts';
 import type { TraceMessage } from './trace-message.ts';
@@ -166,6 +166,7 @@ export class Player implements ViewedPlayer {
 
   /** Shows where the reader's change makes a difference, in both runs. */
   showDifference(places: Readonly<Partial<Record<ShownRun, number>>>): void {
+    if (this.#view === 'etcd') return;
     this.#places = places;
     const place = places[this.#shown];
     if (place !== undefined && !this.#moved) this.#move(place, false);
@@ -174,16 +175,19 @@ export class Player implements ViewedPlayer {
   /** "With your change" and "Without it". */
   switchTo(shown: Exclude<ShownRun, 'book'>): void {
     if (!this.#pair || shown === this.#shown) return;
-    const { words } = this.#run.story[this.#momentIndex()] ?? {};
+    const { words } = this.#story[this.#momentIndex()] ?? {};
     const step = this.#run.events[this.#position - 1]?.step;
     this.#pause();
     this.#shown = shown;
     this.#setRun(this.#pair[shown]);
-    const { story } = this.#run;
+    if (this.#view === 'etcd' && !this.#run.hasRaft) void this.openView(undefined);
+    const story = this.#story;
     const same =
       story.find((moment) => moment.words === words) ?? story.find((moment) => moment.step === step);
     this.#move(
-      (this.#moved ? undefined : this.#places[shown]) ?? same?.position ?? this.#run.length,
+      (this.#moved ? undefined : (this.#openView?.opening?.() ?? this.#places[shown])) ??
+        same?.position ??
+        this.#run.length,
       this.#moved,
     );
     tellWhose({ run: shown });
@@ -222,12 +226,18 @@ export class Player implements ViewedPlayer {
     this.missed = events.length === 0;
     if (this.missed) return;
     this.load(events, title, events.length, origin, kept);
+    if (this.#run.hasRaft) return void this.#showEtcd().catch(console.warn);
     // The moment that the page is about says more than the end.
     const { step } = this.element.dataset;
     const about = this.#run.story.findLast((moment) => String(moment.step) === step);
     const several = this.#run.moment(this.#run.length).pods.length > 1;
     if (about && !several) this.#move(about.position, false);
     if (this.#view !== undefined) void this.openView(undefined);
+  }
+
+  async #showEtcd(): Promise<void> {
+    if (this.#view !== 'etcd') await this.openView('etcd');
+    this.#move(this.#openView?.opening?.() ?? this.#position, false);
   }
 
   /** Shows the moment after so many events, because the reader wants to see it. */
@@ -299,12 +309,20 @@ export class Player implements ViewedPlayer {
     }
   }
 
+  get #openView(): PlayerView | undefined {
+    return this.#views.get(this.#view ?? '');
+  }
+
+  get #story(): readonly StoryMoment[] {
+    return this.#openView?.story?.() ?? this.#run.story;
+  }
+
   #momentIndex(): number {
-    return momentAt(this.#run.story, this.#position);
+    return momentAt(this.#story, this.#position);
   }
 
   #goToMoment(index: number): void {
-    const { story } = this.#run;
+    const story = this.#story;
     const moment = story[Math.max(0, Math.min(index, story.length - 1))];
     if (moment) this.go(moment.position);
   }
@@ -366,7 +384,7 @@ export class Player implements ViewedPlayer {
     if (this.#position >= this.#run.length) this.go(0);
     const details = this.#view === 'details';
     const next = (): void => {
-      const { story } = this.#run;
+      const story = this.#story;
       const position = details
         ? this.#run.neighbor(this.#position, 1, 'event', this.#filter)
         : (story.find((moment) => moment.position > this.#position)?.position ?? this.#position);
@@ -410,7 +428,8 @@ export class Player implements ViewedPlayer {
     const details = this.#view === 'details';
     const isStop = run.story[index]?.position === this.#position;
     const words = printed(
-      (!details || isStop ? wordsAt(run.story, this.#position, moment.event) : undefined) ??
+      this.#openView?.story?.()[index]?.words ??
+        (!details || isStop ? wordsAt(run.story, this.#position, moment.event) : undefined) ??
         (moment.event ? describe(moment.event) : 'Nothing has happened yet'),
     );
     const time = timeWords(moment.event?.at ?? 0);
@@ -434,7 +453,9 @@ export class Player implements ViewedPlayer {
       button.setAttribute('aria-pressed', String(button.dataset['whose'] === this.#shown));
     const change = this.element.querySelector<HTMLElement>('[data-view="change"]');
     if (change) change.hidden = !this.#compared?.diff.first;
-    if (this.#view !== undefined) this.#views.get(this.#view)?.show();
+    const etcd = this.element.querySelector<HTMLElement>('[data-view="etcd"]');
+    if (etcd) etcd.hidden = !run.hasRaft;
+    this.#openView?.show();
     const isNow = !this.#moved;
     const message: MomentMessage = {
       from: 'map',
@@ -448,7 +469,8 @@ export class Player implements ViewedPlayer {
   }
 
   #drawScrubber(index: number, words: string): void {
-    const { story, events } = this.#run;
+    const { events } = this.#run;
+    const story = this.#story;
     const details = this.#view === 'details';
     const scrubber = this.#scrubber;
     scrubber.max = String(details ? events.length : Math.max(0, story.length - 1));

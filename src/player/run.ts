@@ -33,6 +33,8 @@ export class PlayerRun {
   readonly origin: RunOrigin;
   /** Events that have happened and were not sent yet. */
   kept = 0;
+  /** Whether etcd's members run Raft. */
+  hasRaft = false;
   readonly #map: FoldedTrace<MapState> = new FoldedTrace(mapFold, { events: this.events, untraced: [] });
   readonly #nodes = new Set<string>();
   readonly #actors = new Set<string>();
@@ -51,6 +53,7 @@ export class PlayerRun {
     for (const event of events) {
       this.events.push(event);
       this.#actors.add(event.actor);
+      this.hasRaft ||= event.kind === 'raft.state';
       const node = nodeOf(event.actor);
       if (node !== undefined) this.#nodes.add(node);
       if (event.kind === 'nodes.filtered') {

@@ -2,12 +2,17 @@
 import type { Comparison } from './comparison.ts';
 import type { ShownRun } from './moment-message.ts';
 import type { EventFilter, PlayerRun } from './run.ts';
+import type { StoryMoment } from './story/story.ts';
 
 export interface PlayerView {
   /** Shows what's so at the player's position. It's called at most once a frame, while the view is open. */
   show(): void;
   /** Opens a tab of the view. */
   open?(tab: string): void;
+  /** The view's own moments for the scrubber. Each one's sentence holds until the next. */
+  story?(): readonly StoryMoment[];
+  /** The position at which to show a new run. */
+  opening?(): number;
 }
 
 /** What a view needs from the player. */

@@ -5,10 +5,13 @@ export interface ViewEntry {
   readonly id: string;
   /** On its button. */
   readonly title: string;
+  /** Its button only appears for some runs. */
+  readonly optional?: boolean;
   load(): Promise<ViewModule>;
 }
 
 export const views: readonly ViewEntry[] = [
-  { id: 'change', title: 'Your change', load: () => import('./change-view.ts') },
+  { id: 'etcd', title: 'etcd', optional: true, load: () => import('./etcd/etcd-view.ts') },
+  { id: 'change', title: 'Your change', optional: true, load: () => import('./change-view.ts') },
   { id: 'details', title: 'Details', load: () => import('./details-view.ts') },
 ];

@@ -41,8 +41,9 @@ export class CellRun {
    * Runs the cell's program and resolves when it has ended and its output is shown.
    * @param from the event of the unedited run after which the edited cell takes over; 0 is the beginning
    * @param timeoutMs how long the program may take, if not as long as every program
+   * @param clicked what to run instead, after a click on the map, and the text that it was made from
    */
-  async start(from = 0, timeoutMs?: number): Promise<void> {
+  async start(from = 0, timeoutMs?: number, clicked?: Pick<CellElement, 'program' | 'code'>): Promise<void> {
     const cell = this.#cell;
     const outputs: Output[] = [];
     let swapped = '';
@@ -55,7 +56,7 @@ export class CellRun {
       const rest = await from.ask({ from: sent.length, to: Number.MAX_SAFE_INTEGER });
       return [...sent, ...(rest?.events ?? [])];
     };
-    const { code } = cell;
+    const { code } = clicked ?? cell;
     const edited = code !== cell.original;
     cell.dataset['state'] = 'running';
     this.#stopped = false;
@@ -66,7 +67,7 @@ export class CellRun {
     const { seed } = cell.dataset;
     const seeded = (program: Program): Program =>
       seed === undefined ? program : withSeed(program, Number(seed));
-    const program = seeded(cell.program);
+    const program = clicked?.program ?? seeded(cell.program);
     const inNode = needsNode(program.files);
     const inSandbox = !inNode && (from > 0 || currentRun().runtime === 'sandbox');
     const options = inSandbox ? {} : await this.#nodeOptions(program);
@@ -87,8 +88,9 @@ export class CellRun {
       },
       {
         original: seeded(cell.programWith(cell.original)),
-        edited: () => (cell.code === cell.original ? undefined : seeded(cell.program)),
+        edited: () => (clicked || cell.code === cell.original ? undefined : seeded(cell.program)),
         runFrom: inNode ? undefined : (position) => void this.start(position),
+        runClicked: (program) => this.start(0, timeoutMs, { program, code }),
       },
       { from, timeoutMs, ...options },
     );
@@ -119,7 +121,7 @@ export class CellRun {
       cell.say(edited ? `Ran with your change${since}` : 'Ran', 'done');
     }
     if (exitCode !== exitCodes.killed && errors.length === 0) await this.#check(() => allEvents(run));
-    const detail: RanMessage = { exitCode, outputs, code, isOriginal: !edited };
+    const detail: RanMessage = { exitCode, outputs, code, isOriginal: !edited, clicked: !!clicked };
     cell.dispatchEvent(new CustomEvent('one-pod:ran', { bubbles: true, detail }));
   }
 

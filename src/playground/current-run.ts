@@ -217,6 +217,11 @@ export class CurrentRun {
     return this.#current.program;
   }
 
+  /** How many clusters the program has created. The page shows the last. */
+  get clusters(): number {
+    return this.#current.clusters;
+  }
+
   /** Since the run was last forked. */
   get typed(): readonly TypedCommand[] {
     return this.#current.typed;

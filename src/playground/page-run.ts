@@ -15,6 +15,8 @@ export interface RunningCell {
   edited(): Program | undefined;
   /** Runs the unedited cell up to an event, and the edited one from there. Only if the sandbox can run them. */
   readonly runFrom?: ((position: number) => void) | undefined;
+  /** Runs the cell's last program again, with the reader's clicks on the map added to it. */
+  runClicked?(program: Program): Promise<void>;
 }
 
 /** Everything that belongs to a run, so that kubectl can come back to it. */

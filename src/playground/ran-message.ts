@@ -9,6 +9,8 @@ export interface RanMessage {
   readonly code: string;
   /** That text is the book's. */
   readonly isOriginal: boolean;
+  /** It ran again because of a click on the map. */
+  readonly clicked?: boolean;
 }
 
 declare global {

@@ -57,11 +57,12 @@ export class ResultPanel {
       yours: {
         outputs: ran.outputs,
         // The answer takes this line's place, so nothing below it moves.
-        ...(!ran.isOriginal && { answer: ['Comparing with the run without your change…'] }),
+        ...(!ran.isOriginal && !ran.clicked && { answer: ['Comparing with the run without your change…'] }),
       },
     };
     this.#draw('yours');
     this.#settle();
+    if (ran.clicked) return;
     scrollToResult(cell, this.#element, wide.matches);
     // The reader may change the program next, and may be offline by then.
     void idle().then(() => Promise.allSettled([changeSummary(), keptResults()]));
@@ -137,7 +138,7 @@ export class ResultPanel {
     const name = shown.cell.file.slice(shown.cell.file.lastIndexOf('/') + 1);
     const words = answer.map(partHtml).join('');
     const head = [
-      `<p class="head"><b>${side === 'yours' ? 'Your run' : 'Without your change'}</b> <code>${escapeHtml(name)}</code> <span class="stale" role="status"></span></p>`,
+      `<p class="head"><b>${side === 'yours' ? `Your run${shown.clicked ? ', with your clicks' : ''}` : 'Without your change'}</b> <code>${escapeHtml(name)}</code> <span class="stale" role="status"></span></p>`,
       words && `<p class="answer" role="status">${words}</p>`,
     ].join('');
     const same = this.#drawn?.outputs === outputs && this.#drawn.note === note;

@@ -66,9 +66,11 @@ export function watchSheets(): void {
   });
   // A view with a lot to read gets the room, and a new run brings the story and the result back.
   document.addEventListener('one-pod:view', ({ detail }) => {
-    if ((column()?.dataset['large'] === 'map') !== (detail.view !== undefined)) enlarge('map');
+    if ((column()?.dataset['large'] === 'map') !== (detail.view !== undefined && detail.view !== 'etcd'))
+      enlarge('map');
   });
-  document.addEventListener('one-pod:ran', () => {
+  document.addEventListener('one-pod:ran', ({ detail }) => {
+    if (detail.clicked) return;
     closeSheet(true);
     enlarge(undefined);
   });

@@ -24,7 +24,12 @@ export interface EtcdEvents {
   'lease.granted': { readonly lease: number; readonly ttlSeconds: number };
   'lease.expired': { readonly lease: number; readonly keys: readonly string[] };
   // The rest only happen when Raft runs.
-  'etcd.requested': { readonly call: number; readonly type: Request['type']; readonly path?: string };
+  'etcd.requested': {
+    readonly call: number;
+    readonly type: Request['type'];
+    readonly path?: string;
+    readonly serializable?: boolean;
+  };
   /** Without `member`, the request waits for a member that has a leader. */
   'etcd.routed': { readonly call: number; readonly member?: string };
   'etcd.answered': { readonly call: number; readonly error?: string };

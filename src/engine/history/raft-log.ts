@@ -3,9 +3,9 @@ import type { TraceEvent } from '../trace/events.ts';
 
 /** One entry: the writes of one revision, or what was decided about leases and history. */
 export interface LogEntry {
-  /** Counts a member's entries from 1, in the order in which they were applied. */
+  /** Its place in the log. Without Raft, the entries of the run count from 1. */
   readonly index: number;
-  /** Virtual time at which it was applied, in microseconds. */
+  /** Virtual time at which it was first applied, in microseconds. */
   readonly at: number;
   /** Of the store after a write. */
   readonly revision?: number;
@@ -23,19 +23,22 @@ export interface MemberLog {
 
 /** The members that have applied something within the first `position` events, by name. */
 export function raftLogs(events: readonly TraceEvent[], position: number): MemberLog[] {
-  const logs = new Map<string, LogEntry[]>();
+  const entries: LogEntry[] = [];
+  /** With Raft, only the first member to apply an entry has an event for it. The others report how far they are. */
+  const applied = new Map<string, number | undefined>();
   for (const event of events.slice(0, position)) {
+    if (event.kind === 'raft.state') applied.set(event.actor, event.data.applied);
     const operation = operationOf(event);
     if (!operation) continue;
-    let entries = logs.get(event.actor);
-    if (!entries) logs.set(event.actor, (entries = []));
+    const index = applied.get(event.actor);
+    applied.set(event.actor, index);
     const last = entries.at(-1);
     const { revision, words } = operation;
     if (last && revision !== undefined && last.revision === revision) {
       entries[entries.length - 1] = { ...last, operations: [...last.operations, words] };
     } else {
       entries.push({
-        index: entries.length + 1,
+        index: index ?? entries.length + 1,
         at: event.at,
         ...(revision !== undefined && { revision }),
         operations: [words],
@@ -43,7 +46,12 @@ export function raftLogs(events: readonly TraceEvent[], position: number): Membe
       });
     }
   }
-  return [...logs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([member, entries]) => ({ member, entries }));
+  return [...applied]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([member, last = Infinity]) => ({
+      member,
+      entries: entries.slice(0, entries.findLastIndex(({ index }) => index <= last) + 1),
+    }));
 }
 
 function operationOf(event: TraceEvent): { revision?: number; words: string } | undefined {

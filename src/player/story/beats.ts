@@ -4,6 +4,7 @@
  */
 import type { TraceEvent } from '#engine';
 import type { NodeRefusal } from '../../engine/scheduler/trace-events.ts';
+import { etcdFaultWords } from '../raft-words.ts';
 import { failureWords, refusalsInWords } from '../refusal-words.ts';
 import { answerWords } from './answer-words.ts';
 import { countOf } from './count-words.ts';
@@ -312,6 +313,8 @@ class BeatWriter {
       case 'fault.began':
       case 'fault.ended':
         return this.#readFault(event);
+      case 'etcd.fault':
+        return this.#add(1, 'cluster', etcdFaultWords(event.data));
       case 'program.noted':
         return this.#add(1, 'program', event.data.message);
     }

@@ -111,7 +111,8 @@ export class Members implements Replicas {
     const sim = this.#sim;
     const emit = this.#trace.emitter(actor);
     const call = this.#client.nextId;
-    emit('etcd.requested', 10, { call, type: request.type, ...pathOf(request) });
+    const serializable = request.type === 'range' && request.serializable && { serializable: true };
+    emit('etcd.requested', 10, { call, type: request.type, ...pathOf(request), ...serializable });
     const origin = { cause: this.tracer.aside.cause, step: sim.step, request };
     if (request.type !== 'range') this.#writes.set(call, origin);
     let route: string | undefined = '';

@@ -69,8 +69,8 @@ export const brokenVersions: readonly BrokenVersion[] = [
   },
   {
     mistake: "commits a follower's entries that haven't been compared",
-    file: 'raft/raft.ts',
-    edit: ['Math.min(commit, index)', 'Math.min(commit, log.lastIndex)'],
+    file: 'raft/leadership.ts',
+    edit: ['Math.min(progress.match, this.#log.committed)', 'this.#log.committed'],
     violates: 'state machine safety',
     seed: 1,
   },

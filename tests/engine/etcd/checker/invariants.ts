@@ -1,6 +1,7 @@
 /** The guarantees in figure 3 of the Raft paper. They're checked after every change of every member. */
 import type { Member, Observer } from '../../../../src/engine/etcd/members/etcd-cluster.ts';
 import type { Command } from '../../../../src/engine/etcd/members/state-machine.ts';
+import type { RaftLog } from '../../../../src/engine/raft/log.ts';
 import type { Entry } from '../../../../src/engine/raft/messages.ts';
 
 export type Property =
@@ -40,6 +41,7 @@ export class Invariants implements Observer {
   /** By index: the entry's term, and the term in which it was committed. */
   readonly #committed = new Map<number, { readonly term: number; readonly inTerm: number }>();
   readonly #checked = new Map<string, string>();
+  readonly #logs = new Map<string, RaftLog<Command>>();
 
   get elections(): number {
     return this.#leaders.size;
@@ -59,6 +61,8 @@ export class Invariants implements Observer {
       const content = `${contentOf(entry)} after term ${log.term(entry.index - 1)}`;
       this.#entries.expect(`${entry.term}/${entry.index}`, content, 'log matching', 'entry');
     }
+    this.#logs.set(name, log);
+    if (role === 'leader' && !this.#committed.has(log.committed)) this.#expectNoRival(log);
     for (let index = log.committed; index >= log.firstIndex && !this.#committed.has(index); index--)
       this.#committed.set(index, { term: log.term(index) as number, inTerm: term });
     for (const [index, committed] of role === 'leader' ? this.#committed : [])
@@ -70,6 +74,17 @@ export class Invariants implements Observer {
     const { store } = state;
     const keys = `revision ${store.revision} with ${store.keys.map((key) => store.get(key)?.value)}`;
     this.#stores.expect(applied, keys, 'state machine safety', 'the store after entry');
+  }
+
+  /** A member whose log ends in a later term could win an election, so it must have the entry that's being committed. */
+  #expectNoRival(leader: RaftLog<Command>): void {
+    const entry = { index: leader.committed, term: leader.term(leader.committed) as number };
+    for (const [name, log] of this.#logs)
+      if (log.last.term > entry.term && entry.index >= log.firstIndex && !log.has(entry))
+        throw new Violation(
+          'leader completeness',
+          `${name} could be elected without the committed entry ${entry.index}`,
+        );
   }
 
   applied(_: Member, entry: Entry<Command>): void {

@@ -108,9 +108,9 @@ export class Trial {
           (server?.node.applied === leader.raft.log.lastIndex && server.node.raft.lead === leader.raft.id),
       );
     };
-    clock.runUntil(clock.now + RECOVERY_MAX, hasRecovered);
-    if (!hasRecovered())
-      throw new Violation('recovery', 'the members still differ a minute after all repairs');
+    let recovered = false;
+    clock.runUntil(clock.now + RECOVERY_MAX, () => (recovered ||= hasRecovered()));
+    if (!recovered) throw new Violation('recovery', 'the members still differ a minute after all repairs');
   }
 
   #access(type: Operation['type'], key: string, value: unknown, member: string | undefined): void {

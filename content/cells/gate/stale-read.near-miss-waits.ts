@@ -1,0 +1,15 @@
+import { Cluster, display } from '#engine';
+
+const cluster = new Cluster({ etcd: { members: 3 } });
+const { etcd } = cluster;
+await etcd.put('color', 'blue');
+await cluster.sleep('1s');
+await etcd.partition(['etcd-1', 'etcd-2'], ['etcd-3']);
+await etcd.put('color', 'green');
+
+await cluster.sleep('5s');
+const color = await etcd.get('color', {
+  member: 'etcd-3',
+  serializable: true,
+});
+display(`The color is ${color}.`);

@@ -1,0 +1,12 @@
+import { Cluster, display } from '#engine';
+
+const cluster = new Cluster({ etcd: { members: 3 } });
+await cluster.stop('etcd-2');
+await cluster.stop('etcd-3');
+const run = await cluster.kubectl('run nginx --image nginx');
+display(run.stdout + run.stderr);
+
+await cluster.start('etcd-2');
+await cluster.sleep('5s');
+const get = await cluster.kubectl('get pods');
+display(get.stdout + get.stderr);

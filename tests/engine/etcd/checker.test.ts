@@ -1,0 +1,102 @@
+import { transform } from 'sucrase';
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { decodeLink } from '../../../src/playground/permalink/link.ts';
+import { brokenVersions, build } from './checker/broken-versions.ts';
+import { type Failure, failures, report, seeds, shrunk } from './checker/checker.ts';
+import * as implementation from './checker/implementation.ts';
+import { nonLinearizableKey, type Operation } from './checker/linearizability.ts';
+import { Nemesis } from './checker/nemesis.ts';
+import { programOf, shrink } from './checker/schedule.ts';
+import { throughApiServer } from './checker/through-api-server.ts';
+
+const { SOAK, SEED } = process.env;
+const options = SOAK ? { timeout: 3 * 3_600_000 } : {};
+const sample = (count: number): number[] => (SEED ? [Number(SEED)] : seeds(1, SOAK ? 10_000 : count));
+
+function scheduleFor(seed: number): Nemesis {
+  const nemesis = new Nemesis(implementation, seed);
+  nemesis.run();
+  return nemesis;
+}
+
+test("random schedules of faults break none of Raft's guarantees", options, async () => {
+  const [failure] = failures(implementation, sample(100));
+  if (failure) expect.fail(await report(await shrunk(implementation, failure)));
+});
+
+test(
+  "with the same faults, the API server's answers are linearizable, and its watches have no gaps",
+  options,
+  async () => {
+    let [requests, answered] = [0, 0];
+    for (const seed of sample(10)) {
+      const { schedule } = scheduleFor(seed);
+      const { history, violation } = await throughApiServer(schedule);
+      if (violation) {
+        const short = await shrink(
+          schedule,
+          async (fewer) => (await throughApiServer(fewer)).violation?.property === violation.property,
+        );
+        expect.fail(await report({ violation, schedule: short }));
+      }
+      requests += history.length;
+      answered += history.filter(({ end }) => end < Infinity).length;
+    }
+    // A cluster that never answers would be linearizable, too.
+    expect(answered).toBeGreaterThan(SEED ? 0 : requests / 2);
+  },
+);
+
+describe('the checker catches a version that', () => {
+  test.for(brokenVersions.map((version) => [version.mistake, version] as const))(
+    '%s',
+    options,
+    async ([, version]) => {
+      let found: Failure | undefined;
+      for (found of failures(await build(version), seeds(SOAK ? 1 : version.seed, 10_000)))
+        if (found.violation.property === version.violates) break;
+      expect(found?.violation.property).toBe(version.violates);
+    },
+  );
+});
+
+test('a failure shrinks to a few steps, and its report has the seed and a link to the program', async () => {
+  const version = brokenVersions.find(({ mistake }) => mistake.includes('log-match')) ?? expect.unreachable();
+  const broken = await build(version);
+  const [failure = expect.unreachable()] = failures(broken, seeds(version.seed, 1_000));
+  const short = await shrunk(broken, failure);
+  expect(short.schedule.steps.length).toBeLessThanOrEqual(Math.min(12, failure.schedule.steps.length - 1));
+  const text = await report(short);
+  expect(text).toContain(`Seed ${failure.schedule.seed} violates log matching`);
+  expect((await decodeLink(text.slice(text.lastIndexOf('#')))).code).toBe(programOf(short.schedule));
+});
+
+test.each(seeds(1, 4))('as a program, schedule %i reads the same values at the same times', async (seed) => {
+  const { schedule, trial } = scheduleFor(seed);
+  const { code } = transform(programOf(schedule).replace(/^import .*/, ''), { transforms: ['typescript'] });
+  const printed: string[] = [];
+  await new Function(
+    'Cluster',
+    'print',
+    `return (async () => { const display = (line) => print(line + ' at ' + cluster.now); ${code} })()`,
+  )(Cluster, (line: string) => printed.push(line));
+  const reads = trial.history.filter(({ type, end }) => type === 'get' && end < Infinity);
+  expect(reads.length).toBeGreaterThan(1);
+  for (const { start, end, value } of reads)
+    expect(printed).toContain(`${start / 1_000}ms get: ${value ?? '-'} at ${end}`);
+});
+
+test.each([
+  ['a read during a write may see either value', 'put a 0 1, put b 2 9, get a 3 4, get b 5 6', true],
+  ['a failed write may happen much later', 'put a 0 Infinity, put b 1 2, get b 3 4, get a 8 9', true],
+  ['a read after a write must see it', 'put a 0 1, put b 2 3, get a 4 5', false],
+  ["reads don't go back", 'put a 0 1, put b 2 9, get b 3 4, get a 5 6', false],
+  ["a read doesn't see the future", 'get a 0 1, put a 2 3', false],
+])('linearizability: %s', (_, text, isLinearizable) => {
+  const history = text.split(', ').map((words) => {
+    const [type, value, start, end] = words.split(' ');
+    return { type, key: 'x', value, start: Number(start), end: Number(end) } as Operation;
+  });
+  expect(nonLinearizableKey(history)).toBe(isLinearizable ? undefined : 'x');
+});
