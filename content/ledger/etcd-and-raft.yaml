@@ -45,6 +45,7 @@ waived:
   direction:
     - A new object is stored only
     - A change is stored only
+    - A member confirms an entry only
   said again:
     - Many clusters keep
     - Stop one of them

@@ -24,6 +24,8 @@ const otherCases: Readonly<Record<string, string>> = {
   'src/engine/linux/credentials.ts#permit': 'nginx only runs when something looks at it (docs/decisions/083)',
   'src/engine/linux/network-stack.ts#follow': 'nothing connects to the Pod',
   'src/engine/kubelet/mount-retries.ts#retry': 'every volume can be mounted',
+  'src/engine/etcd/members/raft-node.ts#ready': 'a single etcd member runs without Raft',
+  'src/engine/raft/leadership.ts#commit': 'a single etcd member runs without Raft',
   'src/engine/kubelet/crash-back-off.ts#back-off': 'no container crashes',
   'src/engine/wire/certificate.ts#refusal': 'the TLS handshake takes its time, but sends no certificates',
   'src/engine/wire/rsa.ts#is-signed-with': 'the TLS handshake takes its time, but sends no certificates',

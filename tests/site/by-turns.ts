@@ -30,7 +30,10 @@ const features: readonly Group[] = [
     specs: ['kept', 'keeping', 'permalink', 'journey-engineer', 'old-links'],
     code: /^src\/(?:playground\/(?:kept|permalink)|layouts\/(?:old-address|progress|read-steps))/,
   },
-  { specs: ['map', 'details', 'many-nodes', 'sheets'], code: /^src\/(?:player|run-panel\/sheets)/ },
+  {
+    specs: ['map', 'etcd-map', 'details', 'many-nodes', 'sheets'],
+    code: /^src\/(?:player|run-panel\/sheets)/,
+  },
   {
     specs: ['editor', 'built-ins', 'plugins', 'mystery', 'search', 'interrupted'],
     code: /^(?:src\/(?:editor|search|programs)|content\/cells\/(?:plugins|admission-plugins))/,

@@ -2,7 +2,7 @@ import { Cluster, display } from '#engine';
 
 const cluster = new Cluster({ etcd: { members: 3 } });
 await cluster.etcd.partition(['etcd-1'], ['etcd-2', 'etcd-3']);
-await cluster.sleep('3s');
+await cluster.sleep('4s');
 
 const run = await cluster.kubectl('run nginx --image nginx');
 display(run.stdout + run.stderr, await cluster.etcd.status());

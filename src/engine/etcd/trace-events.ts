@@ -4,7 +4,8 @@ import type { Request } from './requests.ts';
 
 /** An entry in a member's log. `call` is the request that it came from, and `path` is the first key that it writes. */
 export interface TracedEntry extends EntryId {
-  readonly type: Request['type'] | 'empty';
+  /** A leader adds `empty` when it's elected, and `memberChanged` to end a joint configuration. */
+  readonly type: Request['type'] | 'empty' | 'memberChanged';
   readonly call?: number;
   readonly path?: string;
 }

@@ -13,15 +13,14 @@ const AFTERMATH = '4s';
 
 /** @param cluster which of the program's clusters is on the map, counted from 1 */
 export function withClicks(program: Program, cluster: number, clicks: readonly Click[]): Program {
-  const at = program.entry.lastIndexOf('/') + 1;
-  const [folder, name] = [program.entry.slice(0, at), program.entry.slice(at)];
-  const entry = `${folder}with-clicks.ts`;
+  const { entry, files } = program;
+  const folder = entry.slice(0, entry.lastIndexOf('/') + 1);
   const prologue = `import { host } from '#engine';
 
 const clicks = ${JSON.stringify(clicks)};
 const { clusterCreated } = host;
 let clusters = 0;
-export const pending = [];
+export const mapClicks = [];
 
 host.clusterCreated = (cluster) => {
   clusterCreated(cluster);
@@ -30,14 +29,15 @@ host.clusterCreated = (cluster) => {
     await cluster.until({ time: at });
     await (method === 'kubectl' ? cluster : cluster.etcd)[method](...args);
   });
-  pending.push(Promise.all(calls).then(() => cluster.sleep('${AFTERMATH}')));
+  mapClicks.push(Promise.all(calls).then(() => cluster.sleep('${AFTERMATH}')));
 };
 `;
   return {
     files: {
-      ...program.files,
+      ...files,
       [`${folder}clicks.ts`]: prologue,
-      [entry]: `import { pending } from './clicks.ts';\nimport './${name}';\n\nawait Promise.all(pending);\n`,
+      // The import shares the first line, so that errors keep their line numbers.
+      [entry]: `import { mapClicks } from './clicks.ts'; ${files[entry]}\nawait Promise.all(mapClicks);\n`,
     },
     entry,
   };

@@ -40,8 +40,10 @@ export function drawScene(scene: Scene): string {
 /** On a circle, counterclockwise from the top. */
 function placeOf(index: number, count: number, height: number): Point {
   if (count === 1) return [98, height / 2];
-  const angle = (2 * Math.PI * index) / count;
-  const [radius, middle] = count === 3 ? [77, 105] : [Math.min(73, height / 2 - 27), height / 2];
+  // Four members fit best as a square.
+  const angle = (2 * Math.PI * (count === 4 ? index + 0.5 : index)) / count;
+  const [radius, middle] =
+    count === 3 ? [77, 105] : count === 4 ? [83, height / 2] : [Math.min(73, height / 2 - 27), height / 2];
   return [98 - radius * Math.sin(angle), middle - radius * Math.cos(angle)];
 }
 
@@ -66,7 +68,7 @@ function drawLink(scene: Scene, one: string, other: string, at: (name: string) =
   const [from, to] = [at(one), at(other)];
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   // If only one direction is cut, the cross is near the member that doesn't get the messages.
-  const cross = length * (there === back ? 0.5 : there ? 0.7 : 0.3);
+  const cross = length * (there === back ? 0.5 : there ? 0.62 : 0.38);
   const inner = `<g transform="${along(from, to, 0)}">${rectangle({ x: 0, y: -14, width: length, height: 28 }, 0)}<path class="line" d="M0 0H${length.toFixed(1)}"/><path class="cross" d="M${(cross - 5).toFixed(1)} -5l10 10m0-10l-10 10"/></g>`;
   const [className, method, verb] = there || back ? ['link cut', 'heal', 'Repair'] : ['link', 'cut', 'Cut'];
   return button(className, [method, one, other], `${verb} the link between ${one} and ${other}`, inner);
@@ -128,8 +130,8 @@ function drawLogs(scene: Scene, height: number): string {
   return `<g aria-hidden="true">${numbers.join('')}</g>${rows.join('')}`;
 }
 
-function entryWords({ type, path, term }: MemberState['tail'][number]): string {
-  if (type === 'empty') return `term ${term}`;
+function entryWords({ type, path }: MemberState['tail'][number]): string {
+  if (type === 'empty') return 'elected';
   if (path === undefined) return type.replace(/[A-Z].*/, '');
   return /^\/registry\/(event|lease)s\//.exec(path)?.[1] ?? shorten(path.slice(path.lastIndexOf('/') + 1), 7);
 }

@@ -8,18 +8,19 @@ import { isCut, leaderOf, type OwnCall, type Scene } from './scenes.ts';
 const listed = (names: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string =>
   new Intl.ListFormat('en', { type }).format(names);
 
-/** The scenes with a new sentence, and the last one. */
+/** The scenes with a new sentence, and the end of the run. */
 export function etcdStory(scenes: readonly Scene[], length: number): StoryMoment[] {
   const moments: StoryMoment[] = [];
   for (const [index, scene] of scenes.entries()) {
-    const isLast = index === scenes.length - 1;
     const news = callWords(scene, scenes[index - 1]?.call);
     const words = news ?? healthWords(scene);
-    if (words === moments.at(-1)?.words && !isLast) continue;
+    if (words === moments.at(-1)?.words) continue;
     moments.push({ position: scene.position, at: scene.at, step: 10, words, label: '', phase: news ? 4 : 2 });
   }
   const last = moments.at(-1);
-  return last && last.position < length ? [...moments, { ...last, position: length }] : moments;
+  return last && last.position < length
+    ? [...moments, { ...last, position: length, at: scenes.at(-1)?.at ?? last.at }]
+    : moments;
 }
 
 function callWords(scene: Scene, before: OwnCall | undefined): string | undefined {
@@ -35,7 +36,7 @@ function callWords(scene: Scene, before: OwnCall | undefined): string | undefine
 }
 
 function subjectOf({ type, path }: OwnCall): string {
-  if (type === 'txn' && path) return `The write of ${objectIn(path)}`;
+  if (type === 'txn' && path) return `Your write (${objectIn(path)})`;
   return { range: 'Your read', moveLeader: 'The change of leader' }[type as string] ?? 'Your request';
 }
 
@@ -45,7 +46,7 @@ function waitingWords(
 ): string {
   if (member === undefined) return 'is on its way to etcd';
   if (serializable && member) return `is answered by ${member} alone, from its own copy`;
-  if (isCommitted) return `is committed, and is waiting for the answer from ${member}`;
+  if (isCommitted) return `is committed and is waiting for the answer from ${member}`;
   const voters = votersOf(scene);
   const needed = majorityOf(voters.length);
   const leader = leaderOf(scene);
@@ -61,13 +62,13 @@ function waitingWords(
     return `never reached the new leader, ${leader.name}, so it will time out`;
   const copies = voters.filter((name) => disks.includes(name)).length;
   if (copies >= needed)
-    return `is on ${copies} of ${voters.length} disks, and is waiting for the leader to commit it`;
+    return `is on ${copies} of ${voters.length} disks and is waiting for the leader to commit it`;
   const reachable = voters.filter((name) => canTalk(scene, leader.name, name));
   const slow = reachable.filter((name) => scene.slowDisks[name] && !disks.includes(name));
   if (reachable.length - slow.length < needed)
     return `is waiting for the slow disk of ${listed(slow, 'disjunction')}`;
   if (voters.length === 1) return "is waiting for the member's disk";
-  return `is waiting to be on ${needed} of ${voters.length} disks${copies > 0 ? ` (${copies} so far)` : ''}`;
+  return `is waiting for ${needed} of ${voters.length} members to save it${copies > 0 ? ` (${copies} so far)` : ''}`;
 }
 
 function healthWords(scene: Scene): string {

@@ -62,13 +62,14 @@ describe('the checker catches a version that', () => {
 });
 
 test('a failure shrinks to a few steps, and its report has the seed and a link to the program', async () => {
-  const version = brokenVersions.find(({ mistake }) => mistake.includes('log-match')) ?? expect.unreachable();
+  const version =
+    brokenVersions.find(({ mistake }) => mistake.includes('votes twice')) ?? expect.unreachable();
   const broken = await build(version);
   const [failure = expect.unreachable()] = failures(broken, seeds(version.seed, 1_000));
   const short = await shrunk(broken, failure);
   expect(short.schedule.steps.length).toBeLessThanOrEqual(Math.min(12, failure.schedule.steps.length - 1));
   const text = await report(short);
-  expect(text).toContain(`Seed ${failure.schedule.seed} violates log matching`);
+  expect(text).toContain(`Seed ${failure.schedule.seed} violates election safety`);
   expect((await decodeLink(text.slice(text.lastIndexOf('#')))).code).toBe(programOf(short.schedule));
 });
 

@@ -47,6 +47,22 @@ test('without a quorum, a write fails after 7 seconds, and may be stored later a
   await cluster.until({ pod: 'nginx', phase: 'Running' });
 });
 
+test("without a leader, a write fails after 34 seconds, and the API server isn't ready", async () => {
+  const cluster = three();
+  const ready = () => cluster.request({ method: 'GET', path: '/readyz' });
+  await cluster.stop('etcd-2');
+  expect(await ready()).toMatchObject({ status: 200, body: 'ok' });
+  await cluster.stop('etcd-3');
+  expect(await ready()).toMatchObject({
+    status: 500,
+    body: expect.stringContaining('[-]etcd failed: reason withheld'),
+  });
+  expect(await timed(cluster, RUN)).toEqual([
+    'Error from server (Timeout): Timeout: request did not complete within requested timeout - context deadline exceeded',
+    34,
+  ]);
+});
+
 test('a waiting request succeeds once there is a leader again', async () => {
   const cluster = three();
   await cluster.etcd.partition(['etcd-1'], ['etcd-2'], ['etcd-3']);

@@ -1,6 +1,8 @@
 /** /healthz, /livez and /readyz with their checks. Source: k8s.io/apiserver/pkg/server/healthz. */
 import type { ApiRequest } from '../../api/client.ts';
 import { goQuote } from '../../api/go-quote.ts';
+import type { Operator } from '../../etcd/members/operator.ts';
+import type { Simulation } from '../../sim/simulation.ts';
 
 const hooks = [
   ...['start-apiserver-admission-initializer', 'generic-apiserver-start-informers'],
@@ -40,20 +42,38 @@ export const healthChecks: Readonly<Record<string, readonly string[]>> = {
   readyz: ['ping', 'log', 'etcd', 'etcd-readiness', 'informer-sync', ...hooks, ...after, 'shutdown'],
 };
 
-/** The answer in text, or undefined for a check that does not exist. All checks of a server that answers are well. */
-export function health({ path, query = {}, repeatedQuery = {} }: ApiRequest): string | undefined {
+/** Undefined for a check that doesn't exist. Only the checks of etcd can fail. */
+export async function health(
+  { path, query = {}, repeatedQuery = {} }: ApiRequest,
+  sim: Simulation,
+): Promise<{ readonly status: number; readonly body: string } | undefined> {
   const [, kind = '', ...rest] = path.split('/');
   const checks = healthChecks[kind];
   if (!checks) return undefined;
   const check = rest.join('/');
-  if (check !== '') return checks.includes(check) ? 'ok' : undefined;
-  if (query.verbose === undefined) return 'ok';
+  if (check !== '' && !checks.includes(check)) return undefined;
   const excluded = repeatedQuery.exclude ?? (query.exclude === undefined ? [] : [query.exclude]);
-  const lines = checks.map((name) => `[+]${name} ${excluded.includes(name) ? 'excluded: ' : ''}ok`);
+  const ofEtcd = (check ? [check] : checks).filter(
+    (name) => name.startsWith('etcd') && !excluded.includes(name),
+  );
+  const members = (sim.shared.get('etcd') as Operator | undefined)?.members;
+  const fails = members !== undefined && ofEtcd.length > 0 && !(await members.isHealthy());
+  if (!fails && (check !== '' || query.verbose === undefined)) return { status: 200, body: 'ok' };
+  if (check !== '')
+    return {
+      status: 500,
+      body: 'internal server error: error getting data from etcd: context deadline exceeded\n',
+    };
+  const lines = checks.map((name) =>
+    fails && ofEtcd.includes(name)
+      ? `[-]${name} failed: reason withheld`
+      : `[+]${name} ${excluded.includes(name) ? 'excluded: ' : ''}ok`,
+  );
   const unknown = excluded.filter((name) => !checks.includes(name)).sort();
   if (unknown.length > 0) {
     const names = unknown.map((name) => goQuote(name)).join(', ');
     lines.push(`warn: some health checks cannot be excluded: no matches for ${names}`);
   }
-  return `${[...lines, `${kind} check passed`].join('\n')}\n`;
+  lines.push(`${kind} check ${fails ? 'failed' : 'passed'}\n`);
+  return { status: fails ? 500 : 200, body: lines.join('\n') };
 }

@@ -58,8 +58,8 @@ export async function nonResource({ request, server }: RequestContext): Promise<
     const { openApi } = await server.sim.load(() => import('../open-api/answers.ts'));
     return (await openApi(server, request)) ?? pageNotFound;
   }
-  const text = health(request);
-  return text === undefined ? pageNotFound : { status: 200, body: text, contentType: TEXT };
+  const checked = await health(request, server.sim);
+  return checked ? { ...checked, contentType: TEXT } : pageNotFound;
 }
 
 const pageNotFound: NonResourceAnswer = { status: 404, body: '404 page not found\n', contentType: TEXT };

@@ -106,6 +106,15 @@ export class Members implements Replicas {
     }
   }
 
+  /** The API server's health check: a read that may take 2 seconds. */
+  isHealthy(): Promise<boolean> {
+    const read = { type: 'range', range: { key: '/registry/health' } } as const;
+    return this.call('kube-apiserver', read, { timeout: seconds(2) }).then(
+      () => true,
+      () => false,
+    );
+  }
+
   /** Sends a request, and blocks the running process until it's answered. Rejects with an EtcdError. */
   async call<R extends Request>(actor: string, request: R, options: CallOptions): Promise<ResponseTo<R>> {
     const sim = this.#sim;

@@ -105,9 +105,9 @@ function stopped({ leader: _, ...state }: MemberState, role: 'stopped' | 'remove
   };
 }
 
-const traced = ({ index, term, data }: Entry<Command>): TracedEntry => ({
+const traced = ({ index, term, data, conf }: Entry<Command>): TracedEntry => ({
   index,
   term,
-  type: data?.write.type ?? 'empty',
+  type: data?.write.type ?? (conf ? 'memberChanged' : 'empty'),
   ...(data && { call: data.id, ...pathOf(data.write) }),
 });

@@ -47,19 +47,28 @@ display(await etcd.status());
 `;
 }
 
-/** Leaves out steps for as long as the schedule still fails: big chunks first, and single steps in the end. */
+/** Leaves out steps for as long as the schedule still fails. */
 export async function shrink(
   schedule: Schedule,
   fails: (schedule: Schedule) => boolean | Promise<boolean>,
 ): Promise<Schedule> {
-  let { steps } = schedule;
-  for (let size = Math.ceil(steps.length / 2); size > 0; ) {
-    const { length } = steps;
-    for (let start = length - size; start >= 0; start -= size) {
-      const fewer = steps.toSpliced(start, size);
-      if (await fails({ ...schedule, steps: fewer })) steps = fewer;
+  for (const steps of shorter(schedule.steps))
+    if (await fails({ ...schedule, steps })) return shrink({ ...schedule, steps }, fails);
+  return schedule;
+}
+
+/** Without a stretch of steps, long ones first. Then without any two, such as a crash and its restart. */
+function* shorter(steps: readonly Step[]): Generator<Step[]> {
+  for (let size = steps.length >> 1; size > 0; size >>= 1)
+    for (let start = steps.length - size; start >= 0; start -= size) yield steps.toSpliced(start, size);
+  for (let first = 0; first < steps.length; first++)
+    for (let second = first + 1; second < steps.length; second++) {
+      yield steps.toSpliced(second, 1).toSpliced(first, 1);
+      // The later steps may only work if they move up.
+      const gap = (steps[second] as Step).at - (steps[first] as Step).at;
+      yield [
+        ...steps.slice(0, first),
+        ...steps.slice(second).map(({ at, call }) => ({ at: at - gap, call })),
+      ];
     }
-    if (size > 1 || steps.length === length) size = Math.floor(size / 2);
-  }
-  return { ...schedule, steps };
 }
