@@ -31,19 +31,16 @@ const COMMIT_MICROS = millis(3);
 /** A linearizable read of a single member. */
 const READ_MICROS = micros(400);
 
-/** What a watcher gets: all writes of one revision, or the reason why it gets no more. */
+/** What a watcher gets: all writes of one revision. */
 export interface WatchResponse {
   readonly revision: number;
   readonly events: readonly StoreEvent[];
-  /** Set when the start revision is gone: the first revision that can still be watched. */
-  readonly compactRevision?: number;
   /** The step of the story that the write belonged to. */
   readonly step?: Step | undefined;
 }
 
 export interface EtcdWatch {
   readonly responses: Channel<WatchResponse>;
-  cancel(): void;
 }
 
 /** Members that agree through Raft. They keep `Etcd.store` up to date, and call `Etcd.notify`. */
@@ -61,7 +58,7 @@ interface Watcher {
 
 interface Lease {
   readonly ttlSeconds: number;
-  expiry: Cancel;
+  readonly expiry: Cancel;
 }
 
 export class Etcd {
@@ -134,29 +131,11 @@ export class Etcd {
   }
   // endregion
 
-  /**
-   * The writes to a range from `startRevision` on (default: from now on). If that is compacted, the one answer says so
-   * and the channel closes.
-   */
-  watch(range: KeyRange, startRevision: number = this.revision + 1): EtcdWatch {
+  /** The writes to a range from now on. */
+  watch(range: KeyRange): EtcdWatch {
     const responses = new Channel<WatchResponse>(this.#sim, `watch of ${range.key}`);
-    const watcher: Watcher = { range, responses, after: this.revision };
-    if (startRevision <= this.compactedRevision) {
-      responses.send({ revision: this.revision, events: [], compactRevision: this.compactedRevision });
-      responses.close();
-      return { responses, cancel: () => {} };
-    }
-    for (const [revision, events] of byRevision(this.store.eventsSince(range, startRevision))) {
-      responses.send({ revision, events });
-    }
-    this.#watchers.add(watcher);
-    return {
-      responses,
-      cancel: () => {
-        this.#watchers.delete(watcher);
-        responses.close();
-      },
-    };
+    this.#watchers.add({ range, responses, after: this.revision });
+    return { responses };
   }
 
   /** Forgets history before a revision. Throws an EtcdError if it is compacted already, or in the future. */
@@ -171,27 +150,18 @@ export class Etcd {
   async grantLease(ttlSeconds: number): Promise<number> {
     const lease = ++this.#lastLease;
     await this.#send({ type: 'leaseGrant', lease, ttlSeconds }, () => {
-      this.leases.set(lease, { ttlSeconds, expiry: this.#expireAfter(lease, ttlSeconds) });
+      const expiry = this.#sim.after(seconds(ttlSeconds), () => {
+        this.#sim.spawn(`expiry of lease ${lease}`, () => this.#revokeLease(lease));
+      });
+      this.leases.set(lease, { ttlSeconds, expiry });
       this.#emit('lease.granted', { lease, ttlSeconds });
     });
     return lease;
   }
 
-  /** The lease lives for another whole time to live. */
-  keepAlive(id: number): Promise<number> {
-    const renew = (): number => {
-      const lease = this.#lease(id);
-      lease.expiry();
-      lease.expiry = this.#expireAfter(id, lease.ttlSeconds);
-      return lease.ttlSeconds;
-    };
-    return this.#send({ type: 'leaseKeepAlive', lease: id }, renew, READ_MICROS);
-  }
-
   /** Ends a lease and deletes its keys, all at one revision. */
-  async revokeLease(lease: number): Promise<void> {
+  async #revokeLease(lease: number): Promise<void> {
     await this.#send({ type: 'leaseRevoke', lease }, () => {
-      this.#lease(lease).expiry();
       this.leases.delete(lease);
       const keys = this.store.keysOf(lease);
       this.#emit('lease.expired', { lease, keys });
@@ -199,21 +169,10 @@ export class Etcd {
     });
   }
 
-  #expireAfter(id: number, ttlSeconds: number): Cancel {
-    return this.#sim.after(seconds(ttlSeconds), () => {
-      this.#sim.spawn(`expiry of lease ${id}`, () => this.revokeLease(id));
-    });
-  }
-
-  #lease(id: number): Lease {
-    const lease = this.leases.get(id);
-    if (!lease) throw new EtcdError('etcdserver: requested lease not found');
-    return lease;
-  }
-
   #apply(transaction: Transaction): TransactionResponse {
     for (const operation of [...transaction.success, ...(transaction.failure ?? [])]) {
-      if (operation.type === 'put' && operation.lease) this.#lease(operation.lease);
+      if (operation.type === 'put' && operation.lease && !this.leases.has(operation.lease))
+        throw new EtcdError('etcdserver: requested lease not found');
     }
     const { response, events } = this.store.apply(transaction);
     for (const { type, kv } of events) {
@@ -250,16 +209,6 @@ export const storedAs = ({
   value,
   ...(lease && { lease }),
 });
-
-export function byRevision(events: readonly StoreEvent[]): Map<number, StoreEvent[]> {
-  const groups = new Map<number, StoreEvent[]>();
-  for (const event of events) {
-    const group = groups.get(event.kv.modRevision);
-    if (group) group.push(event);
-    else groups.set(event.kv.modRevision, [event]);
-  }
-  return groups;
-}
 
 export type { KeyRange, KeyValue, RangeRequest, RangeResponse, StoreEvent, Transaction, TransactionResponse };
 export { EtcdError, prefixEnd };

@@ -141,12 +141,6 @@ export class KeyValueStore {
     return { response: { succeeded, revision: this.revision, responses }, events };
   }
 
-  /** The writes to a range from a revision on. Throws if some of them are compacted. */
-  eventsSince(range: KeyRange, revision: number): StoreEvent[] {
-    if (revision <= this.compactedRevision) throw compacted();
-    return this.history.slice(this.#historyIndex(revision)).filter((event) => inRange(event.kv.key, range));
-  }
-
   #put(key: string, value: unknown, lease: number | undefined, modRevision: number): StoreEvent {
     const prevKv = this.get(key);
     const kv: KeyValue = {
@@ -203,13 +197,6 @@ export class KeyValueStore {
 
   #keyIndex(key: string): number {
     return lowerBound(this.keys.length, (index) => (this.keys[index] as string) < key);
-  }
-
-  #historyIndex(revision: number): number {
-    return lowerBound(
-      this.history.length,
-      (index) => (this.history[index] as StoreEvent).kv.modRevision < revision,
-    );
   }
 }
 

@@ -1,5 +1,21 @@
-/** Compacting and copying a store. A plain run does neither, so these aren't methods. */
-import { compacted, futureRevision, KeyValueStore } from './key-value-store.ts';
+/** Reading, compacting and copying a store's history. A plain run does none of that, so these aren't methods. */
+import { compacted, futureRevision, KeyValueStore, type StoreEvent } from './key-value-store.ts';
+
+/** The changes after a revision. Throws an EtcdError if some of them have been compacted. */
+export function eventsAfter({ history, compactedRevision }: KeyValueStore, revision: number): StoreEvent[] {
+  if (revision < compactedRevision) throw compacted();
+  return history.slice(history.findLastIndex(({ kv }) => kv.modRevision <= revision) + 1);
+}
+
+export function byRevision(events: readonly StoreEvent[]): Map<number, StoreEvent[]> {
+  const groups = new Map<number, StoreEvent[]>();
+  for (const event of events) {
+    const group = groups.get(event.kv.modRevision);
+    if (group) group.push(event);
+    else groups.set(event.kv.modRevision, [event]);
+  }
+  return groups;
+}
 
 /** Forgets every version that isn't visible at this revision or later. */
 export function compactStore(store: KeyValueStore, revision: number): void {

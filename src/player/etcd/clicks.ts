@@ -12,33 +12,36 @@ export interface Click {
 const AFTERMATH = '4s';
 
 /** @param cluster which of the program's clusters is on the map, counted from 1 */
-export function withClicks(program: Program, cluster: number, clicks: readonly Click[]): Program {
-  const { entry, files } = program;
-  const folder = entry.slice(0, entry.lastIndexOf('/') + 1);
-  const prologue = `import { host } from '#engine';
-
-const clicks = ${JSON.stringify(clicks)};
-const { clusterCreated } = host;
-let clusters = 0;
-export const mapClicks = [];
-
-host.clusterCreated = (cluster) => {
-  clusterCreated(cluster);
-  if (++clusters !== ${cluster}) return;
-  const calls = clicks.map(async ({ at, method, args }) => {
-    await cluster.until({ time: at });
-    await (method === 'kubectl' ? cluster : cluster.etcd)[method](...args);
+export function withClicks({ entry, files }: Program, cluster: number, clicks: readonly Click[]): Program {
+  const file =
+    [entry, ...Object.keys(files)].find((name) => /\bnew\s+Cluster\b/.test(files[name] ?? '')) ?? entry;
+  const calls = clicks.map(({ at, method, args }) => {
+    const call = `cluster.${method === 'kubectl' ? '' : 'etcd.'}${method}(${JSON.stringify(args).slice(1, -1)})`;
+    return `      cluster.until({ time: '${at}us' }).then(() => ${call}),`;
   });
-  mapClicks.push(Promise.all(calls).then(() => cluster.sleep('${AFTERMATH}')));
-};
-`;
-  return {
-    files: {
-      ...files,
-      [`${folder}clicks.ts`]: prologue,
-      // The import shares the first line, so that errors keep their line numbers.
-      [entry]: `import { mapClicks } from './clicks.ts'; ${files[entry]}\nawait Promise.all(mapClicks);\n`,
-    },
-    entry,
+  // A program that was made from a run with clicks has these names already.
+  const suffix = files[file]?.match(/function replayClicks/g)?.length ?? '';
+  // The first statement shares its line with the program's, so that errors keep their line numbers.
+  const text = `const mapClicks${suffix} = replayClicks${suffix}(); ${files[file]}
+// Your clicks on the map.
+import { host as mapHost${suffix} } from '#engine';
+
+await Promise.all(mapClicks${suffix});
+
+function replayClicks${suffix}() {
+  const pending: Promise<void>[] = [];
+  const { clusterCreated } = mapHost${suffix};
+  let clusters = 0;
+  mapHost${suffix}.clusterCreated = (cluster) => {
+    clusterCreated(cluster);
+    if (++clusters !== ${cluster}) return;
+    const clicks = Promise.all([
+${calls.join('\n')}
+    ]);
+    pending.push(clicks.then(() => cluster.sleep('${AFTERMATH}')));
   };
+  return pending;
+}
+`;
+  return { entry, files: { ...files, [file]: text } };
 }

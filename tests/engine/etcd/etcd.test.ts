@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Etcd, type StoreEvent } from '../../../src/engine/etcd/etcd.ts';
 import type { Operation, Transaction } from '../../../src/engine/etcd/key-value-store.ts';
+import { eventsAfter } from '../../../src/engine/etcd/store-history.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
 
@@ -113,11 +114,9 @@ test('transactions, ranges at every revision and watches agree with a model that
         }
 
         const start = Math.min(from, model.revision) + 1;
-        const late = etcd.watch({ key: '/a', rangeEnd: '/b' }, start);
-        const replayed: StoreEvent[] = [];
-        while (late.responses.length > 0) replayed.push(...((await late.responses.receive())?.events ?? []));
+        const replayed = eventsAfter(etcd.store, start - 1);
         expect(replayed.map(({ type, kv }) => ({ revision: kv.modRevision, type, key: kv.key }))).toEqual(
-          model.events.filter((event) => event.revision >= start && event.key < '/b'),
+          model.events.filter((event) => event.revision >= start),
         );
       });
 
@@ -160,9 +159,7 @@ test('compaction forgets the past and nothing else', async () => {
               );
             }
           }
-          const early = etcd.watch({ key: '/', rangeEnd: '0' }, compacted);
-          expect(await early.responses.receive()).toMatchObject({ events: [], compactRevision: compacted });
-          expect(await early.responses.receive()).toBeUndefined();
+          expect(() => eventsAfter(etcd.store, compacted - 1)).toThrow('compacted');
           await expect(etcd.compact(compacted)).rejects.toThrow('compacted');
           await expect(etcd.compact(model.revision + 1)).rejects.toThrow(
             'etcdserver: mvcc: required revision is a future revision',
@@ -182,8 +179,6 @@ test('a lease that nobody keeps alive deletes its keys at one revision', async (
     await etcd.put('/events/a', 1, lease);
     await etcd.put('/kept', 1, lease);
     await etcd.put('/kept', 2);
-    await sim.sleep('9s');
-    expect(await etcd.keepAlive(lease)).toBe(10);
     await sim.sleep('9s');
     expect(etcd.peek('/events/a')?.lease).toBe(lease);
     await sim.sleep('2s');

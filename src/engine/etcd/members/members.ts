@@ -4,9 +4,10 @@ import type { Simulation } from '../../sim/simulation.ts';
 import type { Step } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { type Trace, UNTRACED } from '../../trace/trace.ts';
-import { byRevision, type Etcd, type Replicas, storedAs } from '../etcd.ts';
+import { type Etcd, type Replicas, storedAs } from '../etcd.ts';
 import type { RangeRequest, RangeResponse, StoreEvent } from '../key-value-store.ts';
 import type { Request, ResponseTo } from '../requests.ts';
+import { byRevision, eventsAfter } from '../store-history.ts';
 import { type CallOptions, EtcdClient, type Watcher } from './client.ts';
 import { DeadlineExceeded, type Outcome } from './errors.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
@@ -150,7 +151,7 @@ export class Members implements Replicas {
   #commit(member: string, { id, write }: Command): void {
     const { revision } = this.#committed.store;
     if ('error' in this.#committed.apply(write)) return;
-    const changes = this.#committed.eventsAfter(revision);
+    const changes = eventsAfter(this.#committed.store, revision);
     const origin: Origin = this.#writes.get(id) ?? { cause: undefined, step: undefined };
     const emit = this.#trace.emitter(member);
     const step = origin.step ?? 10;

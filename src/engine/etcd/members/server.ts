@@ -7,6 +7,7 @@ import { hasQuorum, isVoter } from '../../raft/quorum.ts';
 import type { Micros } from '../../sim/time.ts';
 import { EtcdError, type StoreEvent } from '../key-value-store.ts';
 import type { MemberChange, Request } from '../requests.ts';
+import { eventsAfter } from '../store-history.ts';
 import type { Clock } from './clock.ts';
 import {
   CONNECTION_CLOSED,
@@ -221,7 +222,7 @@ export class EtcdServer {
         this.watches.delete(stream);
         stream.closed(compactedRevision);
       } else if (stream.revision < revision) {
-        stream.send(state.eventsAfter(stream.revision));
+        stream.send(eventsAfter(state.store, stream.revision));
         stream.revision = revision;
       }
     }

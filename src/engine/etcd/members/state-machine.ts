@@ -1,5 +1,5 @@
 /** What the entries in the log do to a member's keys and leases. Source: etcd server/etcdserver/apply. */
-import { EtcdError, KeyValueStore, type StoreEvent, type Transaction } from '../key-value-store.ts';
+import { EtcdError, KeyValueStore, type Transaction } from '../key-value-store.ts';
 import type { Write } from '../requests.ts';
 import { compactStore, copyStore } from '../store-history.ts';
 import { LEASE_NOT_FOUND, type Outcome, outcomeOf } from './errors.ts';
@@ -57,11 +57,6 @@ export class StateMachine {
       this.store.apply({ success: [{ type: 'put', key: next.key, value: next.value }] });
       this.store.history.pop();
     }
-  }
-
-  /** The changes to all keys. Throws an EtcdError if some have been compacted. */
-  eventsAfter(revision: number): StoreEvent[] {
-    return this.store.eventsSince({ key: '', rangeEnd: '\uffff' }, revision + 1);
   }
 
   #txn(transaction: Transaction): unknown {
