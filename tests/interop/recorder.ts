@@ -7,7 +7,7 @@ import type { TLSSocket } from 'node:tls';
 import { expect, onTestFinished } from 'vitest';
 import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
 import { listen, type Request } from '../../src/cli/server/listen.ts';
-import { ADMINISTRATOR, type Address, Client, objectIn } from '../serve/client.ts';
+import { ADMINISTRATOR, type Address, Client, contentOf, objectIn } from '../serve/client.ts';
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../serve/recording.ts';
 import { startOurApiServer } from './our-api-server.ts';
 import { kubeconfigFor } from './real-api-server.ts';
@@ -62,7 +62,7 @@ class Recorder {
       request.headers,
     );
     const type = headers['content-type'] ?? '';
-    const content = isEndless(request.path) ? undefined : await buffer(stream);
+    const content = isEndless(request.path) ? undefined : await contentOf(stream);
     const { kind, metadata } = content ? objectIn(content, type) : {};
     const response = { status, type, kind, name: metadata?.name, uid: metadata?.uid };
     this.#requests.push({ ...request, ...(body.length > 0 && { body: body.toString('base64') }), response });

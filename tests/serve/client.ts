@@ -1,4 +1,6 @@
 /** A plain HTTP/2 client of an API server. It makes its own certificates, with the CA in the server's folder. */
+
+import { once } from 'node:events';
 import {
   type ClientHttp2Session,
   type ClientHttp2Stream,
@@ -6,7 +8,6 @@ import {
   type IncomingHttpHeaders,
   type OutgoingHttpHeaders,
 } from 'node:http2';
-import { buffer } from 'node:stream/consumers';
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
 import { authorityIn, clientCertificate } from '../../src/cli/server/certificates.ts';
 import type { KubeObject } from '../../src/engine/api/object.ts';
@@ -28,8 +29,17 @@ export interface Opened {
 
 /** The object in a body, or an empty one if it's neither JSON nor protobuf. */
 export function objectIn<T = KubeObject>(bytes: Buffer, type = ''): T {
+  if (bytes.length === 0) return {} as T;
   if (type === PROTOBUF) return readObject(bytes).object as T;
-  return type.startsWith('application/json') && bytes.length > 0 ? JSON.parse(String(bytes)) : ({} as T);
+  return type.startsWith('application/json') ? JSON.parse(String(bytes)) : ({} as T);
+}
+
+/** Node's `buffer` rejects if an HTTP/2 stream has closed before it's read. */
+export async function contentOf(stream: ClientHttp2Stream): Promise<Buffer> {
+  const parts: Buffer[] = [];
+  stream.on('data', (part: Buffer) => parts.push(part));
+  if (!stream.destroyed) await once(stream, 'close');
+  return Buffer.concat(parts);
 }
 
 export class Client {
@@ -78,7 +88,7 @@ export class Client {
 
   async send<T = KubeObject>(...request: Parameters<Client['open']>) {
     const { status, headers, stream } = await this.open(...request);
-    const bytes = await buffer(stream);
+    const bytes = await contentOf(stream);
     return { status, headers, bytes, object: objectIn<T>(bytes, headers['content-type']) };
   }
 

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '#engine';
 import { anyRequest } from '../engine/apiserver/any-request.ts';
+import { almostValidRequest } from './almost-valid-requests.ts';
 import type { Client } from './client.ts';
 import { BARE, CONFIG_MAPS, PODS, patiently, served, untilPhase } from './served.ts';
 
@@ -65,6 +66,10 @@ test('a warning can quote any text', async () => {
   expect(Buffer.from(headers.warning ?? '', 'latin1').toString()).toContain('名前');
 });
 
+/** Without the default roles, the controllers couldn't act on the other requests. */
+const keepsRoles = ({ method, path }: ApiRequest): boolean =>
+  method !== 'DELETE' || !/role(?:binding)?s\/*$/.test(path);
+
 /** What's wrong with the response, if anything. */
 async function faultOf(
   client: Client,
@@ -82,7 +87,10 @@ test(`answers ${REQUESTS} random requests`, { timeout: 3_600_000 }, async () => 
   const faults: string[] = [];
   for (let seed = 0; seed < REQUESTS / AT_ONCE; seed++) {
     await admin.send('POST', PODS, nginx);
-    const requests = fc.sample(anyRequest, { seed, numRuns: AT_ONCE });
+    const requests = fc.sample(fc.oneof(anyRequest, almostValidRequest).filter(keepsRoles), {
+      seed,
+      numRuns: AT_ONCE,
+    });
     faults.push(...(await Promise.all(requests.map((request) => faultOf(admin, request)))).flat());
   }
   expect(faults).toEqual([]);

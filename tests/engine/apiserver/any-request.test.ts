@@ -46,6 +46,17 @@ test.each<[what: string, ApiRequest, status: number]>([
     },
     422,
   ],
+  ...['apps/v1/namespaces/default/daemonsets', 'batch/v1/namespaces/default/jobs'].map(
+    (path): [string, ApiRequest, number] => [
+      `the same selector in ${path}`,
+      {
+        method: 'POST',
+        path: `/apis/${path}`,
+        body: { metadata: { name: 'a' }, spec: { selector: { matchExpressions: [{}] } } },
+      },
+      422,
+    ],
+  ),
 ])('%s', async (_what, sent, status) => {
   const { sim, server } = testServer();
   expect(await sim.call('test', () => server.handle(sent, admin))).toMatchObject({ status });

@@ -16,8 +16,7 @@ export function validate({ metadata, spec }: DeepReadonly<DaemonSet>): readonly 
   const before = faults.causes.length;
   validateSelector(selector, 'spec.selector', faults);
   const labels = template.metadata?.labels;
-  const matches = selector !== undefined && labelSelector(selector).matches(labels ?? {});
-  if (faults.causes.length === before && !matches) {
+  if (faults.causes.length === before && !(selector && labelSelector(selector).matches(labels ?? {}))) {
     const why = '`selector` does not match template `labels`';
     faults.invalid('spec.template.metadata.labels', labels, why);
   }

@@ -59,7 +59,9 @@ function validateGeneratedSelector({ metadata }: DeepReadonly<Job>, spec: Spec, 
     else if (given[key] !== expected[key])
       faults.invalid(`${field}[${key}]`, given, `must be '${expected[key]}'`);
   }
-  if (spec.selector && !labelSelector(spec.selector).matches(expected))
+  const inSelector = new Faults();
+  validateSelector(spec.selector, 'spec.selector', inSelector);
+  if (spec.selector && inSelector.causes.length === 0 && !labelSelector(spec.selector).matches(expected))
     faults.invalid('spec.selector', spec.selector, '`selector` not auto-generated');
 }
 
