@@ -3,7 +3,7 @@
 import { SIGKILL } from '../linux/signals.ts';
 import { ensureRemoved, kill, remove } from '../runc/rare-commands.ts';
 import { millis } from '../sim/time.ts';
-import { type Node, podKey, type Sandbox, type Task } from './task.ts';
+import { type Node, nanos, podKey, type Sandbox, type Task } from './task.ts';
 
 const EXIT_MICROS = millis(14);
 
@@ -23,7 +23,8 @@ export async function exitContainer(node: Node, task: Task, exitCode: number): P
 export function noteExit({ sim, emit }: Node, task: Task, exitCode: number): void {
   const { id, sandbox, config } = task;
   task.state = 'CONTAINER_EXITED';
-  task.finishedAt = sim.now;
+  const { reason = exitCode === 0 ? 'Completed' : 'Error', message } = task;
+  task.end = { finishedAt: nanos(sim.now), exitCode, reason, ...(message && { message }) };
   task.exitCode = exitCode;
   emit('container.state', {
     pod: podKey(sandbox.config),

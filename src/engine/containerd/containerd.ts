@@ -15,12 +15,12 @@ import { type DeepReadonly, deepEqual, deepFreeze } from '../api/object.ts';
 import { Cni, type SandboxNetwork } from '../cni/cni.ts';
 import { Runc } from '../runc/runc.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { EPOCH_SECONDS, type Micros, millis } from '../sim/time.ts';
+import { millis } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 import { criImage, digestForm, ImageStore } from './image-store.ts';
 import { bundleOf, containerSpec, hasDefaults, isNginx, PAUSE_IMAGE, sandboxSpec } from './oci-spec.ts';
 import type { Registry, RegistryImage } from './registry.ts';
-import { type Node, notFound, podKey, type Sandbox, type Task } from './task.ts';
+import { type Node, nanos, notFound, podKey, type Sandbox, type Task } from './task.ts';
 
 export { PAUSE_IMAGE };
 
@@ -228,8 +228,7 @@ export class Containerd implements CriRuntime {
   }: CriRequest<'ContainerStatus'>): Promise<CriResponse<'ContainerStatus'>> {
     await this.#sim.sleep(STATUS_MICROS);
     const task = this.#task(containerId);
-    const { config, state, createdAt, startedAt, finishedAt, exitCode, reason, message } = task;
-    const { image, sandbox } = task;
+    const { config, state, createdAt, startedAt, image, sandbox } = task;
     const user = task.spec.process.user;
     return {
       status: {
@@ -238,12 +237,7 @@ export class Containerd implements CriRuntime {
         state,
         createdAt: nanos(createdAt),
         ...(startedAt !== undefined && { startedAt: nanos(startedAt) }),
-        ...(finishedAt !== undefined && { finishedAt: nanos(finishedAt) }),
-        ...(exitCode !== undefined && {
-          exitCode,
-          reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
-        }),
-        ...(message && { message }),
+        ...task.end,
         image: { image: criImage(image).repoTags[0] as string },
         imageRef: digestForm(image),
         labels: config.labels,
@@ -324,7 +318,3 @@ const selects = (
   selector: Readonly<Record<string, string>> | undefined,
   labels: Readonly<Record<string, string>>,
 ): boolean => Object.entries(selector ?? {}).every(([key, value]) => labels[key] === value);
-
-/** Nanoseconds since 1970, as CRI gives times. */
-const nanos = (at: Micros): string =>
-  `${EPOCH_SECONDS + Math.floor(at / 1_000_000)}${String(at % 1_000_000).padStart(6, '0')}000`;

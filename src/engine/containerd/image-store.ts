@@ -155,14 +155,14 @@ const uriOf = ({ registry, repository }: ImageReference, kind: string, what: str
 
 /** The image as CRI shows it. */
 export function criImage({ reference, index, manifest, config, layers, settings }: RegistryImage): Image {
-  const user = settings.user?.split(':')[0] ?? '';
+  const user = settings.user?.split(':')[0];
   const size = [index, manifest, config, ...layers].reduce((sum, blob) => sum + blob.size, 0);
   return {
     id: config.digest,
     repoTags: [formatReference(reference)],
     repoDigests: [digestForm({ reference, index })],
     size: String(size),
-    ...(/^\d+$/.test(user) ? { uid: { value: user } } : user !== '' && { username: user }),
+    ...(user && { uid: { value: user } }),
   };
 }
 

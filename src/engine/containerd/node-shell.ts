@@ -1,5 +1,7 @@
 /** Runs a command line on a node, as root. It sees the node's files, network and cgroups, and the containers' processes. */
+
 import { superuser } from '../linux/credentials.ts';
+import { errnoOf } from '../linux/errno.ts';
 import { MountNamespace } from '../linux/mounts.ts';
 import { nodeNamespaces, procOf } from '../linux/proc.ts';
 import { LinuxProcess, ProcessGroup } from '../linux/process.ts';
@@ -34,8 +36,9 @@ export async function runOnNode(
     namespaces: nodeNamespaces,
     execute: (process) => (process.command === 'crictl' ? crictl(node, process) : execute(process)),
   });
-  files.mount('/proc', procOf(group), false, 'proc');
-  files.mount('/sys/fs/cgroup', files.find('/sys/fs/cgroup').node, false, 'cgroup2');
+  // The shell still works if a reader has put something else at these paths.
+  errnoOf(() => files.mount('/proc', procOf(group), false, 'proc'));
+  errnoOf(() => files.mount('/sys/fs/cgroup', files.find('/sys/fs/cgroup').node, false, 'cgroup2'));
   const [output, errors] = [new Collected(), new Collected()];
   const shell = new LinuxProcess(group, {
     argv: ['bash'],

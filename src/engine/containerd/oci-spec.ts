@@ -4,7 +4,7 @@
  * those of golden/story/nginx.json. `security-context.ts` and `sandbox-setup.ts` add what a Pod asks for.
  */
 
-import type { ContainerConfig, LinuxContainerResources, PodSandboxConfig } from '../api/cri-v1.ts';
+import type { ContainerConfig, PodSandboxConfig } from '../api/cri-v1.ts';
 import { type DeepReadonly, deepEqual } from '../api/object.ts';
 import type { OciMount, OciSpec } from '../runc/oci-spec.ts';
 import type { ImageSettings } from './registry.ts';
@@ -12,7 +12,9 @@ import type { ImageSettings } from './registry.ts';
 export const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
 
 /** No devices but the few that runc always allows. */
-const devices = [{ allow: false, access: 'rwm' }];
+export const devices: NonNullable<OciSpec['linux']['resources']['devices']> = [
+  { allow: false, access: 'rwm' },
+];
 
 const capabilities = [
   'CHOWN',
@@ -205,7 +207,12 @@ export function containerSpec(
       ...criAnnotations(sandbox.id, sandbox.config),
     },
     linux: {
-      resources: linuxResources(resources),
+      resources: {
+        devices,
+        unified: { ...resources.unified },
+        memory: {},
+        cpu: { shares: 2, period: 100_000 },
+      },
       cgroupsPath: `${sandbox.config.linux.cgroupParent}/${id}`,
       namespaces: [
         { type: 'pid' },
@@ -235,25 +242,6 @@ const mountOf = ({
   readonly,
 }: DeepReadonly<ContainerConfig['mounts'][number]>): OciMount =>
   bind(containerPath, hostPath, readonly ? ['rbind', 'rprivate', 'ro'] : inContainer);
-
-export function linuxResources({
-  cpuShares,
-  cpuPeriod,
-  cpuQuota,
-  memoryLimitInBytes,
-  unified = {},
-}: DeepReadonly<LinuxContainerResources>): OciSpec['linux']['resources'] {
-  return {
-    devices,
-    unified,
-    memory: memoryLimitInBytes === undefined ? {} : { limit: Number(memoryLimitInBytes) },
-    cpu: {
-      shares: Number(cpuShares ?? 2),
-      ...(cpuPeriod !== undefined && { period: Number(cpuPeriod) }),
-      ...(cpuQuota !== undefined && { quota: Number(cpuQuota) }),
-    },
-  };
-}
 
 /** Whether the program is nginx, started the way its image does it. */
 export const isNginx = ({ process }: OciSpec): boolean =>

@@ -1,6 +1,8 @@
 /** How the processes of a Pod reach others: by address, through the nodes' routes. */
+
 import { forwardedPort, NODE_GATEWAY, networkOf } from '../cni/node-network.ts';
 import { superuser } from '../linux/credentials.ts';
+import { errnoOf } from '../linux/errno.ts';
 import type { MountNamespace } from '../linux/mounts.ts';
 import {
   type Connection,
@@ -150,7 +152,7 @@ export function podNetwork(
 }
 
 const inHostsFile = (files: MountNamespace, name: string): string | undefined =>
-  (files.exists('/etc/hosts') ? files.read('/etc/hosts', superuser) : '')
+  (errnoOf(() => files.read('/etc/hosts', superuser)) ? '' : files.read('/etc/hosts', superuser))
     .split('\n')
     .map((line) => line.split(/\s+/))
     .find(([first = '#', ...names]) => /^\d/.test(first) && names.includes(name))?.[0];

@@ -34,6 +34,7 @@ export interface ImageSettings {
   readonly env?: readonly string[];
   /** `SIGTERM` when the image names none. */
   readonly stopSignal?: string;
+  /** In numbers: `65535:65535`. */
   readonly user?: string;
   /** Of its /etc/passwd: the group of a user id. Absent where the engine has had no need of it. */
   readonly groups?: Readonly<Record<number, number>>;

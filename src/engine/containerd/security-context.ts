@@ -12,6 +12,7 @@ import { everyCapability, type SeccompProfile } from '../linux/credentials.ts';
 import { diskOf } from '../linux/machine.ts';
 import type { OciMount, OciNamespace, OciSpec } from '../runc/oci-spec.ts';
 import type { ImageSettings } from './registry.ts';
+import { linuxResources } from './resources.ts';
 import { defaultProfile, localhostProfile } from './seccomp-profiles.ts';
 import { type Node, nodeNameOf, type Task } from './task.ts';
 
@@ -31,6 +32,7 @@ export function securedSpec(node: Node, task: Task): OciSpec {
     ? everyCapability
     : keptCapabilities(process.capabilities.bounding ?? [], asked.capabilities);
   const seccomp = seccompOf(node, asked, kept);
+  const resources = linuxResources(config.linux.resources);
   const mounts = mountsOf(task);
   const rootfsPropagation = ['rshared', 'rslave'].find((mode) =>
     mounts.some(({ options }) => options.includes(mode)),
@@ -49,12 +51,13 @@ export function securedSpec(node: Node, task: Task): OciSpec {
     mounts,
     linux: {
       ...linux,
+      resources,
       ...idMappings(asked.namespaceOptions),
       namespaces: namespacesFor(node, task),
       ...(rootfsPropagation && { rootfsPropagation }),
       ...(seccomp && { seccomp }),
       ...(asked.privileged
-        ? { resources: { ...linux.resources, devices: [{ allow: true, access: 'rwm' }] } }
+        ? { resources: { ...resources, devices: [{ allow: true, access: 'rwm' }] } }
         : maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
     },
   };

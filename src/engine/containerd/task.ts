@@ -1,6 +1,12 @@
 /** What containerd keeps of its sandboxes and containers. */
 
-import { type Container, type ContainerConfig, CriError, type PodSandboxConfig } from '../api/cri-v1.ts';
+import {
+  type Container,
+  type ContainerConfig,
+  type ContainerStatus,
+  CriError,
+  type PodSandboxConfig,
+} from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { Cni, SandboxNetwork } from '../cni/cni.ts';
 import type { MountNamespace } from '../linux/mounts.ts';
@@ -9,7 +15,7 @@ import type { OciSpec } from '../runc/oci-spec.ts';
 import type { Runc } from '../runc/runc.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import type { Micros } from '../sim/time.ts';
+import { EPOCH_SECONDS, type Micros } from '../sim/time.ts';
 import type { Emit } from '../trace/trace.ts';
 import type { ImageStore } from './image-store.ts';
 import type { RegistryImage } from './registry.ts';
@@ -66,7 +72,8 @@ export interface Task {
   /** What runs in it. Absent while nobody has looked at a server that only waits for requests. */
   processes?: ProcessGroup;
   startedAt?: Micros;
-  finishedAt?: Micros;
+  /** What its status says once it has ended. */
+  end?: Pick<ContainerStatus, 'finishedAt' | 'exitCode' | 'reason' | 'message'>;
   exitCode?: number;
   /** Why it ended, where the exit code alone does not say. */
   reason?: 'OOMKilled' | 'StartError' | 'Unknown';
@@ -90,3 +97,7 @@ export const nodeNameOf = ({ name }: Node): string => name.slice(name.indexOf('/
 
 export const notFound = (kind: 'sandbox' | 'container', id: string): CriError =>
   new CriError('NotFound', `an error occurred when try to find ${kind} "${id}": not found`);
+
+/** Nanoseconds since 1970, as CRI gives times. */
+export const nanos = (at: Micros): string =>
+  `${EPOCH_SECONDS + Math.floor(at / 1_000_000)}${String(at % 1_000_000).padStart(6, '0')}000`;

@@ -3,10 +3,9 @@
  * Source: pkg/kubelet/kuberuntime (kuberuntime_sandbox*.go, kuberuntime_container*.go), 1.36.4; the values are those of
  * golden/story/nginx.json.
  */
-import type { Container, Node, Pod } from '../api/core-v1.ts';
+import type { Container, Pod } from '../api/core-v1.ts';
 import type { ContainerConfig, LinuxContainerResources, Mount, PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
-import { quantityMillis, quantityValue } from '../api/quantities.ts';
 
 const CLUSTER_DNS = '10.96.0.10';
 const CLUSTER_DOMAIN = 'cluster.local';
@@ -43,9 +42,9 @@ export function sandboxConfig(pod: DeepReadonly<Pod>, seen: string, attempt: num
       ...pod.metadata.annotations,
     },
     linux: {
-      cgroupParent: cgroupOf(pod),
+      cgroupParent: `/kubepods/besteffort/pod${uid}`,
       securityContext: { namespaceOptions: { pid: 'CONTAINER' }, seccomp: {} },
-      resources: resourcesOf(pod, undefined),
+      resources: bestEffort,
     },
   };
 }
@@ -53,7 +52,7 @@ export function sandboxConfig(pod: DeepReadonly<Pod>, seen: string, attempt: num
 export interface ContainerConfigInput {
   readonly pod: DeepReadonly<Pod>;
   readonly container: DeepReadonly<Container>;
-  readonly node: DeepReadonly<Node>;
+  readonly resources?: LinuxContainerResources;
   /** The image's id on the node. */
   readonly imageRef: string;
   readonly restartCount: number;
@@ -62,8 +61,7 @@ export interface ContainerConfigInput {
   /** Of the container's spec, eight hexadecimal digits; another hash means that it must be started anew. */
   readonly hash: string;
   /** What the container itself asks for, with its variables filled in. */
-  readonly command?: string[];
-  readonly args?: string[];
+  readonly program?: Pick<ContainerConfig, 'command' | 'args' | 'workingDir' | 'stdin' | 'stdinOnce' | 'tty'>;
   readonly volumeMounts?: Mount[];
   readonly ownEnvironment?: ContainerConfig['envs'];
   /** Variables for the Services of the Pod's namespace, beside those of `kubernetes`. */
@@ -75,13 +73,12 @@ export interface ContainerConfigInput {
 export function containerConfig({
   pod,
   container,
-  node,
+  resources = { ...bestEffort, oomScoreAdj: '1000', unified },
   imageRef,
   restartCount,
   logSuffix,
   hash,
-  command,
-  args,
+  program,
   ownEnvironment = [],
   serviceEnvironment = [],
   securityContext,
@@ -95,9 +92,7 @@ export function containerConfig({
   return {
     metadata: { name: container.name, ...(restartCount > 0 && { attempt: restartCount }) },
     image: { image: imageRef, userSpecifiedImage: container.image ?? '' },
-    ...(command && { command }),
-    ...(args && { args }),
-    ...(container.workingDir !== undefined && { workingDir: container.workingDir }),
+    ...program,
     envs: environmentOf(ownEnvironment, [...apiEnvironment, ...serviceEnvironment]),
     mounts: [
       ...volumeMounts,
@@ -122,9 +117,8 @@ export function containerConfig({
       'io.kubernetes.pod.terminationGracePeriod': String(pod.spec.terminationGracePeriodSeconds ?? 30),
     },
     logPath: `${container.name}/${restartCount}.log`,
-    ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce, tty: container.tty }),
     linux: {
-      resources: resourcesOf(pod, container, node),
+      resources,
       securityContext: {
         namespaceOptions: { pid: 'CONTAINER' },
         maskedPaths,
@@ -178,34 +172,10 @@ const readonlyPaths = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc
 /** Whether the Pod may need more than `sandboxConfig` gives it. `sandbox-wishes.ts` adds the rest. */
 export const hasSandboxWishes = ({ spec }: DeepReadonly<Pod>): boolean =>
   spec.dnsPolicy !== 'ClusterFirst' ||
-  /"(host|share|subdomain|dnsConfig|securityContext":{")/.test(JSON.stringify(spec));
+  /"(host|share|subdomain|dnsConfig|(securityContext|resources)":{")/.test(JSON.stringify(spec));
 
-function cgroupOf(pod: DeepReadonly<Pod>): string {
-  const { qosClass = 'BestEffort' } = pod.status;
-  return `/kubepods${qosClass === 'Guaranteed' ? '' : `/${qosClass.toLowerCase()}`}/pod${pod.metadata.uid}`;
-}
+/** For a container that requests nothing. `linux-resources.ts` works out all others. */
+const bestEffort: LinuxContainerResources = { cpuPeriod: '100000', cpuShares: '2' };
 
-/** Shares follow the CPU request (1024 a core, at least 2), the quota its limit; without a container: the pod's sum. */
-export function resourcesOf(
-  pod: DeepReadonly<Pod>,
-  container: DeepReadonly<Container> | undefined,
-  node?: DeepReadonly<Node>,
-): LinuxContainerResources {
-  const containers = container ? [container] : pod.spec.containers;
-  const sum = (kind: 'requests' | 'limits', resource: string, value = quantityMillis): number =>
-    containers.reduce((total, { resources }) => total + value(resources?.[kind]?.[resource] ?? 0), 0);
-  const cpuLimit = sum('limits', 'cpu');
-  const memory = sum('limits', 'memory', quantityValue);
-  const thousandths = Math.floor((1_000 * sum('requests', 'memory', quantityValue)) / quantityValue(node?.status.capacity?.memory ?? '1P'));
-  return {
-    cpuPeriod: '100000',
-    cpuShares: String(Math.max(2, Math.floor((sum('requests', 'cpu') * 1_024) / 1_000))),
-    ...(cpuLimit > 0 && { cpuQuota: String(Math.max(1_000, cpuLimit * 100)) }),
-    ...(memory > 0 && { memoryLimitInBytes: String(memory) }),
-    ...(container && {
-      // The more of the node's memory a container requests, the later the kernel kills it. Source: pkg/kubelet/qos.
-      oomScoreAdj: String({ Guaranteed: -997, Burstable: Math.min(999, Math.max(3, 1_000 - thousandths)) }[pod.status.qosClass as string] ?? 1_000),
-      unified: { 'memory.oom.group': '1', 'memory.swap.max': '0' },
-    }),
-  };
-}
+/** If a container runs out of memory, all of its processes are killed, and it never swaps. */
+export const unified: Record<string, string> = { 'memory.oom.group': '1', 'memory.swap.max': '0' };

@@ -8,6 +8,7 @@ import type { Mount } from '../api/cri-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { apiEnvironment, type ContainerConfigInput, volumePath } from './container-config.ts';
 import { expanded } from './expansion.ts';
+import { resourcesOf } from './linux-resources.ts';
 import { ownEnvironment } from './own-environment.ts';
 import { writePodFiles } from './pod-files.ts';
 import { namespaceOptions } from './sandbox-wishes.ts';
@@ -18,7 +19,7 @@ import type { WorkerContext } from './worker-context.ts';
 
 export type Wishes = Pick<
   ContainerConfigInput,
-  'ownEnvironment' | 'serviceEnvironment' | 'securityContext' | 'command' | 'args' | 'volumeMounts'
+  'ownEnvironment' | 'serviceEnvironment' | 'securityContext' | 'program' | 'resources' | 'volumeMounts'
 >;
 
 export async function wishesOf(
@@ -43,8 +44,13 @@ export async function wishesOf(
   return {
     ownEnvironment: own,
     serviceEnvironment: ofServices,
-    ...(container.command && { command: container.command.map((word) => expanded(word, known)) }),
-    ...(container.args && { args: container.args.map((word) => expanded(word, known)) }),
+    program: {
+      ...(container.command && { command: container.command.map((word) => expanded(word, known)) }),
+      ...(container.args && { args: container.args.map((word) => expanded(word, known)) }),
+      ...(container.workingDir && { workingDir: container.workingDir }),
+      ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce, tty: container.tty }),
+    },
+    resources: resourcesOf(pod, container, context.node),
     securityContext: {
       ...securityContextOf(pod, container),
       namespaceOptions: {

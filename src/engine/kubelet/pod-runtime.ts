@@ -40,10 +40,10 @@ export class PodRuntime {
     const ready = readySandbox(runtime);
     const last = runtime.sandboxes.at(-1);
     let config = sandboxConfig(pod, this.#seen, (last?.metadata.attempt ?? 0) + (last && !ready ? 1 : 0));
-if (hasSandboxWishes(pod)) {
- const { withWishes } = await this.#context.sim.load(() => import('./sandbox-wishes.ts'));
- config = withWishes(this.#context, pod, config);
-}
+    if (hasSandboxWishes(pod)) {
+      const { withWishes } = await this.#context.sim.load(() => import('./sandbox-wishes.ts'));
+      config = withWishes(this.#context, pod, config);
+    }
     const sandboxId = ready?.id ?? (await this.#createSandbox(config));
     for (const container of start) {
       if (worker.terminating) break;
@@ -93,7 +93,6 @@ if (hasSandboxWishes(pod)) {
       pod,
       container,
       imageRef,
-      node: this.#context.node,
       restartCount: this.#worker.watch?.nextAttempts.get(container.name) ?? 0,
       logSuffix: random.hex(8),
       hash: random.hex(8),
@@ -117,10 +116,11 @@ if (hasSandboxWishes(pod)) {
   /** What a container asks for besides an image. */
   async #wishes(pod: DeepReadonly<Pod>, container: DeepReadonly<Container>): Promise<Wishes> {
     const { sim, services } = this.#context;
-    const { command, args, env, envFrom, securityContext, volumeMounts = [] } = container;
+    const { command, args, env, envFrom, workingDir, stdin, volumeMounts = [] } = container;
     const plain =
-      !(command ?? args ?? env ?? envFrom ?? securityContext) &&
+      !(command ?? args ?? env ?? envFrom ?? workingDir ?? stdin) &&
       volumeMounts.length === 1 &&
+      volumeMounts[0]?.readOnly &&
       services.size < 2 &&
       !hasSandboxWishes(pod);
     if (plain) return {};

@@ -1,13 +1,15 @@
 /**
- * What few Pods ask of their sandbox: a hostname, DNS settings, ports or namespaces of the node, a user, sysctls.
+ * What few Pods ask of their sandbox: resources, a hostname, DNS settings, ports or namespaces of the node, a user, sysctls.
  * Source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, pkg/kubelet/network/dns, pkg/kubelet/userns, 1.36.4.
  */
+
 import type { Pod } from '../api/core-v1.ts';
 import type { NamespaceOptions, PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { type FileNode, file, makeDirectories, parentOf } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { podDirectory } from './container-config.ts';
+import { cgroupOf, resourcesOf } from './linux-resources.ts';
 import { securityContextOf } from './security-context.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -38,7 +40,8 @@ export function withWishes(
     dnsConfig: dnsOf(pod, config.dnsConfig),
     ...(portMappings.length > 0 && { portMappings }),
     linux: {
-      ...config.linux,
+      cgroupParent: cgroupOf(pod),
+      resources: resourcesOf(pod, undefined),
       securityContext: {
         namespaceOptions: namespaceOptions(context, pod),
         seccomp: {},

@@ -3,6 +3,7 @@ const errors = {
   EPERM: [1, 'Operation not permitted'],
   ENOENT: [2, 'No such file or directory'],
   ESRCH: [3, 'No such process'],
+  ENOMEM: [12, 'Cannot allocate memory'],
   EACCES: [13, 'Permission denied'],
   EBUSY: [16, 'Resource busy'],
   EEXIST: [17, 'File exists'],

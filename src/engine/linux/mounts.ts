@@ -15,6 +15,7 @@ import {
   parentOf,
   place,
   writeText,
+  ZEROS,
 } from './files.ts';
 import type { Input, Output } from './streams.ts';
 import { TextInput } from './streams.ts';
@@ -109,7 +110,10 @@ export class MountNamespace {
     if (node.kind === 'directory') throw new Errno('EISDIR');
     if (!allowed(node, user, READ)) throw new Errno('EACCES');
     if (node.kind === 'device') return node.input?.() ?? new TextInput('');
-    return new TextInput(node.kind === 'file' ? node.text : '');
+    if (node.kind !== 'file') return new TextInput('');
+    const text = new TextInput(node.text);
+    let blocks = (node.zeros ?? 0) / ZEROS.length;
+    return { read: async () => (blocks-- > 0 ? ZEROS : text.read()) };
   }
 
   /** The text of a file. */
@@ -167,7 +171,7 @@ export class MountNamespace {
   remove(path: string, user: User): void {
     const { node } = find(this.root, path, { follow: false });
     permit(user, node.kind === 'directory' ? 'rmdir' : 'unlink');
-    if (this.#mounts.some((mount) => mount.path === path)) throw new Errno('EBUSY');
+    if (this.#mounts.some((mount) => `${mount.path}/`.startsWith(`${path}/`))) throw new Errno('EBUSY');
     const parent = this.#parent(path, user);
     if (parent.remove) parent.remove(baseName(path));
     else parent.entries.delete(baseName(path));

@@ -9,6 +9,7 @@ import { type Duration, type Micros, micros, parseDuration } from '../sim/time.t
 import { Cgroup } from './cgroup.ts';
 import type { ClientInput } from './client-input.ts';
 import { BadSystemCall, type User } from './credentials.ts';
+import { Errno } from './errno.ts';
 import { absolutePath, baseName } from './files.ts';
 import type { MountNamespace } from './mounts.ts';
 import type { NetworkNamespace } from './network.ts';
@@ -266,6 +267,7 @@ export class LinuxProcess {
     } catch (error) {
       if (error instanceof Killed && error.process === this) return 128 + (this.#killedBy ?? SIGKILL);
       if (error instanceof BrokenPipe) return 128 + SIGPIPE;
+      if (error instanceof Errno && error.code === 'ENOMEM') return 1;
       if (error instanceof BadSystemCall) return 128 + SIGSYS;
       throw error;
     } finally {

@@ -1,4 +1,5 @@
 /** What a process reads and writes: text, in order. */
+import { Errno } from './errno.ts';
 
 /** A descriptor that a process writes to. */
 export interface Output {
@@ -21,11 +22,15 @@ export const nothing: Input = { read: async () => undefined };
 
 export const discard: Output = { takesAnyAmount: true, write: () => {} };
 
+/** The most text that a program can hold at once. */
+export const TEXT_LENGTH_MAX: number = 32 * 1_048_576;
+
 /** Keeps what is written, for a substitution or the answer to a request. */
 export class Collected implements Output {
   text = '';
 
   write(text: string): void {
+    if (text.length > PIPE_LENGTH_MAX && this.text.length > TEXT_LENGTH_MAX) throw new Errno('ENOMEM');
     this.text += text;
   }
 }
@@ -116,8 +121,9 @@ export class LineReader implements Input {
         this.#rest = '';
         return last || undefined;
       }
+      if (this.#rest.length > TEXT_LENGTH_MAX) throw new Errno('ENOMEM');
+      if (more.includes('\n')) end = this.#rest.length + more.indexOf('\n');
       this.#rest += more;
-      end = this.#rest.indexOf('\n');
     }
     const line = this.#rest.slice(0, end);
     this.#rest = this.#rest.slice(end + 1);

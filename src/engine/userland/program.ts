@@ -1,8 +1,10 @@
 /** What a program in an image is made of, and what most of them need. */
+
 import { errnoOf } from '../linux/errno.ts';
 import { Errno, ZEROS } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import type { Input } from '../linux/streams.ts';
+import { TEXT_LENGTH_MAX } from '../linux/streams.ts';
 import { UsageError } from './options.ts';
 
 /** Returns the exit status. */
@@ -41,8 +43,6 @@ export async function reportErrno(
   if (error) await process.complain(`${process.name}: ${words(error)}`);
   return error ? 1 : 0;
 }
-
-export const TEXT_LENGTH_MAX: number = 32 * 1_048_576;
 
 export const tooMuchText = (): UsageError => new UsageError("this page can't hold more than 32 MiB of text");
 

@@ -62,6 +62,11 @@ test.each(['cat /dev/zero | sort', 'sort /dev/zero'])('%s ends with a message', 
   expect(await pods.sh('a', script)).toContain("can't hold more than 32 MiB");
 });
 
+test('a line without an end is an error', async () => {
+  const pods = await new Pods().run('a');
+  expect(await pods.sh('a', 'read line < /dev/zero')).toBe('sh: Cannot allocate memory');
+});
+
 test("cpu.weight follows runc's curve", () => {
   expect([2, 1024, 262_144].map(cpuWeight)).toEqual([1, 100, 10_000]);
   for (let shares = 3; shares < 262_144; shares += 97) {

@@ -162,3 +162,10 @@ test('without pause, a Pod gets a new sandbox and a new address', async () => {
   expect(await pods.kubectl('get pod web -o wide')).toMatch(/Running +1 .* 10\.244\.1\.3 /);
   expect(await pods.ssh('ls /run/cni-ipam-state/kindnet')).toBe('10.244.1.3\nlast_reserved_ip.0');
 });
+
+test("kill is part of the shell, so it works in an image that doesn't have the program", async () => {
+  const pods = await new Pods().run('web', { image: 'nginx' });
+  await pods.sh('web', 'kill 1');
+  await pods.cluster.sleep('5s');
+  expect(pods.status('web')).toMatchObject({ restartCount: 1, lastState: { terminated: { exitCode: 0 } } });
+});

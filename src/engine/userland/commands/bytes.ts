@@ -1,8 +1,9 @@
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Input, Output } from '../../linux/streams.ts';
+import { TEXT_LENGTH_MAX } from '../../linux/streams.ts';
 import { millis } from '../../sim/time.ts';
 import { UsageError } from '../options.ts';
-import { forEachOperand, isBusybox, type Program, TEXT_LENGTH_MAX, tooMuchText } from '../program.ts';
+import { forEachOperand, isBusybox, type Program, tooMuchText } from '../program.ts';
 
 const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
 

@@ -71,12 +71,18 @@ export function longEntry(node: FileNode, human: boolean, now: Micros): string {
       ? 2 + [...node.entries.values()].filter((entry) => entry.kind === 'directory').length
       : 1;
   const size = sizeOf(node);
-  const shown = human && size >= 1024 ? `${(size / 1024).toFixed(1)}K` : String(size);
+  const shown = human ? humanSize(size) : String(size);
   const time = formatDate(
     node.modified,
     now - node.modified > 15_552_000_000_000 ? '%b %e  %Y' : '%b %e %H:%M',
   );
   return `${kind}${sticky} ${String(links).padStart(4)} ${userName(node.uid).padEnd(8)} ${userName(node.gid).padEnd(8)} ${shown.padStart(9)} ${time}`;
+}
+
+function humanSize(bytes: number): string {
+  const [unit, size] =
+    Object.entries({ G: 1_073_741_824, M: 1_048_576, K: 1_024 }).find(([, each]) => bytes >= each) ?? [];
+  return size ? `${(bytes / size).toFixed(1)}${unit}` : String(bytes);
 }
 
 const mkdir: Program = async (process, args) => {
@@ -289,7 +295,7 @@ const df: Program = async (process, args) => {
       .reduce((longest, mount) => (mount.length > longest.length ? mount : longest), '/');
   const row = (path: string): string => {
     const columns = [DISK.size, DISK.used, DISK.size - DISK.used].map(shown).join(' ');
-    return `${(path === '/' ? 'overlay' : '/dev/vda1').padEnd(20)} ${columns}  12% ${path}`;
+    return `${(process.group.files.mounts.findLast((mount) => mount.path === path)?.source ?? '').padEnd(20)} ${columns}  12% ${path}`;
   };
   await process.print(
     joined([

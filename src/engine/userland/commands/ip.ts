@@ -34,9 +34,9 @@ const inFull = (word: string, choices: readonly string[]): string =>
 
 export const ip: Program = async (process, args) => {
   const [object = '?', verb = 'show', ...words] = args.filter((word) => !/^-(4|br|brief|c)$/.test(word));
-  const answer = { address: addresses, route: routes, link: links }[
-    inFull(object, ['address', 'route', 'link'])
-  ];
+  const answer = Object.entries({ address: addresses, route: routes, link: links }).find(([name]) =>
+    name.startsWith(object),
+  )?.[1];
   const request: Request = {
     stack: stackOf(process),
     verb: inFull(verb, ['show', 'list', 'set', 'add', 'delete', 'get', 'flush']).replace('list', 'show'),

@@ -159,7 +159,7 @@ const ps: Program = async (process, args) => {
   return 0;
 };
 
-const kill: Program = async (process, args) => {
+export const kill: Program = async (process, args) => {
   if (args[0] === '-l') {
     await process.print(`${signalNames.map((name, index) => `${index + 1}) SIG${name}`).join('\n')}\n`);
     return 0;

@@ -1,6 +1,8 @@
 /** The shell's own commands: those that change the shell, or need to know it. Source: POSIX.1-2024, XCU 2.15. */
+
 import { Interrupted } from '../../linux/process.ts';
 import { signalNames, signalNumber } from '../../linux/signals.ts';
+import { kill } from '../commands/system.ts';
 import { printf } from '../printf.ts';
 import { test } from '../test-expression.ts';
 import { splitLine } from './read-fields.ts';
@@ -9,6 +11,7 @@ import { Leave, type ShellState } from './state.ts';
 type Builtin = (shell: ShellState, args: readonly string[]) => number | Promise<number>;
 
 export const builtins: Readonly<Record<string, Builtin>> = {
+  kill: async ({ process }, args) => kill(process, args),
   ':': () => 0,
   true: () => 0,
   false: () => 1,

@@ -1,0 +1,24 @@
+/** A container's requests and limits in its config.json. Source: containerd 2.1, internal/cri/opts, `WithResources`. */
+import type { LinuxContainerResources } from '../api/cri-v1.ts';
+import type { DeepReadonly } from '../api/object.ts';
+import type { OciSpec } from '../runc/oci-spec.ts';
+import { devices } from './oci-spec.ts';
+
+export function linuxResources({
+  cpuShares,
+  cpuPeriod,
+  cpuQuota,
+  memoryLimitInBytes,
+  unified = {},
+}: DeepReadonly<LinuxContainerResources>): OciSpec['linux']['resources'] {
+  return {
+    devices,
+    unified,
+    memory: memoryLimitInBytes === undefined ? {} : { limit: Number(memoryLimitInBytes) },
+    cpu: {
+      shares: Number(cpuShares ?? 2),
+      ...(cpuPeriod !== undefined && { period: Number(cpuPeriod) }),
+      ...(cpuQuota !== undefined && { quota: Number(cpuQuota) }),
+    },
+  };
+}
