@@ -126,7 +126,7 @@ export interface Found {
 }
 
 /** The node at a path. With `follow: false`, a link at its end is the answer. Throws an Errno. */
-export function find(root: Directory, path: string, { follow = true } = {}): Found {
+export function find(root: Directory, path: string, { follow = true }: { follow?: boolean } = {}): Found {
   let found: Found = { path: '/', node: root };
   const rest = absolutePath(path).split('/').filter(Boolean);
   for (let links = 0; rest.length > 0; ) {
