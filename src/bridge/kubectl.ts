@@ -16,7 +16,7 @@ import { invocationOf } from '../engine/kubectl/invocation.ts';
 import { kubeconfig as administrator, type Kubeconfig } from '../engine/kubectl/kubeconfig.ts';
 import { kubectl } from '../engine/kubectl/kubectl.ts';
 import { accept } from '../engine/kubectl/rest/media-types.ts';
-import { parseServer } from '../engine/kubectl/rest/request-text.ts';
+import { parseServer } from '../engine/kubectl/rest/server-url.ts';
 import type { KubectlEnvironment } from '../engine/kubectl/session.ts';
 import { shellQuoted } from '../engine/kubectl/shell-words.ts';
 import type { CommandOptions, Terminal } from '../engine/kubectl/terminal.ts';

@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { flightsOf, type WireRecording } from '../../src/book/handshake.ts';
 
-const recording = JSON.parse(readFileSync('tests/golden/cited/wire/run-warm.json', 'utf8')) as WireRecording;
+const recording = JSON.parse(
+  readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'),
+) as WireRecording;
 
 test('a warm run: five flights, and the request is in the last one', () => {
   const flights = flightsOf(recording).map(

@@ -6,39 +6,17 @@
 
 import type { ApiRequest, ApiResponse } from '../api/client.ts';
 import { goJson } from '../api/go-values.ts';
+import { requestBody, requestTarget } from '../api/request-text.ts';
+import { statusText } from '../api/status-text.ts';
 import type { Micros } from '../sim/time.ts';
 import { quote } from './flags.ts';
 import { logged, verbose } from './klog.ts';
 import { accept } from './rest/media-types.ts';
-import { parseServer, requestBody, requestTarget } from './rest/request-text.ts';
+import { parseServer } from './rest/server-url.ts';
 import type { KubectlRequest, Session } from './session.ts';
 
 /** How much of a body is shown, by level. */
 const BODY_CHARS_MAX: Readonly<Record<number, number>> = { 8: 1_024, 9: 10_240 };
-
-const reasons: Readonly<Record<number, string>> = {
-  101: 'Switching Protocols',
-  200: 'OK',
-  201: 'Created',
-  202: 'Accepted',
-  204: 'No Content',
-  304: 'Not Modified',
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  409: 'Conflict',
-  410: 'Gone',
-  413: 'Request Entity Too Large',
-  415: 'Unsupported Media Type',
-  422: 'Unprocessable Entity',
-  429: 'Too Many Requests',
-  500: 'Internal Server Error',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Timeout',
-};
 
 /** Logs a request, and returns what logs its response, or that there was none. */
 export function logRequest(session: Session, request: ApiRequest): (response?: ApiResponse) => void {
@@ -64,7 +42,7 @@ export function logRequest(session: Session, request: ApiRequest): (response?: A
       : 'getConnectionMilliseconds=0';
     const parts = [
       (level < 7 || level >= 9) && what,
-      `status="${response ? `${response.status} ${reasons[response.status] ?? ''}` : ''}"`,
+      `status="${response ? `${response.status} ${statusText(response.status)}` : ''}"`,
       level >= 8 && `headers=${block(headerLines(response?.headers ?? {}))}`,
       `milliseconds=${spent(startedAt)}`,
       level >= 9 && connection,

@@ -4,13 +4,14 @@
  */
 
 import type { ApiRequest, ApiResponse } from '../api/client.ts';
+import { requestTarget } from '../api/request-text.ts';
 import { type ApiStatus, StatusError } from '../api/status.ts';
 import { TransportError } from '../api/transport-error.ts';
 import { type Micros, seconds } from '../sim/time.ts';
 import { CommandError } from './errors.ts';
 import { quote } from './flags.ts';
 import { PrintedError } from './printed-error.ts';
-import { parseServer, requestTarget } from './rest/request-text.ts';
+import { parseServer } from './rest/server-url.ts';
 import type { KubectlRequest, Session } from './session.ts';
 
 /** Nothing listens at the server's address. */

@@ -3,6 +3,7 @@ export const recordedCases: Readonly<Record<string, readonly string[]>> = {
   "cni.answered": ["configmap-missing/cni-calls","crash-exit1/cni-calls","delete-force/cni-calls"],
   "cni.called": ["configmap-missing/cni-calls","crash-exit1/cni-calls","delete-force/cni-calls"],
   "command.finished": ["apply/apply-badkind","auth/cani-A","config/cfg-current"],
+  "connection.opened": ["wire/get-watch-goaway"],
   "cri.answered": ["configmap-missing/cri-calls","crash-exit1/cri-calls","delete-force/cri-calls"],
   "cri.called": ["configmap-missing/cri-calls","crash-exit1/cri-calls","delete-force/cri-calls"],
   "cycle.failed": ["balancedallocation/balancedallocation-r00","fit-strategies/fit-strategies-r01","interpodaffinity/existing-anti-all"],

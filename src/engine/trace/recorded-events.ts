@@ -3,6 +3,7 @@ export const recordedEvents: readonly string[] = [
   "cni.answered",
   "cni.called",
   "command.finished",
+  "connection.opened",
   "cri.answered",
   "cri.called",
   "cycle.failed",

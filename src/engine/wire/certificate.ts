@@ -74,7 +74,8 @@ export class Certificate implements Displayable {
     if (algorithm !== 'sha256WithRSAEncryption')
       throw new Error(`Signatures of type ${algorithm} can't be checked here, only sha256WithRSAEncryption.`);
     const signed = this.bytes.subarray(tbsCertificate.offset, tbsCertificate.end);
-    return isSignedWith(authority.#publicKey, signed, bitsOf(this.bytes, signatureValue));
+    const key = authority.#publicKey;
+    return key !== undefined && isSignedWith(key, signed, bitsOf(this.bytes, signatureValue));
   }
 
   /** One without `extKeyUsage` is for everything. */
@@ -83,10 +84,10 @@ export class Certificate implements Displayable {
     return purposes?.some((purpose) => identifier(this.bytes, purpose) === 'serverAuth') ?? true;
   }
 
-  get #publicKey(): RsaPublicKey {
+  /** Undefined if it isn't an RSA key. */
+  get #publicKey(): RsaPublicKey | undefined {
     const [algorithm, key] = this.#fields.subjectPublicKeyInfo.parts;
-    if (!algorithm || !key || identifier(this.bytes, algorithm) !== 'rsaEncryption')
-      throw new Error(`The key of ${this.subject} isn't an RSA key.`);
+    if (!algorithm || !key || identifier(this.bytes, algorithm) !== 'rsaEncryption') return undefined;
     const bits = bitsOf(this.bytes, key);
     const [modulus, exponent] = readDer(bits).parts.map((number) => contentOf(bits, number));
     if (!modulus || !exponent) throw new Error(`The key of ${this.subject} is incomplete.`);

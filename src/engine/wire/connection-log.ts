@@ -12,7 +12,12 @@ import type { Micros } from '../sim/time.ts';
 /** The parts of a client's kubeconfig and environment that affect its connection. */
 export interface DialOptions {
   readonly server?: string;
-  readonly tls?: { readonly insecure?: boolean | undefined; readonly serverName?: string | undefined };
+  readonly tls?: {
+    readonly insecure?: boolean | undefined;
+    readonly serverName?: string | undefined;
+    readonly authority?: string | undefined;
+  };
+  readonly timeout?: number | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
 

@@ -1,13 +1,11 @@
 /** A program's own machine between the clients and the API server. */
 import type { ApiRequest, ApiResponse, Transport } from '../api/client.ts';
-import { deepCopy, type KubeObject } from '../api/object.ts';
+import { deepCopy, deepEqual, type KubeObject } from '../api/object.ts';
 import { TransportError } from '../api/transport-error.ts';
 import { host } from '../sim/host.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { rfc3339 } from '../sim/time.ts';
-import { certificateFiles } from './certificate-files.ts';
 import type { Network } from './connection.ts';
-import { hostOf } from './conversation.ts';
+import { verifyServer } from './verify-server.ts';
 
 type Verdict<T> = T | 'drop' | void | Promise<T | 'drop' | void>;
 
@@ -35,16 +33,9 @@ export function useProxy(network: Network, sim: Simulation, options: ProxyOption
   }
   check(options);
   const { certificate = 'apiserver.crt' } = options;
-  const files = certificateFiles(sim);
-  const [shown, authority] = [files.get(certificate).certificate, files.get('ca.crt').certificate];
   network.proxy = (log, connect) => {
     log.serverCertificate = certificate;
-    const refusal =
-      !log.tls?.insecure && shown.refusal({ host: hostOf(log), authority, time: rfc3339(sim.now) });
-    if (refusal) {
-      log.refusal = refusal;
-      throw new TransportError(`tls: failed to verify certificate: ${refusal}`);
-    }
+    verifyServer(log, sim);
     return intercepted(connect(certificate === 'impostor.crt' ? undefined : log.certificate), options, sim);
   };
 }
@@ -80,9 +71,18 @@ function intercepted(upstream: Transport, options: ProxyOptions, sim: Simulation
     }
     throw new TransportError('EOF');
   }
-  const forwarded = ({ bodyBytes, ...request }: ApiRequest) => {
-    const copy = { ...(deepCopy(request) as ApiRequest), ...(bodyBytes && { bodyBytes: bodyBytes.slice() }) };
-    return ask<ApiRequest>('onRequest', copy, ['method', 'path'], () => options.onRequest?.(copy));
+  const forwarded = async ({ bodyBytes, ...original }: ApiRequest): Promise<ApiRequest> => {
+    const copy = {
+      ...(deepCopy(original) as ApiRequest),
+      ...(bodyBytes && { bodyBytes: bodyBytes.slice() }),
+    };
+    const request = await ask<ApiRequest>('onRequest', copy, ['method', 'path'], () =>
+      options.onRequest?.(copy),
+    );
+    if (!bodyBytes || deepEqual(request.body, original.body)) return request;
+    // The body came as protobuf, too, and those bytes don't have the change.
+    const { bodyBytes: _, ...changed } = request;
+    return { ...changed, headers: { ...changed.headers, 'content-type': 'application/json' } };
   };
   return {
     async roundTrip(original) {

@@ -43,7 +43,7 @@ test('the bytes depend on the seed, and not on when you look', async () => {
 });
 
 test("the API server's answer is the recorded one, including managedFields", async () => {
-  const { connections } = JSON.parse(readFileSync('tests/golden/cited/wire/run-warm.json', 'utf8'));
+  const { connections } = JSON.parse(readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'));
   const stable = (body = '') =>
     body.replace(/("(uid|resourceVersion|creationTimestamp|time)":"|kube-api-access-)[^"]*/g, '$1');
   const { cluster, wire } = await headline();
@@ -145,4 +145,32 @@ test('mistakes get an error that says what to do', async () => {
   expect(() => wire.record('client', 'PING')).toThrow("The client didn't send PING. It sent ClientHello,");
   expect(() => wire.record('client', 'ClientHello').decrypt(wire.keys.client)).toThrow("isn't encrypted");
   expect(() => wire.record('client', 'DATA').decrypt(wire.keys as never)).toThrow('wire.keys.client');
+});
+
+test('a command that uses protobuf has it on the wire, with managedFields', async () => {
+  const { cluster } = await headline();
+  await cluster.kubectl('create configmap c');
+  const [exchange] = exchangesOf(record(await cluster.wire()));
+  expect(exchange?.request.body).toMatch(/^k8s/);
+  expect(exchange?.response.body).toMatch(/^k8s.*ConfigMap/s);
+  await cluster.kubectl('events -w', { interruptAfter: '3s' });
+  const watch = responses(await cluster.wire()).at(-1);
+  expect(watch?.headers['content-type']).toBe('application/vnd.kubernetes.protobuf;stream=watch');
+  expect(watch?.body).toMatch(/ADDED.*k8s.*FieldsV1/s);
+});
+
+test('an API server that stops sends GOAWAY', async () => {
+  const cluster = new Cluster();
+  await cluster.watch('/api/v1/pods');
+  await cluster.sleep('1s');
+  await cluster.stop('kube-apiserver');
+  expect(names(await cluster.wire()).at(-1)).toBe('server GOAWAY');
+});
+
+test('kubectl cancels a request that takes too long', async () => {
+  const cluster = new Cluster();
+  await cluster.proxy({ onRequest: () => cluster.sleep('5s') });
+  await cluster.kubectl('get pods --request-timeout 1s');
+  await cluster.sleep('10s');
+  expect(names(await cluster.wire()).slice(-4, -2)).toEqual(['client RST_STREAM', 'client FIN, ACK']);
 });

@@ -11,7 +11,7 @@ const [server, admin, authority, other] = await Promise.all(
 type Certificate = Awaited<ReturnType<Cluster['certificate']>>;
 
 test('server and client show what was shown in the recording: subjects, names and lengths', () => {
-  const recording = readFileSync('tests/golden/cited/wire/run-warm.json', 'utf8');
+  const recording = readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8');
   const shown = [...recording.matchAll(/"certificates": \[\s*(\{[^}]*\})/g)].map(([, json = '']) => {
     const { derLength, issuer, subject, subjectAltNames = [] } = JSON.parse(json) as Recorded;
     return { length: derLength, issuer, subject, names: subjectAltNames };
@@ -83,4 +83,15 @@ test.each([
   [btoa(`0\x20${'\x05\0'.repeat(16)}`), /isn't a certificate/],
 ])('what is none is told so: %s', async (text, words) => {
   await expect(cluster.certificate(text)).rejects.toThrow(words);
+});
+
+test.each([
+  ['the CA', [authority], /^$/],
+  ['a bundle with the CA', [other, authority], /^$/],
+  ['another CA', [other], /tls: failed to verify certificate: x509: certificate signed by unknown authority/],
+])('kubectl checks the server against %s in PEM', async (_, bundle, error) => {
+  const files = { 'ca.pem': bundle.map(({ bytes }) => new X509Certificate(bytes).toString()).join('') };
+  expect((await cluster.kubectl('get nodes --certificate-authority ca.pem', { files })).stderr).toMatch(
+    error,
+  );
 });

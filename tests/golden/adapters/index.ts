@@ -7,8 +7,10 @@ import { scheduler } from './scheduler.ts';
 import { configurations, defaultConfiguration } from './scheduler-configuration.ts';
 import { schedulingCycle } from './scheduling-cycle.ts';
 import { schedulingQueue } from './scheduling-queue.ts';
+import { serverTls } from './server-tls.ts';
 import { story } from './story.ts';
 import { tieBreak } from './tie-break.ts';
+import { wire } from './wire.ts';
 
 /** Every set of recordings that the engine is held to. */
 export const adapters: readonly Adapter[] = [
@@ -23,4 +25,6 @@ export const adapters: readonly Adapter[] = [
   configurations,
   kubectlAdapter,
   api,
+  wire,
+  serverTls,
 ];

@@ -9,7 +9,7 @@ import { verbose } from '../klog.ts';
 import type { ServerCertificate } from '../machine.ts';
 import type { Session } from '../session.ts';
 import { machineOf } from './local-machine.ts';
-import { addressOf, parseServer, type ServerUrl } from './request-text.ts';
+import { addressOf, parseServer, type ServerUrl } from './server-url.ts';
 
 const DIAL_TIMEOUT = '30s';
 

@@ -3,7 +3,7 @@
 import type { Simulation } from '../../sim/simulation.ts';
 import type { DiskCache, Machine, ServerCertificate } from '../machine.ts';
 import type { Session } from '../session.ts';
-import { addressOf, parseServer } from './request-text.ts';
+import { addressOf, parseServer } from './server-url.ts';
 
 const apiServerCertificate: ServerCertificate = {
   issuer: 'kubernetes',

@@ -12,7 +12,7 @@ import type { Client, KubectlRequest, Session } from '../session.ts';
 import { within } from './deadline.ts';
 import { cacheOf } from './local-machine.ts';
 import { accept, PROTOBUF } from './media-types.ts';
-import { parseServer } from './request-text.ts';
+import { parseServer } from './server-url.ts';
 
 export class RestClient implements Client {
   readonly #session: Session;

@@ -115,7 +115,7 @@ export function certificateMessage(certificate: Certificate | undefined): Labele
         extensions(),
       ]
     : [];
-  return message('Certificate', noContext, sized(3, ...entries));
+  return message('Certificate', noContext, group('certificate list', [sized(3, ...entries)]));
 }
 
 export const certificateVerify = (signature: Uint8Array): Labeled =>

@@ -10,10 +10,10 @@ import {
 } from '../../../../src/engine/api/client.ts';
 import type { KubeObject, WatchEvent } from '../../../../src/engine/api/object.ts';
 import type { OutputPiece, ProcessStream } from '../../../../src/engine/api/pod-streams.ts';
+import { requestBody, requestTarget } from '../../../../src/engine/api/request-text.ts';
 import { TransportError } from '../../../../src/engine/api/transport-error.ts';
 import { builtIn } from '../../../../src/engine/apiserver/discovery/discovery.ts';
 import { Documents } from '../../../../src/engine/apiserver/open-api/documents.ts';
-import { requestBody, requestTarget } from '../../../../src/engine/kubectl/rest/request-text.ts';
 import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import type { Chunk, KubectlCase, RecordedRequest } from './recording.ts';

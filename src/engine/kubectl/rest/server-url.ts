@@ -1,0 +1,21 @@
+/** The parts of a server's URL. */
+
+export interface ServerUrl {
+  readonly scheme: string;
+  readonly host: string;
+  readonly port: string;
+  /** `https://172.18.0.2:6443`. */
+  readonly origin: string;
+  /** What goes before every path. */
+  readonly prefix: string;
+}
+
+export function parseServer(server: string): ServerUrl {
+  const [, origin = '', scheme = 'http', host = '', port = scheme === 'https' ? '443' : '80', prefix = ''] =
+    /^((?:([a-z\d]+):\/\/)?([^/]*?)(?::(\d+))?)(\/.*)?$/s.exec(server) ?? [];
+  return { scheme, host, port, origin, prefix };
+}
+
+/** The address that a server has after its name is looked up. */
+export const addressOf = ({ host, port }: ServerUrl): string =>
+  `${host === 'localhost' ? '127.0.0.1' : host}:${port}`;

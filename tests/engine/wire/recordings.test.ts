@@ -1,0 +1,54 @@
+/** The adapter for golden/wire plays commands that we have no recordings of, and notices differences. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { record } from '../../golden/adapters/wire/recorder.ts';
+import { wire } from '../../golden/adapters/wire.ts';
+import { firstDifference } from '../../golden/difference.ts';
+
+const text = readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8');
+
+async function differenceIn(recording: unknown) {
+  const [only] = wire.cases(recording, '');
+  if (!only) throw new Error('The recording has no case.');
+  const { expected, actual } = await only.compare();
+  return firstDifference(expected, actual);
+}
+
+test.each([
+  ['get pods -o wide', {}],
+  ['get pod missing', {}],
+  ['label pod nginx a=b', {}],
+  ['create namespace a', {}],
+  ['version', {}],
+  ['get nodes', { DISABLE_HTTP2: 'true' }],
+  ['get pods -w --request-timeout=3s', { DISABLE_HTTP2: 'true' }],
+  ['run nginx --image nginx', { GODEBUG: 'tlsmlkem=1' }],
+])('a recording of %s is played, with %j', async (line, env) => {
+  const cluster = new Cluster();
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.kubectl(line, { env, interruptAfter: '10s' });
+  const connection = record(await cluster.wire());
+  // Recordings only have bodies that are text.
+  const http2 = connection.http2?.map((frame) =>
+    frame.body?.startsWith('k8s') ? { ...frame, body: undefined } : frame,
+  );
+  const recording = {
+    ...JSON.parse(text),
+    server: 'https://172.18.0.2:6443',
+    argv: ['kubectl', ...line.split(' ')],
+    env: Object.entries(env).map((pair) => pair.join('=')),
+    connections: [{ ...connection, http2 }],
+  };
+  expect(await differenceIn(recording)).toBeUndefined();
+});
+
+test.each([
+  ['0xc02b', '0xc02d', 'cipherSuites'],
+  ['4194304', '4194305', 'settings'],
+  ['application/json, */*', 'application/json', 'headers'],
+  ['ClusterFirst', 'ClusterLast!', 'body'],
+  ['"EOF"', '"reset"', 'closed'],
+])('a recording in which %s is %s differs', async (before, after, place) => {
+  expect((await differenceIn(JSON.parse(text.replaceAll(before, after))))?.path).toContain(place);
+});

@@ -1,0 +1,91 @@
+/** The recording of what the API server's TLS accepts and picks: versions, cipher suites, groups and protocols. */
+import { type Choice, clientGoBuild, negotiate, offerOf } from '../../../src/engine/wire/tls/negotiation.ts';
+import { extensionTypes } from '../../../src/engine/wire/tls/parameters.ts';
+import type { Adapter, Comparison } from '../adapter.ts';
+import { extensionOf, messageOf, type RecordedConnection } from './wire/recording.ts';
+
+type Offer = Parameters<typeof negotiate>[0];
+type Attempts = readonly { readonly suite?: string; readonly group?: string; readonly result: string }[];
+
+const usual = offerOf(clientGoBuild, {}, '');
+
+/** `0x0017 secp256r1 (P-256)` becomes `secp256r1`. */
+const nameOf = (text = ''): string => text.replace(/^0x\w+ | \(.*/g, '');
+
+function result(offer: Partial<Offer>, describe = (_: Choice) => 'accepted'): string {
+  try {
+    return describe(negotiate({ ...usual, ...offer }));
+  } catch (error) {
+    return `refused: ${(error as Error).message}`;
+  }
+}
+
+const oneByOne = (attempts: Attempts, offer: (name: string) => Partial<Offer>): Comparison => ({
+  expected: attempts,
+  actual: attempts.map((attempt) => ({
+    ...attempt,
+    result: result(offer(nameOf(attempt.suite ?? attempt.group))),
+  })),
+});
+
+const comparisons: Readonly<Record<string, (recorded: never) => Comparison>> = {
+  alpnChosen: (expected: string) => ({ expected, actual: negotiate(usual).protocol }),
+  groupsOneByOne: (attempts: Attempts) => oneByOne(attempts, (group) => ({ groups: [group] })),
+  tls12Suites: (attempts: Attempts) =>
+    oneByOne(attempts, (suite) => ({ versions: ['TLS 1.2'], cipherSuites: [suite] })),
+  serverChoosesAmongClassicGroups: (group: string) => ({
+    expected: nameOf(group),
+    actual: negotiate({ ...usual, groups: usual.groups.filter((name) => !name.includes('MLKEM')) }).group,
+  }),
+  versions: (expected: Record<string, string>) => ({
+    expected,
+    actual: Object.fromEntries(
+      Object.keys(expected).map((version) => [
+        version,
+        result({ versions: [version] }, ({ cipherSuite }) => `accepted, ${cipherSuite}`),
+      ]),
+    ),
+  }),
+};
+
+function handshake(connection: RecordedConnection): Comparison {
+  const {
+    supported_versions,
+    supported_groups,
+    key_share,
+    application_layer_protocol_negotiation: alpn,
+  } = extensionTypes;
+  const names = (list: unknown) => ((list ?? []) as string[]).map(nameOf);
+  const hello = messageOf(connection, 'client', 'ClientHello');
+  const answer = (name: string) => messageOf(connection, 'server', name);
+  const serverHello = answer('ServerHello');
+  const share = answer('ServerKeyExchange') ?? (extensionOf(serverHello, key_share) as { group: string });
+  return {
+    expected: {
+      version: names(extensionOf(serverHello, supported_versions))[0] ?? 'TLS 1.2',
+      cipherSuite: nameOf(serverHello?.cipherSuite),
+      group: nameOf(share.group),
+      protocol: names(extensionOf(answer('EncryptedExtensions') ?? serverHello, alpn))[0],
+    },
+    actual: negotiate({
+      versions: names(extensionOf(hello, supported_versions)),
+      cipherSuites: names(hello?.cipherSuites),
+      groups: names(extensionOf(hello, supported_groups)),
+      protocols: names(extensionOf(hello, alpn)),
+    }),
+  };
+}
+
+export const serverTls: Adapter = {
+  set: 'wire',
+  reads: (content) =>
+    typeof content === 'object' &&
+    content !== null &&
+    ('tls12Suites' in content || 'groupsOneByOne' in content),
+  *cases(content) {
+    for (const [name, recorded] of Object.entries(content as object)) {
+      const compare = recorded?.tlsRecords ? handshake : comparisons[name];
+      if (compare) yield { topic: 'server-tls', name, compare: () => compare(recorded as never) };
+    }
+  },
+};
