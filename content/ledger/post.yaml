@@ -13,6 +13,15 @@ claims:
     - { source: staging/src/k8s.io/client-go/discovery/discovery_client.go, function: DiscoveryClient.ServerGroups }
   cache:
     - { source: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go, function: ConfigFlags.toDiscoveryClient }
+  streams:
+    - { recording: wire/run-cold.json, at: connections.0.http2, holds: [HEADERS, DATA, 'stream: 1', 'stream: 3', 'stream: 5'] }
+  dropped:
+    - { cell: client/lost-answer.ts, holds: [EOF, No Pod] }
+  changed:
+    - { cell: client/in-the-middle.ts, holds: [pod/nginx created, redis] }
+  hpack:
+    - { recording: wire/run-cold.json, at: connections.0.http2, holds: ['/apis?timeout=32s', 'length: 25'] }
+    - { cell: client/hpack.ts, holds: ['/apis?timeout=32s', 'sent as 25'] }
   seventy-ms:
     - { cell: prologue/headline.ts, holds: nginx }
   field-validation:

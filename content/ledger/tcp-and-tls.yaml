@@ -11,6 +11,20 @@ claims:
     - { recording: kubectl/run-server.json, at: tls-server-othername, holds: 'x509: certificate is valid for 10.96.0.1, 172.18.0.2, not 127.0.0.1' }
     - { recording: kubectl/run-server.json, at: tls-wrong-ca, holds: 'x509: certificate signed by unknown authority' }
     - { recording: kubectl/run-server.json, at: tls-server-expired, holds: 'x509: certificate has expired or is not yet valid' }
+  both-finish:
+    - { recording: wire/run-warm.json, at: [connections.0.tlsRecords.7, connections.0.tlsRecords.9, connections.0.tlsRecords.10], holds: [Finished, CN=kubernetes-admin, CertificateVerify] }
+  who-can-read:
+    - { recording: wire/real-run-warm.json, at: [connections.0.tlsRecords.0, connections.0.tlsRecords.1, connections.0.tlsRecords.3], holds: [ClientHello, ServerHello, 'encrypted: true'] }
+    - { cell: client/impostor.ts, holds: failed to verify certificate }
+  expired:
+    - { recording: kubectl/run-server.json, at: tls-server-expired, holds: 'x509: certificate has expired or is not yet valid' }
+  decrypt:
+    - { cell: client/decrypt.ts, holds: '"image":"nginx"' }
+  impostor:
+    - { cell: client/impostor.ts, holds: 'x509: certificate signed by unknown authority' }
+  post-quantum:
+    - { recording: wire/goclient-go126.json, at: connections.0.serverHello, holds: X25519MLKEM768 }
+    - { cell: client/records.ts, holds: [ClientHello, x25519] }
   four-addresses:
     - { cell: client/believed.ts, holds: [accepted, 'not api.example.com'] }
   certificate:
@@ -33,5 +47,4 @@ waived:
   guess:
     - How does kubectl know who
   said again:
-    - So another machine can take over
     - kubectl opens a TCP connection, and

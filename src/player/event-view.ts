@@ -1,5 +1,6 @@
 /** The event at the player's position: what it says, what caused it, and what it caused. */
 import type { TraceEvent } from '#engine';
+import { enableByteButtons } from '../byte-viewer/byte-buttons.ts';
 import { steps } from '../engine/trace/steps.ts';
 import { escapeHtml } from '../playground/html.ts';
 import { toYaml } from '../programs/object-text.ts';
@@ -18,6 +19,7 @@ export function createView(panel: HTMLElement, player: ViewedPlayer): PlayerView
       shown = event;
       panel.innerHTML = event ? drawEvent(event, player) : '<p>Nothing has happened yet.</p>';
       panel.scrollTop = 0;
+      enableByteButtons(panel);
       if (event) void nameFunction(panel, event);
       if (event && isConfirmed(event)) void nameRecordings(panel, event, player.element);
     },
@@ -37,6 +39,7 @@ function drawEvent(event: TraceEvent, { run, element }: ViewedPlayer): string {
     fact('Step', `${event.step}, ${escapeHtml(step?.title ?? '')}`),
     fact('Source', `<a href="${escapeHtml(source)}">src/engine/${escapeHtml(event.source)}</a>`, 'source'),
     isConfirmed(event) ? fact('Basis', recorded(element), 'basis') : '',
+    bytesFact(event),
     cause ? fact('Cause', jump(cause)) : '',
     effects.length === 0
       ? ''
@@ -50,6 +53,15 @@ function drawEvent(event: TraceEvent, { run, element }: ViewedPlayer): string {
     '</dl>',
     `<pre tabindex="0" aria-label="What the event says"><code>${escapeHtml(toYaml(event.data))}</code></pre>`,
   ].join('');
+}
+
+function bytesFact({ kind, actor, data }: TraceEvent): string {
+  if (kind !== 'connection.opened' && !(kind === 'request.sent' && actor === 'kubectl')) return '';
+  const message = kind === 'connection.opened' ? 'client ClientHello' : 'client HEADERS';
+  return fact(
+    'Bytes',
+    `<button type="button" class="jump" data-bytes="${message}" data-connection="${Number(data.connection)}" disabled>Show the bytes</button>`,
+  );
 }
 
 /** Leads to the page about the recordings. */

@@ -117,9 +117,11 @@ export function startCellHost(options: CellHostOptions): CellHost {
       const cluster = clusters.at(-1);
       if (request.kind === 'trace') {
         const { events = [], untraced = [] } = cluster?.trace ?? {};
+        const wire = request.wire && (await cluster?.wire(request.wire.connection).catch(() => undefined));
         const answer = {
           events: events.slice(request.from, request.to),
           ...(request.untraced && { untraced }),
+          ...(wire && { listing: wire.toJSON() }),
         };
         return post({ type: 'answer', id, answer });
       }

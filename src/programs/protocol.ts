@@ -14,6 +14,7 @@ import type {
   UntracedWrite,
   View,
 } from '#engine';
+import type { Listing } from '../engine/wire/listing.ts';
 import type { Rewound, TypedCommand } from './typed-commands.ts';
 
 export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
@@ -108,11 +109,15 @@ export interface TraceQuestion {
   from: number;
   to: number;
   untraced?: true;
+  /** Asks for the bytes of a connection, by default the last one. */
+  wire?: { connection?: number | undefined };
 }
 
 export interface TraceAnswer {
   events: TraceEvent[];
   untraced?: UntracedWrite[];
+  /** It isn't checked when it arrives: the byte viewer only uses it as text. */
+  listing?: Listing | undefined;
 }
 
 /** A run that is the unedited program's up to an event, and the edited one's from there (docs/decisions/043-fork.md). */

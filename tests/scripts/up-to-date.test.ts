@@ -37,7 +37,7 @@ test('a build is up to date until something that it reads changes', () => {
   expect(isCurrent()).toBe(false);
   write('content/steps/score.mdx', 'content/steps/score.mdx');
   expect(isCurrent()).toBe(true);
-  write('tests/golden/cited/wire.json', '{}');
+  write('tests/golden/recordings/wire.json', '{}');
   expect(isCurrent()).toBe(false);
 });
 

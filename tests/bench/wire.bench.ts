@@ -1,0 +1,47 @@
+/**
+ * From the first click on a message until its bytes are painted: on a page where nothing has run, and after the reader's
+ * own run. No pointer comes near the button first, so nothing is loaded ahead of the click.
+ */
+import type { Page } from '@playwright/test';
+import { type Bench, median } from './bench.ts';
+
+const PAGES = 5;
+
+const firstClickMs = (page: Page): Promise<number> =>
+  page.locator('[data-bytes="client DATA"]:enabled').evaluate(async (button: HTMLElement) => {
+    const clickedAt = performance.now();
+    button.click();
+    while (!document.querySelector('.byte-viewer .lit')) await new Promise(requestAnimationFrame);
+    await new Promise((painted) => setTimeout(painted));
+    return performance.now() - clickedAt;
+  });
+
+async function runProgram(page: Page): Promise<void> {
+  await page.locator('[data-file="client/post.ts"] [data-action="run"]').press('Enter');
+  await page.locator('one-pod-result .output').waitFor();
+  // The reader looks at the result.
+  await page.waitForTimeout(2_000);
+}
+
+export const bench: Bench = {
+  name: 'wire',
+  async run({ site, browser }) {
+    const { url } = await site();
+    const measure = async (before?: (page: Page) => Promise<void>) => {
+      const times: number[] = [];
+      for (let count = 0; count < PAGES; count++) {
+        const page = await (await browser()).newPage({ serviceWorkers: 'block' });
+        await page.goto(new URL('1-client/post/', url).href, { waitUntil: 'networkidle' });
+        await before?.(page);
+        times.push(await firstClickMs(page));
+        await page.close();
+      }
+      return median(times);
+    };
+    return {
+      bytesAppearMsLimit: 300,
+      bookRunBytesAppearMs: await measure(),
+      ownRunBytesAppearMs: await measure(runProgram),
+    };
+  },
+};

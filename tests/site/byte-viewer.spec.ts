@@ -1,0 +1,85 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { Cluster } from '#engine';
+import { desktop, expect, phone, test, violations } from './fixtures.ts';
+
+const STEP = '1-client/tcp-and-tls/';
+
+const viewerOf = (page: Page) => page.getByRole('dialog', { name: 'The bytes of a connection' });
+const podMessage = (page: Page) => page.getByRole('button', { name: 'Please create this Pod.' });
+const litText = (viewer: Locator) => async () =>
+  (await viewer.locator('.characters .lit').allTextContents()).join('');
+const chosenField = (viewer: Locator) =>
+  viewer.getByRole('listbox', { name: 'Fields' }).getByRole('option', { selected: true });
+
+test('fields and bytes point at each other, with the mouse and with keys', async ({ page }) => {
+  await page.setViewportSize(desktop);
+  await page.goto(STEP);
+  await podMessage(page).press('Enter');
+  const viewer = viewerOf(page);
+  await expect.poll(litText(viewer)).toBe('"image":"nginx"');
+  await viewer.getByRole('option', { name: '"kind"' }).hover();
+  await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
+  await viewer.locator('.digits span').nth(3).hover();
+  await expect(chosenField(viewer)).toHaveText('frame type DATA');
+  expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
+
+  await page.keyboard.press('ArrowUp');
+  await expect(chosenField(viewer)).toContainText(':path /api/v1/namespaces/default/pods');
+  for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+  await expect(chosenField(viewer)).toContainText('encrypted data');
+  for (const key of ['Tab', 'Tab', 'Home', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(chosenField(viewer)).toHaveText('legacy version TLS 1.2');
+  for (const key of ['Tab', 'End']) await page.keyboard.press(key);
+  await expect(viewer.locator('.digits .lit')).toHaveCount(16);
+  await page.keyboard.press('Escape');
+  await expect(podMessage(page)).toBeFocused();
+});
+
+test("it shows the reader's own command as text, and the same bytes as the book and Node", async ({
+  page,
+}) => {
+  const cluster = new Cluster();
+  await cluster.kubectl('run nginx --image nginx');
+  const inNode = Buffer.from((await cluster.wire()).pcapng());
+  const viewer = viewerOf(page);
+  const downloaded = async () => {
+    const [file] = await Promise.all([page.waitForEvent('download'), viewer.getByRole('link').click()]);
+    return readFileSync(await file.path());
+  };
+  await page.setViewportSize(desktop);
+  await page.goto(STEP);
+  await podMessage(page).click();
+  expect(await downloaded()).toEqual(inNode);
+  await viewer.getByRole('button', { name: 'Close' }).click();
+
+  const prompt = page.locator('one-pod-prompt');
+  await prompt.locator('textarea[name="line"]').fill("run mine --image '<i>mine</i>'");
+  await page.keyboard.press('Enter');
+  await expect(prompt).toContainText('pod/mine created');
+  await podMessage(page).click();
+  await expect.poll(litText(viewer)).toContain('mine');
+  const connections = viewer.getByRole('combobox', { name: 'Connection' });
+  await expect(connections).toContainText('<i>mine</i>');
+  await connections.selectOption({ index: 0 });
+  await expect.poll(litText(viewer)).toBe('"image":"nginx"');
+  expect(await downloaded()).toEqual(inNode);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: phone, hasTouch: true, colorScheme: 'dark' });
+
+  test('a tap chooses a message, a field or a byte', async ({ page }) => {
+    await page.goto(STEP);
+    await podMessage(page).tap();
+    const viewer = viewerOf(page);
+    await viewer.getByRole('option', { name: '"kind"' }).tap();
+    await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
+    await expect(viewer.locator('.digits .lit').first()).toBeInViewport();
+    await viewer.getByRole('button', { name: 'Previous message' }).tap();
+    await viewer.locator('.digits span').nth(3).tap();
+    await expect(chosenField(viewer)).toHaveText('frame type HEADERS');
+    await expect(chosenField(viewer)).toBeInViewport();
+    expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
+  });
+});
