@@ -1,4 +1,7 @@
 /** Buttons that open the byte viewer: `data-bytes` names a message, and `data-connection` can name a connection. */
+import type { TraceMessage } from '../player/trace-message.ts';
+import { idle } from '../playground/first-interaction.ts';
+
 const viewer = () => import('./byte-viewer.ts');
 
 let isWarm = false;
@@ -7,7 +10,6 @@ let isWarm = false;
 function warm(): void {
   if (isWarm) return;
   isWarm = true;
-  document.addEventListener('one-pod:trace', () => (isWarm = false), { once: true });
   viewer()
     .then(({ findListing }) => findListing())
     .catch(console.warn);
@@ -21,6 +23,19 @@ async function open(button: HTMLButtonElement): Promise<void> {
     console.warn(error);
     button.textContent = 'Couldn’t load the bytes. Check your connection and reload.';
   }
+}
+
+/** A finger can't hover. So after a new run, it's enough that a button comes into view. */
+export function warmAfterRuns(): void {
+  const inView = new IntersectionObserver((entries) => {
+    if (entries.some(({ isIntersecting }) => isIntersecting)) void idle().then(warm);
+  });
+  document.addEventListener('one-pod:trace', (event) => {
+    if (!(event as CustomEvent<TraceMessage>).detail.reset) return;
+    isWarm = false;
+    inView.disconnect();
+    for (const button of document.querySelectorAll('button[data-bytes]')) inView.observe(button);
+  });
 }
 
 export function enableByteButtons(within: ParentNode): void {

@@ -4,7 +4,7 @@ import type { Listing } from '../engine/wire/listing.ts';
 import styles from './byte-viewer.css?inline';
 import { ConnectionView, hasWideRows } from './connection-view.ts';
 import { element } from './elements.ts';
-import { findListing } from './listings.ts';
+import { findListing, findListingWithBody } from './listings.ts';
 
 export { findListing };
 
@@ -60,7 +60,9 @@ class ByteViewer {
   async #load(opening: Opening): Promise<void> {
     this.#latest = opening;
     try {
-      const listing = await findListing(opening.connection);
+      const { connection, message } = opening;
+      const wantsBody = connection === undefined && message === 'client DATA';
+      const listing = await (wantsBody ? findListingWithBody() : findListing(connection));
       if (this.#latest === opening) this.#draw(listing, opening);
     } catch (error) {
       console.warn(error);

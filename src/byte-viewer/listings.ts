@@ -20,3 +20,10 @@ export async function findListing(connection?: number): Promise<Listing> {
     note: `${reason}This is the run from the text.`,
   };
 }
+
+/** The last connection that sent an object, so a later `kubectl get` doesn't hide the reader's Pod. */
+export async function findListingWithBody(): Promise<Listing> {
+  const last = await findListing();
+  const id = last.connections.findLast(({ sendsBody }) => sendsBody)?.id ?? last.connection;
+  return id === last.connection ? last : findListing(id);
+}

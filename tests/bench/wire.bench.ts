@@ -1,14 +1,15 @@
 /**
  * From the first click on a message until its bytes are painted: on a page where nothing has run, and after the reader's
- * own run. No pointer comes near the button first, so nothing is loaded ahead of the click.
+ * own run. No pointer comes near the button first. In the worst case, the button hasn't even been in view.
  */
 import type { Page } from '@playwright/test';
 import { type Bench, median } from './bench.ts';
 
 const PAGES = 5;
+const BUTTON = '[data-bytes="client DATA"]:enabled';
 
 const firstClickMs = (page: Page): Promise<number> =>
-  page.locator('[data-bytes="client DATA"]:enabled').evaluate(async (button: HTMLElement) => {
+  page.locator(BUTTON).evaluate(async (button: HTMLElement) => {
     const clickedAt = performance.now();
     button.click();
     while (!document.querySelector('.byte-viewer .lit')) await new Promise(requestAnimationFrame);
@@ -17,10 +18,17 @@ const firstClickMs = (page: Page): Promise<number> =>
   });
 
 async function runProgram(page: Page): Promise<void> {
-  await page.locator('[data-file="client/post.ts"] [data-action="run"]').press('Enter');
+  // The exercise is far below the button.
+  await page.locator('[data-file="client/same-body.ts"] [data-action="run"]').press('Enter');
   await page.locator('one-pod-result .output').waitFor();
   // The reader looks at the result.
   await page.waitForTimeout(2_000);
+}
+
+async function runAndScrollBack(page: Page): Promise<void> {
+  await runProgram(page);
+  await page.locator(BUTTON).scrollIntoViewIfNeeded();
+  await page.waitForTimeout(1_000);
 }
 
 export const bench: Bench = {
@@ -41,7 +49,8 @@ export const bench: Bench = {
     return {
       bytesAppearMsLimit: 300,
       bookRunBytesAppearMs: await measure(),
-      ownRunBytesAppearMs: await measure(runProgram),
+      ownRunBytesAppearMs: await measure(runAndScrollBack),
+      worstCaseBytesAppearMs: await measure(runProgram),
     };
   },
 };

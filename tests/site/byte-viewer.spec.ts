@@ -54,7 +54,7 @@ test("it shows the reader's own command as text, and the same bytes as the book 
   await viewer.getByRole('button', { name: 'Close' }).click();
 
   const prompt = page.locator('one-pod-prompt');
-  await prompt.locator('textarea[name="line"]').fill("run mine --image '<i>mine</i>'");
+  await prompt.locator('textarea[name="line"]').fill("run mine --image mine --env 'A=<i>mine</i>'");
   await page.keyboard.press('Enter');
   await expect(prompt).toContainText('pod/mine created');
   await podMessage(page).click();

@@ -7,3 +7,4 @@ await cluster.proxy({
 });
 const run = 'run nginx --image nginx';
 display((await cluster.kubectl(run)).stderr);
+await cluster.proxy(); // Removes the impostor.

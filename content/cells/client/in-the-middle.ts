@@ -13,3 +13,4 @@ const run = await cluster.kubectl('run nginx --image nginx');
 display(run.stdout + run.stderr);
 const image = cluster.pod('nginx')?.spec.containers[0]?.image;
 display(`The Pod's image: ${image ?? 'none'}`);
+await cluster.proxy(); // Removes the proxy.

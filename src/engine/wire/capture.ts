@@ -85,7 +85,11 @@ export async function capture(
   return new Wire({
     ...handshake,
     connection: log.id,
-    connections: logs.map((each) => ({ id: each.id, title: titleOf(each, trace) })),
+    connections: logs.map((each) => ({
+      id: each.id,
+      title: titleOf(each, trace),
+      sendsBody: each.exchanges.some(({ request }) => request.body !== undefined),
+    })),
     records: layer.records,
     packets: tcp.packets,
     note: log.exchanges.some(isUpgrade)

@@ -14,7 +14,11 @@ export interface Captured extends Handshake, Pick<Listing, 'connection' | 'conne
 export interface Listing {
   readonly connection: number;
   /** All connections of the run that have bytes, each with the command that opened it. */
-  readonly connections: readonly { readonly id: number; readonly title: string }[];
+  readonly connections: readonly {
+    readonly id: number;
+    readonly title: string;
+    readonly sendsBody: boolean;
+  }[];
   readonly messages: readonly ListedMessage[];
   /** What's left out, if anything. */
   readonly note: string;

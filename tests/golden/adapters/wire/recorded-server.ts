@@ -14,7 +14,7 @@ import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { micros } from '../../../../src/engine/sim/time.ts';
 import type { RequestHandler } from '../../../../src/engine/wire/connection.ts';
-import { framesOf, type RecordedConnection, type RecordedFrame } from './recording.ts';
+import { framesOf, groupFrames, type RecordedConnection, type RecordedFrame } from './recording.ts';
 
 export interface RecordedMessage {
   readonly us: number;
@@ -28,7 +28,7 @@ export interface RecordedMessage {
 export function exchangesOf(
   connection: RecordedConnection,
 ): { request: RecordedMessage; response: RecordedMessage }[] {
-  const streams = Map.groupBy(
+  const streams = groupFrames(
     framesOf(connection).filter(({ stream }) => stream),
     ({ stream }) => stream,
   );

@@ -114,3 +114,11 @@ function http1Frames(message: string, dir: Side, stream: number): RecordedFrame[
     { dir, stream, frame: 'DATA', flagNames, body, length: Buffer.byteLength(body) },
   ];
 }
+
+export function groupFrames<Key>(
+  frames: readonly RecordedFrame[],
+  keyOf: (frame: RecordedFrame) => Key,
+): Map<Key, RecordedFrame[]> {
+  const keys = [...new Set(frames.map(keyOf))];
+  return new Map(keys.map((key) => [key, frames.filter((frame) => keyOf(frame) === key)]));
+}

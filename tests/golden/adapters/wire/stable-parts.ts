@@ -2,6 +2,7 @@
 import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 import {
   framesOf,
+  groupFrames,
   type HandshakeMessage,
   type RecordedConnection,
   type RecordedFrame,
@@ -25,7 +26,7 @@ export function stableParts(
   const unknown = framesOf(recorded)
     .filter(({ frame, body }) => frame === 'DATA' && body === undefined)
     .map(laneOf);
-  const lanes = Map.groupBy(
+  const lanes = groupFrames(
     framesOf(connection).filter(({ frame }) => frame !== 'WINDOW_UPDATE'),
     laneOf,
   );
