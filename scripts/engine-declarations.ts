@@ -5,6 +5,9 @@ import { declarationText } from '../src/book/declaration-text.ts';
 
 const engine = resolve(import.meta.dirname, '../src/engine');
 
+/** From a file's text alone, TypeScript declares a method such as `[Symbol.iterator]` a second time, as a property. */
+const repeatedMethod = /^ *(\[Symbol\.\w+\]): .*\n(?=[\s\S]*^ *\1\()/gm;
+
 /**
  * Text by path below src/engine, such as `index.d.ts`: the public surface and the files that its types come from. An
  * editor would read the rest in vain, and the inferred types of the plugins alone are megabytes.
@@ -15,7 +18,9 @@ export function engineDeclarations(): Record<string, string> {
     const name = path.replace(/\.ts$/, '.d.ts');
     if (name in files) return;
     const text = declarationText(path, readFileSync(join(engine, path), 'utf8'));
-    files[name] = text.replace(/(from '|import\("|import\(')(\.[^'"]*?)\.ts\b/g, '$1$2.js');
+    files[name] = text
+      .replace(repeatedMethod, '')
+      .replace(/(from '|import\("|import\(')(\.[^'"]*?)\.ts\b/g, '$1$2.js');
     for (const [, from = ''] of withoutComments(text).matchAll(/(?:from |import\()['"](\.[^'"]*)['"]/g))
       add(join(path, '..', from));
   };

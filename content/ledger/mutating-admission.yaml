@@ -38,4 +38,9 @@ waived:
     - If you don't want the token
     - You only see it
   direction:
+    - The one-pod command runs
+    - Replace MY_IP with
+    - webhook.yaml tells the API server
+    - Look for team=web
+    - When you're done
     - Look inside your nginx container, and

@@ -46,6 +46,8 @@ claims:
   extender-points:
     - { source: pkg/scheduler/schedule_one.go, function: prioritizeNodes }
     - { cell: handoff/extender.ts, holds: [node-2, "494"] }
+  extender-range:
+    - { source: staging/src/k8s.io/kube-scheduler/extender/v1/types.go, function: MaxExtenderPriority }
   fourteen:
     - { ledger: c20 }
     - { cell: handoff/tie.ts, holds: tie-14 }
@@ -60,6 +62,11 @@ waived:
   said again:
     - If only one node is left
   direction:
+    - The one-pod command runs
+    - Replace MY_IP with
+    - Use a test cluster
+    - scheduler.yaml adds a second scheduler
+    - So one-pod divides
     - On a cluster set up with
     - They arrange the scores like container/heap
     - These lines decide

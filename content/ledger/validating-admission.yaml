@@ -35,4 +35,10 @@ waived:
     - So a rule against
     - That's harder than it sounds
   direction:
+    - The one-pod command runs
+    - Replace MY_IP with
+    - Then start the webhook
+    - Then create a Pod
+    - Look for nginx has to stay
+    - When you're done
     - All policies are evaluated

@@ -5,6 +5,7 @@ import Cell from '../../components/Cell.astro';
 import Claim from '../../components/Claim.astro';
 import EngineSource from '../../components/EngineSource.astro';
 import Exercise from '../../components/Exercise.astro';
+import InstallOnePod from '../../components/InstallOnePod.astro';
 import Moment from '../../components/Moment.astro';
 import More from '../../components/More.astro';
 import Prompt from '../../components/Prompt.astro';
@@ -22,6 +23,7 @@ export const components = {
   Claim,
   EngineSource,
   Exercise,
+  InstallOnePod,
   Moment,
   More,
   Prompt,

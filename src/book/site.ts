@@ -1,3 +1,5 @@
+import manifest from '../../package.json' with { type: 'json' };
+
 /**
  * What the build may be told of the world around the book. All of it may be left out: then the pages know no address of
  * their own, and nothing asks for one.
@@ -35,3 +37,9 @@ export const editAddress = (repository: string, file: string): string => `${repo
 /** Where a mistake is reported; `where` becomes the beginning of the title. */
 export const reportAddress = (repository: string, where: string): string =>
   `${repository}issues/new?title=${encodeURIComponent(`${where}: `)}`;
+
+/** Installs the `one-pod` package: from the repository if it's known, or else from a checkout in the folder BOOK. */
+export const installCommand = (repository: string | undefined): string =>
+  repository
+    ? `npm install git+${repository.replace(/(?:\.git)?\/$/, '.git')}`
+    : `npm pack BOOK\nnpm install ./one-pod-${manifest.version}.tgz`;

@@ -14,13 +14,17 @@ import type { Simulation } from '../engine/sim/simulation.ts';
 export class HttpTransport implements Transport {
   readonly #sim: Simulation;
   readonly #server: URL;
-  readonly #agent = new Agent({ keepAlive: true });
+  readonly #agent: Agent;
 
-  /** @param server an address, with `http://` or without. Throws a CommandError for one that cannot be reached so. */
-  constructor(sim: Simulation, server: string) {
+  /**
+   * @param server an address, with `http://` or without. Throws a CommandError for any other kind.
+   * @param secureAgent an agent from node:https with the certificates to use, for an address with `https://`
+   */
+  constructor(sim: Simulation, server: string, secureAgent?: Agent) {
+    this.#agent = secureAgent ?? new Agent({ keepAlive: true });
     this.#sim = sim;
     const url = URL.parse(server.includes('://') ? server : `http://${server}`);
-    if (url?.protocol !== 'http:')
+    if (!url || url.protocol !== (secureAgent ? 'https:' : 'http:'))
       throw new CommandError(
         `${server} is no address that this kubectl can speak to: it knows http://HOST:PORT only`,
       );
@@ -58,6 +62,7 @@ export class HttpTransport implements Transport {
     const text = bodyText ?? (body === undefined ? undefined : JSON.stringify(body));
     const { 'accept-encoding': _, ...plain } = headers ?? {};
     const framed = {
+      ...(sent.typed && text !== undefined && { 'content-type': 'application/json' }),
       ...plain,
       ...(text !== undefined && { 'content-length': String(Buffer.byteLength(text)) }),
     };

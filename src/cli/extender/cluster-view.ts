@@ -57,6 +57,13 @@ export class ClusterView {
 
   /** Without a cluster to watch, the nodes in a request are all we know. */
   useNodes(nodes: readonly Node[]): void {
+    try {
+      // A malformed node would leave the real cache half updated.
+      const trial = new SchedulerCache();
+      for (const node of nodes) trial.addNode(node);
+    } catch (error) {
+      throw new RequestError(400, `One of the nodes isn't valid: ${(error as Error).message}`);
+    }
     for (const name of this.cache.updateSnapshot().names) this.cache.removeNode(name);
     for (const node of nodes) this.cache.addNode(node);
   }

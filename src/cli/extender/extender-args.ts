@@ -33,5 +33,10 @@ const hasName = (value: unknown): value is JsonObject =>
   isObject(value) && isObject(value['metadata']) && typeof value['metadata']['name'] === 'string';
 
 /** The scheduler's copies don't say what kind of object they are. */
-const typed = <T>(kind: string, object: JsonObject): T =>
-  deepFreeze({ kind, apiVersion: 'v1', ...object }) as T;
+function typed<T>(kind: string, object: JsonObject): T {
+  try {
+    return deepFreeze({ kind, apiVersion: 'v1', ...object }) as T;
+  } catch {
+    throw new RequestError(400, `The ${kind} is nested too deeply.`);
+  }
+}

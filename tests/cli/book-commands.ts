@@ -1,0 +1,89 @@
+/** Follows "Use it on your cluster" in a step: installs the package, and types the page's commands. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { installCommand } from '../../src/book/site.ts';
+import { type Outcome, runToEnd } from '../interop/real-programs.ts';
+import { cell, folderWith, listening, ROOT } from './running-service.ts';
+
+/** What `npm test` tells its scripts about this project doesn't apply to the reader's folder. */
+const outsideTheProject = { npm_config_local_prefix: undefined, npm_config_audit: 'false' };
+
+/** Linux has many loopback addresses, so the default ports are free even if something uses them on 127.0.0.1. */
+const MY_IP = process.platform === 'linux' ? `127.0.0.${2 + (process.pid % 250)}` : '127.0.0.1';
+
+/** Returns a new folder in which the package is installed. */
+export async function installPackage(
+  command = installCommand(undefined).replace('BOOK', '"$BOOK"'),
+): Promise<string> {
+  const cwd = folderWith({ 'package.json': '{}' });
+  const { exitCode, stderr } = await runToEnd('sh', ['-ec', command], {
+    cwd,
+    env: { ...outsideTheProject, BOOK: ROOT },
+  });
+  expect(exitCode, stderr).toBe(0);
+  return cwd;
+}
+
+export interface ReadersCluster {
+  /** A path. */
+  readonly kubeconfig: string;
+  kubectl(line: string): Promise<Outcome>;
+}
+
+/** What each step tells the reader to look for, and the commands that fail. For `score`, node-3 has the fewest Pods. */
+export const promised = {
+  'mutating-admission': { output: /^nginx .* run=nginx,team=web$/m, failed: [] },
+  'validating-admission': {
+    output: /denied the request: nginx has to stay.*pod "nginx" deleted/s,
+    failed: ['kubectl delete pod nginx'],
+  },
+  score: { output: /^default +nginx .* node-3 /m, failed: [] },
+};
+
+export type StepName = keyof typeof promised;
+
+/** Without the plugin, the scheduler would prefer the two larger nodes, although each of them has a Pod. */
+export const nodes = [
+  { name: 'node-1', cpu: '32' },
+  { name: 'node-2', cpu: '32' },
+  { name: 'node-3', cpu: '1' },
+];
+export const otherPods = ['node-1', 'node-2'].map(
+  (node) => `run on-${node} --image nginx --overrides '{"spec":{"nodeName":"${node}"}}'`,
+);
+
+export async function followStep(step: StepName, folder: string, cluster: ReadersCluster): Promise<void> {
+  const page = readFileSync(join(ROOT, `content/steps/${step}.mdx`), 'utf8');
+  const [, section = ''] = page.split('<More title="Use it on your cluster">');
+  const [serve = '', ...lines] = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
+    block.replaceAll('\\\n', '').split('\n'),
+  );
+  for (const [, path = ''] of page.matchAll(/<Cell file="(.*?)"/g))
+    writeFileSync(join(folder, basename(path)), cell(path));
+  // Offline, npx can only run the package that's installed.
+  const env = {
+    ...process.env,
+    ...outsideTheProject,
+    npm_config_offline: 'true',
+    KUBECONFIG: cluster.kubeconfig,
+  };
+  const server = spawn('sh', ['-c', serve.replace('MY_IP', MY_IP)], { cwd: folder, env, detached: true });
+  await listening(server);
+  onTestFinished(async () => {
+    // Ctrl+C goes to the whole process group.
+    process.kill(-(server.pid as number), 'SIGINT');
+    await once(server, 'close');
+  });
+  let output = '';
+  const failed: string[] = [];
+  for (const line of lines) {
+    const { stdout, stderr, exitCode } = await cluster.kubectl(line);
+    output += stdout + stderr;
+    if (exitCode !== 0) failed.push(line);
+  }
+  expect(output).toMatch(promised[step].output);
+  expect(failed, output).toEqual(promised[step].failed);
+}

@@ -1,0 +1,35 @@
+/** Our scheduler and kubelet, given what a real API server said in tests/interop/our-components.interop.ts. */
+import { expect, test } from 'vitest';
+import { Simulation } from '../../src/engine/sim/simulation.ts';
+import { micros, seconds } from '../../src/engine/sim/time.ts';
+import { startKubelet, startScheduler } from './components.ts';
+import { recorded } from './recorded.ts';
+import { type Entry, recording, replaying } from './recorded-transport.ts';
+
+/** The writes that change where a Pod is, or what state it's in. */
+function decisionsIn(entries: readonly Entry[]): string[] {
+  const decisions = entries.flatMap(({ method, path, sent }) => {
+    const unschedulable = sent?.status?.conditions?.find(
+      ({ reason }: { reason?: string }) => reason === 'Unschedulable',
+    );
+    const what =
+      method === 'DELETE' ? 'deleted' : (sent?.target?.name ?? sent?.status?.phase ?? unschedulable?.reason);
+    return what ? [`${path.split('/')[6]} ${what}`] : [];
+  });
+  return [...new Set(decisions)];
+}
+
+test.each([
+  ['scheduler', startScheduler, ['nginx node-1', 'picky Unschedulable', 'picky node-2']],
+  ['kubelet', startKubelet, ['nginx Running', 'nginx Succeeded', 'nginx deleted']],
+] as const)('our %s makes the writes that the real API server accepted', async (name, start, decisions) => {
+  const entries: Entry[] = recorded(name);
+  const sim = new Simulation();
+  const until = (at = 0) => sim.call('wait', () => sim.sleep(micros(at - sim.now)));
+  const replayed: Entry[] = [];
+  await until(entries[0]?.at);
+  await start(sim, recording(sim, replaying(sim, entries), replayed));
+  await until((entries.at(-1)?.at ?? 0) + seconds(5));
+  expect(decisionsIn(entries)).toEqual(decisions);
+  expect(decisionsIn(replayed)).toEqual(decisions);
+});

@@ -1,0 +1,46 @@
+/** Our scheduler and our kubelet by themselves, as clients of any API server. */
+import { onTestFinished } from 'vitest';
+import { clockThatReads } from '../../src/bridge/wall-clock.ts';
+import { systemTime } from '../../src/cli/serve/system-clock.ts';
+import { ApiClient, type Transport } from '../../src/engine/api/client.ts';
+import { podCidrOf } from '../../src/engine/cluster/initial-objects.ts';
+import { Containerd } from '../../src/engine/containerd/containerd.ts';
+import { Registry } from '../../src/engine/containerd/registry.ts';
+import { Kubelet } from '../../src/engine/kubelet/kubelet.ts';
+import { Scheduler } from '../../src/engine/scheduler/scheduler.ts';
+import { Simulation } from '../../src/engine/sim/simulation.ts';
+import { Trace } from '../../src/engine/trace/trace.ts';
+
+export function startScheduler(sim: Simulation, transport: Transport, config?: string): Promise<void> {
+  const client = new ApiClient(transport, 'kube-scheduler');
+  const scheduler = new Scheduler({ sim, trace: new Trace(sim), client, ...(config && { config }) });
+  return sim.call('start', () => scheduler.start());
+}
+
+/** For node-1, with simulated containers. */
+export function startKubelet(sim: Simulation, transport: Transport): Promise<void> {
+  const node = { sim, trace: new Trace(sim), nodeName: 'node-1' };
+  const runtime = new Containerd({ ...node, podCidr: podCidrOf(0), registry: new Registry(), images: [] });
+  const kubelet = new Kubelet({ ...node, runtime, client: new ApiClient(transport, 'kubelet') });
+  return sim.call('start', () => kubelet.start());
+}
+
+/** A simulation that follows the system's clock until the test ends. If one of its processes fails, so does the test. */
+export async function realTimeSimulation(): Promise<Simulation> {
+  const time = systemTime();
+  const sim = new Simulation();
+  await sim.call('set the clock', () => sim.sleep(time()));
+  const serving = sim.serve(clockThatReads(time));
+  let failure: unknown;
+  // A simulation only reads the clock when a timer is due, and not when an answer arrives over HTTP.
+  const tick = async (): Promise<never> => {
+    for (;;) await sim.sleep('10ms');
+  };
+  sim.call('the test', tick).catch((error) => (failure = error));
+  onTestFinished(async () => {
+    void sim.letGo();
+    serving.stop();
+    if (failure) throw failure;
+  });
+  return sim;
+}

@@ -1,0 +1,151 @@
+/** The package, installed outside the project with the book's command. */
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import * as engine from '#engine';
+import { version } from '../../package.json';
+import { installCommand } from '../../src/book/site.ts';
+import { listen } from '../../src/bridge/http.ts';
+import { HttpTransport } from '../../src/bridge/http-transport.ts';
+import { runToEnd } from '../interop/real-programs.ts';
+import { followStep, installPackage, nodes, otherPods, promised, type StepName } from './book-commands.ts';
+import { realTimeSimulation, startScheduler } from './components.ts';
+import { kubeconfigOf } from './listed-cluster.ts';
+import { cell, type Json, objectsIn, ROOT, removeFolder } from './running-service.ts';
+
+let folder: string;
+beforeAll(async () => {
+  folder = await installPackage();
+});
+afterAll(() => removeFolder(folder));
+
+const write = (file: string, content: string | Uint8Array): void =>
+  writeFileSync(join(folder, file), content);
+const node = (...args: string[]) =>
+  runToEnd(process.execPath, args, { cwd: folder, env: { KUBECONFIG: 'none' } });
+
+function onePod(line: string, program: string | Uint8Array = cell('handoff/scores.ts')) {
+  write('a.ts', program);
+  return node('node_modules/.bin/one-pod', ...line.split(' '));
+}
+
+test('it packs to less than 2 MB, and brings no other packages', () => {
+  expect(statSync(join(folder, `one-pod-${version}.tgz`)).size).toBeLessThan(2_000_000);
+  expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
+    'one-pod',
+  ]);
+});
+
+test('it exports the engine, with types', async () => {
+  write(
+    'own.mts',
+    `import * as engine from 'one-pod';
+    const cluster = new engine.Cluster();
+    await cluster.kubectl('run nginx --image nginx');
+    const [event] = cluster.trace.ofKind('pod.bound');
+    // @ts-expect-error
+    const node: number | undefined = event?.data.node;
+    console.log(JSON.stringify([node, ...Object.keys(engine)]));`,
+  );
+  expect(JSON.parse((await node('own.mts')).stdout)).toEqual(['node-1', ...Object.keys(engine).sort()]);
+  const tsc = join(ROOT, 'node_modules/@typescript/native/bin/tsc');
+  expect(await node(tsc, '--noEmit', '--strict', '--module', 'nodenext', 'own.mts')).toMatchObject({
+    stdout: '',
+    exitCode: 0,
+  });
+});
+
+test('a book that knows its repository installs from there', () => {
+  expect(installCommand('https://example.com/someone/one-pod/')).toBe(
+    'npm install git+https://example.com/someone/one-pod.git',
+  );
+});
+
+test.each(Object.keys(promised) as StepName[])('the commands in %s.mdx work', async (step) => {
+  const cluster = new engine.Cluster({ nodes });
+  for (const line of otherPods) await cluster.kubectl(line);
+  // Only the extender is a client of the cluster. Without one, the cluster doesn't have to run in real time.
+  const server = step === 'score' ? await listen(cluster, { port: 0 }) : undefined;
+  onTestFinished(() => server?.close());
+  write('kubeconfig', server ? kubeconfigOf(server.url) : '');
+  await followStep(step, folder, {
+    kubeconfig: 'kubeconfig',
+    async kubectl(line) {
+      const [, file] = /-f (\S+)/.exec(line) ?? [];
+      if (!file) return cluster.kubectl(line);
+      const manifests = readFileSync(join(folder, file), 'utf8');
+      if (server && line.includes('apply')) {
+        // Our scheduler stands in for the Pod with kube-scheduler.
+        const { data } = objectsIn(manifests).find(({ kind }) => kind === 'ConfigMap');
+        const sim = await realTimeSimulation();
+        await startScheduler(sim, new HttpTransport(sim, server.url), data['config.yaml']);
+      }
+      return cluster.kubectl(line, { files: { [file]: manifests } });
+    },
+  });
+});
+
+describe('trace', async () => {
+  const cluster = new engine.Cluster();
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.until({ pod: 'nginx', phase: 'Running' });
+  const program = `import { Cluster } from '#engine';
+    const cluster: Cluster = new Cluster();
+    await cluster.kubectl('run nginx --image nginx');
+    await cluster.until({ pod: 'nginx', phase: 'Running' });
+    console.log('done');`;
+
+  test("prints the book's trace, also for a file that Windows saved as UTF-16", async () => {
+    const bytes = Buffer.from(`\uFEFF${program.replaceAll('\n', '\r\n')}`, 'utf16le');
+    expect(await onePod('trace a.ts', bytes)).toEqual({
+      stdout: `${cluster.trace}\n`,
+      stderr: 'done\n',
+      exitCode: 0,
+    });
+  });
+
+  test('prints JSON, also if the program fails', async () => {
+    const { stdout, stderr, exitCode } = await onePod(
+      'trace a.ts --format json',
+      `${program}\nthrow new Error('oops');`,
+    );
+    expect(JSON.parse(stdout)).toEqual(JSON.parse(JSON.stringify(cluster.trace.events)));
+    expect([exitCode, stderr]).toEqual([1, 'done\none-pod trace: a.ts:6:7: Error: oops\n']);
+  });
+
+  test('writes a Perfetto trace with a track for each component, and arrows that have two ends', async () => {
+    await onePod('trace a.ts --format perfetto --output trace.json', program);
+    const { traceEvents } = JSON.parse(readFileSync(join(folder, 'trace.json'), 'utf8'));
+    const ofPhase = (phase: string): Json[] => traceEvents.filter(({ ph }: Json) => ph === phase);
+    const tracks = new Map(ofPhase('M').map(({ tid, args }) => [tid, args.name]));
+    expect(ofPhase('X').map(({ ts, tid, name }) => [ts, tracks.get(tid), name])).toEqual(
+      cluster.trace.events.map(({ at, actor, kind }) => [at, actor, kind]),
+    );
+    const ids = (phase: string) => new Set(ofPhase(phase).map(({ id }) => id));
+    expect(ids('s')).toEqual(ids('f'));
+    expect(ids('s')).toContain(cluster.trace.ofActor('kube-apiserver')[0]?.id);
+  });
+});
+
+const hook = "export default { name: 'a.example.com', rules: [], review() {} };";
+
+test.each([
+  ['launch', 'There\'s no command "launch"', 2, ''],
+  ['trace b.ts', "There's no file b.ts", 1, ''],
+  ['trace a.ts', 'a.ts:1:7: SyntaxError', 1, 'const = 1;'],
+  ['webhook a.ts', 'a.ts has no hook', 1, ''],
+  ['webhook a.ts', 'a lowercase name with three parts', 1, hook.replace('a.example.com', 'Mine')],
+  ['webhook a.ts --host 0.0.0.0', 'Add it with --url', 2, hook],
+  [
+    'extender a.ts',
+    'Mine uses Reserve and Permit.',
+    1,
+    "export default { name: 'Mine', score() {}, reserve() {}, permit() {} };",
+  ],
+])('one-pod %s says: %s', async (line, message, exitCode, program) => {
+  expect(await onePod(line, program)).toEqual({
+    stdout: '',
+    stderr: expect.stringContaining(message),
+    exitCode,
+  });
+});

@@ -1,0 +1,20 @@
+/** Recordings of real programs, with one JSON value per line. `RECORD=1 npm run interop` writes them. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Json } from './running-service.ts';
+
+type Name = 'webhook' | 'extender' | 'scheduler' | 'kubelet';
+
+const fileOf = (name: Name): string => join(import.meta.dirname, `recordings/${name}.jsonl`);
+
+export const recorded = (name: Name): Json[] =>
+  readFileSync(fileOf(name), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
+export function record(name: Name, entries: readonly unknown[]): void {
+  const withoutToken = (key: string, value: unknown): unknown => (key === 'token' ? 'removed' : value);
+  if (process.env['RECORD'])
+    writeFileSync(fileOf(name), entries.map((entry) => `${JSON.stringify(entry, withoutToken)}\n`).join(''));
+}

@@ -1,0 +1,140 @@
+import { X509Certificate } from 'node:crypto';
+import { afterAll, describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { sendRandomRequests } from './random-requests.ts';
+import { recorded } from './recorded.ts';
+import { cell, objectsIn, onePod, startService } from './running-service.ts';
+
+const exchanges = recorded('webhook');
+const soon = { timeout: 30_000 };
+
+describe("the book's add-team.ts", async () => {
+  const webhook = await startService('webhook add-team.ts', { 'add-team.ts': cell('gate/add-team.ts') });
+  afterAll(async () => expect(await webhook.stop()).toBe(0));
+  const [{ path, request, response }] = exchanges;
+
+  test("gives a real API server's requests the answers that it accepted", async () => {
+    for (const each of exchanges) expect(await webhook.post(each.path, each.request)).toEqual(each.response);
+    expect(JSON.parse(atob(response.response.patch))).toEqual([
+      { op: 'add', path: '/metadata/labels/team', value: 'web' },
+    ]);
+  });
+
+  test('has health checks, metrics and a log', async () => {
+    await webhook.post(path, request);
+    for (const check of ['/healthz', '/readyz'])
+      expect(await webhook.send(check)).toEqual({ status: 200, body: 'ok' });
+    expect((await webhook.send('/metrics')).body).toMatch(
+      /^one_pod_webhook_requests_total\{path="\/mutate\/add-team.example.com",result="patched"\} [1-9]/m,
+    );
+    await expect
+      .poll(() => webhook.log.at(-1), soon)
+      .toMatchObject({ level: 'info', result: 'patched', uid: request.request.uid, name: 'nginx' });
+  });
+
+  test('prints manifests that skip kube-system', async () => {
+    const cluster = new Cluster();
+    await cluster.kubectl('apply -f webhook.yaml', { files: { 'webhook.yaml': webhook.printed } });
+    const teamIn = async (namespace: string) => {
+      await cluster.kubectl(`run nginx --image nginx -n ${namespace}`);
+      return cluster.pod(`${namespace}/nginx`)?.metadata.labels;
+    };
+    expect(await teamIn('default')).toEqual({ run: 'nginx', team: 'web' });
+    expect(await teamIn('kube-system')).toEqual({ run: 'nginx' });
+  });
+
+  test('rejects a body of more than 7 MiB', async () => {
+    expect((await webhook.send(path, ' '.repeat(7 * 2 ** 20 + 1))).status).toBe(413);
+  });
+
+  test('survives random requests', async () => {
+    expect(await sendRandomRequests(webhook, [path], request)).toEqual([200, 400, 404, 405, 415]);
+    expect(await webhook.post(path, request)).toEqual(response);
+    expect(webhook.log.filter(({ msg }) => msg !== 'request' && msg !== 'listening')).toEqual([]);
+  });
+});
+
+describe('a hook that misbehaves', async () => {
+  const source = `
+    const review = async ({ name, userInfo }) => {
+      if (name === 'throws') throw new Error('no database');
+      if (name === 'returns nothing') return;
+      if (name === 'never answers') await new Promise(() => {});
+      if (name === 'exits') process.exit(3);
+      while (name === 'loops');
+      return { allowed: true, warnings: [JSON.stringify([name, userInfo.groups])], patch: [{ op: 'remove', path: '/a' }] };
+    };
+    export default [
+      { name: 'fail.example.com', rules: [], review, sideEffects: 'Some', timeoutSeconds: 30 },
+      { name: 'ignore.example.com', rules: [], review, failurePolicy: 'Ignore' },
+      { name: 'quick.example.com', rules: [], review, timeoutSeconds: 1 },
+    ];`;
+  const webhook = await startService('webhook hooks.ts --validating', { 'hooks.ts': source });
+  afterAll(() => webhook.stop());
+  const ask = async (hook: string, request: object = {}) => {
+    const review = {
+      apiVersion: 'admission.k8s.io/v1',
+      kind: 'AdmissionReview',
+      request: { uid: 'u', ...request },
+    };
+    return (await webhook.post(`/validate/${hook}.example.com`, review)).response;
+  };
+  const failure = (message: string) => ({
+    uid: 'u',
+    allowed: false,
+    status: { code: 500, message: expect.stringContaining(message) },
+  });
+
+  test("gets the fields that Go leaves out, and can't patch if it's validating", async () => {
+    expect(await ask('fail')).toEqual({ uid: 'u', allowed: true, warnings: ['["",[]]'] });
+  });
+
+  test.each([
+    ['throws', 'hooks.ts:3:36: Error: no database'],
+    ['returns nothing', 'review returned undefined'],
+  ])('%s: its failure policy decides', async (name, message) => {
+    expect(await ask('fail', { name })).toMatchObject(failure(message));
+    expect(await ask('ignore', { name })).toMatchObject({
+      allowed: true,
+      warnings: [expect.stringContaining('ignored')],
+    });
+  });
+
+  test.each([
+    ['never answers', 'quick', 'within 800 ms'],
+    ['loops', 'quick', 'within 800 ms'],
+    ['exits', 'fail', 'exited with code 3'],
+  ])('%s: that request fails, and the next one works', async (name, hook, message) => {
+    expect(await ask(hook, { name })).toMatchObject(failure(message));
+    expect(await ask('fail')).toMatchObject({ allowed: true });
+  });
+
+  test("has side effects: it isn't called in a dry run", async () => {
+    expect(await ask('fail', { dryRun: true })).toMatchObject({ allowed: false, status: { code: 400 } });
+  });
+});
+
+test("--image prints manifests with all of the program's files, and a certificate for the Service", async () => {
+  const files = {
+    'hooks/My Hook.ts': '',
+    'hooks/Add_Team.ts': "import './My Hook.ts'; import '../team.ts';",
+    'team.ts': cell('gate/add-team.ts'),
+  };
+  const { stdout } = await onePod('webhook hooks/Add_Team.ts --image example.com/one-pod', files);
+  const [, , secret, deployment, , , configuration] = objectsIn(stdout);
+  const { containers, volumes } = deployment.spec.template.spec;
+  expect(containers[0].args[1]).toBe('/app/program/hooks/Add_Team.ts');
+  expect(volumes[0].configMap.items.map(({ path }: { path: string }) => path).sort()).toEqual(
+    Object.keys(files).sort(),
+  );
+  const certificate = new X509Certificate(atob(secret.data['tls.crt']));
+  const { service, caBundle } = configuration.webhooks[0].clientConfig;
+  expect(certificate.checkHost(`${service.name}.${service.namespace}.svc`)).toBe(
+    'add-team.one-pod-add-team.svc',
+  );
+  expect(certificate.verify(new X509Certificate(atob(caBundle)).publicKey)).toBe(true);
+  expect(await new Cluster().kubectl('apply -f all.yaml', { files: { 'all.yaml': stdout } })).toMatchObject({
+    exitCode: 0,
+    stderr: '',
+  });
+});

@@ -1,0 +1,20 @@
+/** Installs the last commit from a Git URL. It's not part of `npm test`, because npm downloads the build's tools for it. */
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { installPackage } from '../cli/book-commands.ts';
+import { cell, ROOT, removeFolder } from '../cli/running-service.ts';
+import { needs, runToEnd } from './real-programs.ts';
+
+test('the package installs from a Git URL', async (context) => {
+  needs(context, 'git');
+  context.skip(!existsSync(join(ROOT, '.git')), "This folder isn't a Git checkout.");
+  const cwd = await installPackage('npm install "git+file://$BOOK"');
+  onTestFinished(() => removeFolder(cwd));
+  expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
+  writeFileSync(join(cwd, 'scores.ts'), cell('handoff/scores.ts'));
+  const { stdout } = await runToEnd(process.execPath, ['node_modules/.bin/one-pod', 'trace', 'scores.ts'], {
+    cwd,
+  });
+  expect(stdout).toContain('kube-scheduler pod.bound');
+});

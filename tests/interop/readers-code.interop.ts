@@ -1,0 +1,166 @@
+/** A reader's webhook and extender, called by the real API server and the real scheduler. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import { listen } from '../../src/cli/server/listen.ts';
+import {
+  followStep,
+  installPackage,
+  nodes,
+  otherPods,
+  promised,
+  type StepName,
+} from '../cli/book-commands.ts';
+import { record } from '../cli/recorded.ts';
+import {
+  cell,
+  type Files,
+  type Json,
+  objectsIn,
+  onePod,
+  removeFolder,
+  startService,
+} from '../cli/running-service.ts';
+import { kubeconfigFor } from './real-api-server.ts';
+import { type RealCluster, realCluster } from './real-cluster.ts';
+
+/** The API server learns of a webhook's configuration through a watch. A reader takes longer to type the next line. */
+const TYPING_MS = 1_000;
+
+/** Starts a webhook or an extender behind a proxy that keeps its requests and answers. */
+async function startRecorded(line: string, files: Files) {
+  const service = await startService(line, files);
+  const exchanges: Json[] = [];
+  const tls = service.url.startsWith('https')
+    ? await serverCertificate(await authorityIn(join(service.folder, '.one-pod')), LOOPBACK_NAMES)
+    : undefined;
+  const proxy = await listen({ port: 0, tls }, async (incoming, outgoing) => {
+    const [path, request] = [incoming.url ?? '', await json(incoming)];
+    const response = await service.post(path, request);
+    exchanges.push({ path, request, response });
+    outgoing.setHeader('content-type', 'application/json');
+    outgoing.end(JSON.stringify(response));
+  });
+  onTestFinished(() => service.stop().then(proxy.close));
+  return { exchanges, printed: service.printed.replaceAll(service.url, proxy.url) };
+}
+
+function startScheduler(cluster: RealCluster, config: string): void {
+  const file = join(cluster.folder, 'scheduler.yaml');
+  writeFileSync(file, config);
+  cluster.start('kube-scheduler', `--config=${file}`);
+}
+
+test("the real API server → a reader's webhook", async (context) => {
+  const cluster = await realCluster(context);
+  const { printed, exchanges } = await startRecorded('webhook team.ts', {
+    'team.ts': cell('gate/add-team.ts'),
+  });
+  await cluster.apply(printed);
+  await sleep(TYPING_MS);
+  const unnamed = 'other --overrides {"metadata":{"name":null,"labels":null,"generateName":"web-"}}';
+  for (const pod of ['nginx', 'dry --dry-run=server -l team=web', unnamed])
+    expect(await cluster.kubectl(`run ${pod} --image nginx -o jsonpath={.metadata.labels.team}`)).toBe('web');
+  record('webhook', exchanges);
+
+  const broken = cell('gate/broken-hook.ts');
+  const runWith = async (source: string) => {
+    await cluster.apply((await startRecorded('webhook team.ts', { 'team.ts': source })).printed);
+    await sleep(TYPING_MS);
+    return cluster.shell('kubectl run second --image nginx');
+  };
+  expect(await runWith(broken)).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining('my database is gone'),
+  });
+  expect(await runWith(broken.replace("'Fail'", "'Ignore'"))).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining('was ignored'),
+  });
+});
+
+test("the real scheduler → a reader's extender, with seven Pods at once", async (context) => {
+  const cluster = await realCluster(context, nodes);
+  for (let number = 1; number <= 7; number++)
+    await cluster.kubectl(`run pod-${number} --image nginx --overrides {"spec":{"schedulerName":"two"}}`);
+  const files = {
+    'two.ts': cell('handoff/two-a-node.solution.ts'),
+    kubeconfig: readFileSync(cluster.kubeconfig),
+  };
+  const { printed, exchanges } = await startRecorded('extender two.ts', files);
+  startScheduler(cluster, printed);
+  await expect
+    .poll(() => cluster.kubectl('get events'), { timeout: 60_000, interval: 1_000 })
+    .toContain('3 node(s) had two Pods already');
+  const list = async (resource: string): Promise<Json[]> =>
+    JSON.parse(await cluster.kubectl(`get ${resource} -o json`)).items;
+  const pods = await list('pods');
+  expect(pods.map(({ spec }) => spec.nodeName).sort()).toEqual([
+    ...nodes.flatMap(({ name }) => [name, name]),
+    undefined,
+  ]);
+  record('extender', [{ nodes: await list('nodes'), pods }, ...exchanges]);
+});
+
+test.for(Object.keys(promised) as StepName[])(
+  'the commands in %s.mdx work on a real cluster',
+  async (step, context) => {
+    const cluster = await realCluster(context, nodes);
+    const folder = await installPackage();
+    onTestFinished(() => removeFolder(folder));
+    for (const line of otherPods) await cluster.shell(`kubectl ${line}`);
+    await followStep(step, folder, {
+      kubeconfig: cluster.kubeconfig,
+      async kubectl(line) {
+        const running = cluster.shell(line, folder);
+        // There's no kubelet to confirm that a Pod on a node has stopped, or to start the scheduler's Pod.
+        if (step === 'score' && line.includes('delete pod')) {
+          await cluster.kubectl('wait pod/nginx --for jsonpath={.metadata.deletionTimestamp}');
+          await cluster.kubectl('delete pod nginx --force');
+        }
+        const outcome = await running;
+        if (step === 'score' && line.includes('apply'))
+          await runAsPod(cluster, readFileSync(join(folder, 'scheduler.yaml'), 'utf8'));
+        return sleep(TYPING_MS, outcome);
+      },
+    });
+  },
+);
+
+/** Runs kube-scheduler with the manifests' configuration and service account, and the controller that deletes namespaces. */
+async function runAsPod(cluster: RealCluster, manifests: string): Promise<void> {
+  const find = (wanted: string) => objectsIn(manifests).find(({ kind }) => kind === wanted);
+  const { namespace, name } = find('ServiceAccount').metadata;
+  const kubeconfig = await kubeconfigFor(cluster, `system:serviceaccount:${namespace}:${name}`);
+  startScheduler(
+    cluster,
+    `${find('ConfigMap').data['config.yaml']}clientConnection: ${JSON.stringify({ kubeconfig })}`,
+  );
+  cluster.start(
+    'kube-controller-manager',
+    `--kubeconfig=${cluster.kubeconfig}`,
+    '--controllers=namespace',
+    '--leader-elect=false',
+  );
+}
+
+test('the real API server accepts the manifests for --image at the restricted security level', async (context) => {
+  const cluster = await realCluster(context);
+  await cluster.kubectl('label namespace default pod-security.kubernetes.io/warn=restricted');
+  const files = { 'webhook.ts': cell('gate/add-team.ts'), 'extender.ts': cell('handoff/gather.solution.ts') };
+  for (const command of ['extender', 'webhook']) {
+    const { stdout } = await onePod(
+      `${command} ${command}.ts --image example.com/one-pod --namespace default`,
+      files,
+    );
+    writeFileSync(join(cluster.folder, 'all.yaml'), stdout);
+    expect(await cluster.shell('kubectl apply -f all.yaml')).toEqual({
+      stdout: expect.stringContaining(`deployment.apps/${command} created`),
+      stderr: '',
+      exitCode: 0,
+    });
+  }
+});

@@ -1,0 +1,36 @@
+/** A real API server with Node objects, for the length of one test. There are no kubelets or controllers. */
+import { onTestFinished } from 'vitest';
+import type { NodeOptions } from '#engine';
+import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';
+import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
+import { kubectl, needs, pathOf, runToEnd, start } from './real-programs.ts';
+
+export type RealCluster = Awaited<ReturnType<typeof realCluster>>;
+
+export async function realCluster(context: Parameters<typeof needs>[0], nodes: readonly NodeOptions[] = []) {
+  needs(context, ...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager');
+  // No controller would remove the taint that this plugin gives new nodes.
+  const server = await startRealApiServer(['--disable-admission-plugins=TaintNodesByCondition']);
+  onTestFinished(() => server.stop());
+  const { kubeconfig, folder } = server;
+  const apply = (input: string) => kubectl(kubeconfig, 'apply --server-side -f -', { input });
+  await kubectl(kubeconfig, 'create serviceaccount default');
+  if (nodes.length > 0) {
+    const input = nodes.map((node, index) => JSON.stringify(nodeObject(node, index))).join('\n');
+    await kubectl(kubeconfig, 'create -f -', { input });
+  }
+  const env = { KUBECONFIG: kubeconfig, HOME: folder, KUBECTL: pathOf('kubectl') };
+  return {
+    ...server,
+    apply,
+    kubectl: (args: string) => kubectl(kubeconfig, args),
+    /** Runs a command line in a shell that has the real kubectl. */
+    shell: (line: string, cwd = folder) =>
+      runToEnd('sh', ['-c', `kubectl() { "$KUBECTL" "$@"; }; ${line}`], { cwd, env }),
+    /** Starts another part of the control plane. */
+    start(name: string, ...flags: string[]): void {
+      const program = start(name, ['--secure-port=0', ...flags]);
+      onTestFinished(async () => void (await program.stop()));
+    },
+  };
+}
