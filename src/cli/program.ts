@@ -2,6 +2,7 @@
  * Runs a program from the book in Node, in any folder. As in the book, it's an ES module whatever the nearest
  * package.json says, and `#engine` is the engine that runs the command. So is `one-pod`.
  */
+import { once } from 'node:events';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { relative } from 'node:path';
@@ -44,12 +45,18 @@ export async function runProgram(file: string): Promise<ProgramRun> {
     options.push(given);
   };
   try {
-    return { exports: await import(`${pathToFileURL(realpathSync(file))}${OWN}`), clusters, options };
+    const running = import(`${pathToFileURL(realpathSync(file))}${OWN}`);
+    return { exports: await Promise.race([running, nothingLeftToDo()]), clusters, options };
   } catch (cause) {
     return { exports: {}, clusters, options, failure: new UserError(describeError(cause), { cause }) };
   } finally {
     host.clusterCreated = () => {};
   }
+}
+
+async function nothingLeftToDo(): Promise<never> {
+  await once(process, 'beforeExit');
+  throw new Error('The program waits for a promise that never settles.');
 }
 
 /** An error from the program's code: `my-hook.ts:7:12: TypeError: …`. */

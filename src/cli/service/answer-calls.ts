@@ -31,10 +31,14 @@ export async function answerCalls<Options extends { readonly file: string }, Inp
 
 /** A program from the book tries its hooks and plugins on a simulated cluster. They're usable even if that fails. */
 async function runQuietly(file: string): Promise<ProgramRun> {
-  const { output } = host;
+  const { output, readerError } = host;
+  const errors = new Map<string, unknown>();
   host.output = () => {};
+  host.readerError = (name, error) => void errors.set(name, error);
   const program = await runProgram(file);
-  host.output = output;
+  Object.assign(host, { output, readerError });
+  for (const [name, error] of errors)
+    log('warn', 'your code failed in the simulated cluster', { name, error: describeError(error) });
   if (program.failure) {
     if (program.clusters.length === 0) throw program.failure;
     log('warn', 'the program failed after it created its simulated cluster', {
