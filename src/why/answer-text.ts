@@ -1,5 +1,5 @@
 /** An answer as plain text, for the terminal and the clipboard. */
-import type { Answer, Note, Row } from './answer.ts';
+import type { Answer, Note, Row, Suggestion } from './answer.ts';
 import { stepPaths, stepRange, stepTopics } from './steps.ts';
 import { count, series } from './words.ts';
 
@@ -17,18 +17,12 @@ export function answerText(answer: Answer, book: string): string {
   const { headline, step, rows = [], notes = [], suggestions = [], timings = [], doubts = [] } = answer;
   const section = (title: string, lines: string[]): string[] =>
     lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : [];
-  const changes = aligned(suggestions.map(({ text, outcome }) => [plain(text), `→ ${plain(outcome)}`]));
+
   const blocks = [
     [plain(headline)],
     aligned(rows.flatMap(rowCells)),
     ...notes.map(noteLines),
-    section(
-      'What would help',
-      suggestions.flatMap(({ caveat }, index) => [
-        changes[index] ?? '',
-        ...(caveat ? [`  ${plain(caveat)}`] : []),
-      ]),
-    ),
+    section('What would help', suggestionLines(suggestions)),
     wrapped(plain(answer.whereToEdit ?? '')),
     section(
       'How long each step took',
@@ -64,8 +58,18 @@ export function nodeLines({ nodes }: Row, most = NODES_SHOWN): string[] {
 
 const rowCells = (row: Row): string[][] => [
   [count(row.count, 'node'), plain(row.text)],
-  ...[...nodeLines(row), ...(row.also ? [row.also] : [])].map((line) => ['', `  ${plain(line)}`]),
+  ...[...nodeLines(row), ...wrapped(row.also ?? '')].map((line) => ['', `  ${plain(line)}`]),
 ];
+
+/** The outcomes are in a column of their own if there's room. */
+function suggestionLines(suggestions: readonly Suggestion[]): string[] {
+  const table = aligned(suggestions.map(({ text, outcome }) => [plain(text), `→ ${plain(outcome)}`]));
+  const fits = table.every((line) => line.length < WIDTH);
+  return suggestions.flatMap(({ text, outcome, caveat }, index) => [
+    ...(fits ? table.slice(index, index + 1) : [...wrapped(plain(text)), `  → ${plain(outcome)}`]),
+    ...wrapped(plain(caveat)).map((line) => `  ${line}`),
+  ]);
+}
 
 const noteLines = ({ text, quote, command }: Note): string[] => [
   ...wrapped(plain(text)),

@@ -2,7 +2,7 @@
 import { ApiClient } from '../engine/api/client.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../engine/api/object.ts';
 import { CycleState, type Handle, NodeToStatus } from '../engine/plugin-api/scheduling/framework.ts';
-import { type NodeInfo, podInfoOf } from '../engine/plugin-api/scheduling/node-info.ts';
+import { type NodeInfo, type PodInfo, podInfoOf } from '../engine/plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../engine/plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../engine/plugin-api/scheduling/status.ts';
 import { SchedulerCache } from '../engine/scheduler/cache.ts';
@@ -36,6 +36,9 @@ export interface Eviction {
   readonly node: string;
   readonly victims: readonly ReadonlyPod[];
 }
+
+/** kube-scheduler's `minCandidateNodesAbsolute`. */
+const PREEMPTION_CANDIDATES_MAX = 100;
 
 export class DryRun {
   readonly cluster: ClusterExport;
@@ -124,17 +127,10 @@ export class DryRun {
     const framework = this.#frameworkOf(pod);
     const state = new CycleState();
     await framework.runPreFilter(pod, this.nodes, state);
-    const node = this.#node(name).clone();
-    const all = [...node.podInfos];
+    const node = this.#node(name);
     return async (gone) => {
-      for (const info of all) {
-        const leaves = gone.includes(info.pod);
-        if (leaves !== node.pods.includes(info.pod)) continue;
-        if (leaves) node.removePod(info.pod);
-        else node.addPod(info);
-        await framework[leaves ? 'runRemovePod' : 'runAddPod'](pod, info, node, state);
-      }
-      return !(await allReasons(framework, pod, node, state)).some(isProblem);
+      const infos = node.podInfos.filter((info) => gone.includes(info.pod));
+      return !(await reasonsWithout(infos, framework, pod, node, state)).some(isProblem);
     };
   }
 
@@ -142,14 +138,21 @@ export class DryRun {
   async preemption(pod: ReadonlyPod): Promise<Eviction | undefined> {
     const state = new CycleState();
     const { statuses } = await this.attempt(pod, state);
-    // Preemption copies the whole state for each node, so it only gets those that have possible victims.
+    const framework = this.#frameworkOf(pod);
+    // Preemption copies the whole state for each node, which takes seconds in a large cluster. So it only gets
+    // nodes where it will succeed.
     const candidates = new NodeToStatus();
-    for (const { name, pods } of this.nodes)
-      if (pods.some((other) => priorityOf(other) < priorityOf(pod)))
-        candidates.nodes.set(name, statuses.get(name));
+    for (const node of this.nodes) {
+      const status = statuses.get(node.name);
+      const lower = node.podInfos.filter((other) => priorityOf(other.pod) < priorityOf(pod));
+      if (status.code !== 'Unschedulable' || lower.length === 0) continue;
+      if ((await reasonsWithout(lower, framework, pod, node, state)).length === 0)
+        candidates.nodes.set(node.name, status);
+      if (candidates.nodes.size === PREEMPTION_CANDIDATES_MAX) break;
+    }
     let eviction: Eviction | undefined;
     this.#onPreempt = (found) => (eviction = found);
-    await this.#sim.call('preemption', () => this.#frameworkOf(pod).runPostFilter(pod, candidates, state));
+    await this.#sim.call('preemption', () => framework.runPostFilter(pod, candidates, state));
     return eviction;
   }
 
@@ -248,5 +251,23 @@ async function allReasons(
     done.add(refusal.plugin);
   }
   state.skippedFilterPlugins = skipped;
+  return reasons;
+}
+
+/** The reasons that are left if some Pods leave the node. The state ends up as it was. */
+async function reasonsWithout(
+  gone: readonly PodInfo[],
+  framework: Framework,
+  pod: ReadonlyPod,
+  node: NodeInfo,
+  state: CycleState,
+): Promise<string[]> {
+  const copy = node.clone();
+  for (const info of gone) {
+    copy.removePod(info.pod);
+    await framework.runRemovePod(pod, info, copy, state);
+  }
+  const reasons = await allReasons(framework, pod, copy, state);
+  for (const info of gone) await framework.runAddPod(pod, info, node, state);
   return reasons;
 }

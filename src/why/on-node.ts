@@ -52,8 +52,9 @@ function nodeStage(cluster: ClusterExport, pod: ReadonlyPod): Stage | undefined 
         ? 'All of its containers have finished.'
         : `${failureOf(pod)}, and the Pod won't be restarted.`;
     return {
-      step: 22,
-      state: 'no longer running',
+      // A Pod only has a reason of its own if the kubelet rejected or evicted it.
+      step: status.reason ? 16 : 22,
+      state: 'not running',
       text,
       quote: status.message,
       command: status.message ? undefined : kubectl('logs', pod),

@@ -12,6 +12,8 @@ export interface UnfitCase {
   readonly pluginConfig: readonly object[] | undefined;
   /** The FailedScheduling message. */
   readonly message: string;
+  /** The nodes that preemption could pick. */
+  readonly picks: readonly string[];
   /** The reasons against each node that was checked. */
   readonly filter: Readonly<Record<string, { readonly reasons: readonly string[] }>>;
 }
@@ -19,7 +21,11 @@ export interface UnfitCase {
 interface Recorded {
   name: string;
   input: { pod: Pod; config?: { pluginConfig?: object[] } };
-  expect?: { failedSchedulingMessage?: string; filter?: UnfitCase['filter'] };
+  expect?: {
+    failedSchedulingMessage?: string;
+    filter?: UnfitCase['filter'];
+    preemption?: { picks?: string[] };
+  };
 }
 
 export function unfitCases(
@@ -30,7 +36,7 @@ export function unfitCases(
     .flatMap((file) => {
       const { cases = [] } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { cases?: Recorded[] };
       return cases.flatMap(
-        ({ name, input, expect: { failedSchedulingMessage: message, filter = {} } = {} }) => {
+        ({ name, input, expect: { failedSchedulingMessage: message, filter = {}, preemption } = {} }) => {
           if (!message) return [];
           const objects = Object.values<unknown>(input).filter(Array.isArray).flat();
           return [
@@ -39,6 +45,7 @@ export function unfitCases(
               pod: input.pod,
               objects,
               pluginConfig: input.config?.pluginConfig,
+              picks: preemption?.picks ?? [],
               message,
               filter,
             },

@@ -9,8 +9,10 @@ test.each(unfitCases(process.env['RECORDINGS']))(
   '$name has the recorded counts and reasons',
   async (recorded) => {
     const [sentence = ''] = recorded.message.split(/(?<=\.) /);
-    const { message, rows = [] } = await explain(exportOf(recorded), recorded.pod);
+    const { message, rows = [], notes } = await explain(exportOf(recorded), recorded.pod);
     expect(message).toBe(sentence);
+    const evictedFrom = /evicting .* from `(.*)`/.exec(notes?.[0]?.text ?? '')?.[1];
+    expect(recorded.picks.length > 0 ? recorded.picks : [undefined]).toContain(evictedFrom);
     const countsIn = (some: typeof rows) => {
       const counts: Record<string, number> = {};
       for (const { reasons, count } of some)

@@ -63,7 +63,7 @@ function startReading(head: string, cluster: ClusterExport): Reader {
   const content = lines.slice(lines.findIndex((line) => line.trim() !== '' && !noise.test(line))).join('\n');
   const isJson = /^[\s[]*\{\s*"/.test(content);
   const isDescription =
-    /^\s*Name: /.test(content) ||
+    /^\s*Name: |\nName: /.test(content) ||
     !/^[ -]*["']?(?:apiVersion|kind|items)["']? *:|[{,] *"?kind"?:/m.test(content);
   const reader = isJson
     ? new JsonObjects(cluster)
