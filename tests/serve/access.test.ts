@@ -94,7 +94,14 @@ test('an approved CertificateSigningRequest gives a certificate that logs in', a
     signerName: 'kubernetes.io/kube-apiserver-client',
     usages: ['client auth'],
   };
-  await admin.send('POST', path, { metadata: { name: 'jane' }, spec });
+  const asJoe = {
+    'impersonate-user': 'joe',
+    'impersonate-group': 'system:masters',
+    'impersonate-uid': '7',
+    'impersonate-extra-team': 'web',
+  };
+  const { object } = await admin.send('POST', path, { metadata: { name: 'jane' }, spec }, asJoe);
+  expect(object).toMatchObject({ spec: { username: 'joe', uid: '7', extra: { team: ['web'] } } });
   await admin.send('PATCH', `${path}/jane/approval`, {
     status: { conditions: [{ type: 'Approved', status: 'True' }] },
   });

@@ -25,7 +25,10 @@ export const certificateSigningRequests: Resource<Request> = {
     (object as Request).spec = {
       ...given,
       username: user.name,
+      ...(user.uid && { uid: user.uid }),
       ...(user.groups?.length && { groups: [...user.groups] }),
+      ...(user.extra &&
+        Object.keys(user.extra).length > 0 && { extra: deepCopy<Record<string, string[]>>(user.extra) }),
     };
   },
   prepareForCreate: (draft) => {
