@@ -32,16 +32,12 @@ export async function changeEach(
   { operation, failure, change }: Changing,
 ): Promise<void> {
   const { dryRun, report } = await reportingOf(session, true);
-  await forEach(infos, errors, async (info) => {
+  await forEach(infos, errors, async (found) => {
+    const info = session.flags.on('local') ? { ...found, object: await typed(session, found) } : found;
     const wanted = recorded(session, change(info));
     const patch = await differences(session, info, wanted);
     if (Object.keys(patch).length === 0) return;
-    if (dryRun === 'client') {
-      const { sim } = session.environment;
-      const { asGoPrints } = await sim.load(() => import('./generator.ts'));
-      const typed: unknown = await sim.complete(() => asGoPrints(info.type.group, { ...wanted }));
-      return report(typed as KubeObject, operation);
-    }
+    if (dryRun === 'client') return report(await typed(session, { ...info, object: wanted }), operation);
     try {
       report(await patchObject(session, info, patch, writeQuery(session, dryRun)), operation);
     } catch (error) {
@@ -49,6 +45,12 @@ export async function changeEach(
       throw new CommandError(failure + error.message);
     }
   });
+}
+
+/** The object as its Go type holds it. Throws a CommandError for a field of the wrong type. */
+async function typed({ environment: { sim } }: Session, { type, object }: Info): Promise<KubeObject> {
+  const { asGoPrints } = await sim.load(() => import('./generator.ts'));
+  return (await sim.complete(() => asGoPrints(type.group, { ...object }))) as unknown as KubeObject;
 }
 
 /** The strategic merge patch from an object to what it should be. */

@@ -3,6 +3,8 @@
  * the cluster, as bash completion offers them. Names are read without a request, so asking changes nothing.
  * Source: k8s.io/kubectl/pkg/util/completion, and each command's ValidArgsFunction.
  */
+
+import type { CustomResourceDefinition } from '../api/apiextensions-v1.ts';
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import type { ObjectLister } from '../api/object-lister.ts';
@@ -26,7 +28,10 @@ export interface Completion {
 
 /** @param line behind the word `kubectl`, up to where the caret stands. @param files what `-f` can read */
 export function complete(line: string, objects: ObjectLister, files: readonly string[] = []): Completions {
-  const words = line.replace(/^\s*kubectl(?=\s)/, (word) => ' '.repeat(word.length)).split(/\s+/);
+  const words = line
+    .replace(/^.*[|;&]/s, '')
+    .replace(/^\s*(kubectl|k)(?=\s)/, '')
+    .split(/\s+/);
   const typed = words.pop() ?? '';
   const before = words.filter(Boolean);
   const from = line.length - typed.length;
@@ -70,7 +75,13 @@ function readLine(words: readonly string[]): ReadLine {
       const [name = '', value] = word.split('=');
       const flag = flagNamed(command, name);
       if (flag?.long === '--namespace' && value !== undefined) namespace = value;
-      else if (flag && value === undefined && !['true', 'false'].includes(flag.initial)) open = flag.long;
+      else if (
+        flag &&
+        value === undefined &&
+        !['--dry-run', '--cascade', '--validate'].includes(flag.long) &&
+        !['true', 'false'].includes(flag.initial)
+      )
+        open = flag.long;
     } else if (args.length === 0 && subcommands(command).some(({ name }) => name === word)) {
       command = command ? `${command} ${word}` : word;
     } else {
@@ -94,6 +105,7 @@ function candidates(asked: Asked): readonly Completion[] {
     }
     return flagNames(command, words);
   }
+  if (command === '' && /^(cat|vim?|nano)$/.test(args[0] ?? '')) return asked.files.map(plain);
   if (command === '') {
     const helped = args[0] === 'help' ? args.length - 1 : args.length;
     return helped > 0 ? [] : subcommands('').map(asCompletion);
@@ -185,9 +197,12 @@ function argumentsOf(asked: Asked): readonly Completion[] {
   const within = (type: ResourceType): Completion[] =>
     namesOf(type, objects, namespace).filter(({ text }) => !args.includes(text));
   if (ofNodes.includes(command)) return within(findType('nodes'));
+  if (command === 'cp')
+    return [...within(findType('pods')).map(({ text }) => `${text}:/`), ...asked.files].map(plain);
+  if (ofPods.includes(command) && typed.includes('/')) return slashed(asked);
   if (ofPods.includes(command)) return args.length === 0 ? within(findType('pods')) : [];
   if (command === 'explain' || command === 'auth can-i') {
-    return args.length === (command === 'explain' ? 0 : 1) ? kinds() : [];
+    return args.length === (command === 'explain' ? 0 : 1) ? kinds(objects) : [];
   }
   if (/^config (use|set|rename|delete)-context$/.test(command))
     return args.length === 0 ? [plain(kubeconfig.context)] : [];
@@ -197,12 +212,33 @@ function argumentsOf(asked: Asked): readonly Completion[] {
   if (command === 'taint' && args.length === 0) return [plain('nodes')];
   if (!own && !ofKinds.includes(command) && command !== 'taint') return [];
   if (args.length === 0 || args.some((word) => word.includes('/')))
-    return typed.includes('/') ? slashed(asked) : args.length === 0 ? kinds() : [];
-  const type = typeNamed(args[0] ?? '');
+    return typed.includes('/') ? slashed(asked) : args.length === 0 ? kinds(objects) : [];
+  const type = typeNamed(args[0] ?? '', objects);
   return type ? within(type) : [];
 }
 
-const kinds = (): Completion[] => resourceTypes.map(asKind).sort((a, b) => (a.text < b.text ? -1 : 1));
+/** The built-in types, and those that CustomResourceDefinitions add. */
+function typesIn(objects: ObjectLister): ResourceType[] {
+  const custom = objects
+    .list<CustomResourceDefinition>('apiextensions.k8s.io', 'customresourcedefinitions', '')
+    .map(({ spec: { group = '', names, scope, versions } = {} }) => ({
+      plural: names?.plural ?? '',
+      short: names?.shortNames ?? [],
+      kind: names?.kind ?? '',
+      group,
+      version: versions?.[0]?.name ?? '',
+      namespaced: scope === 'Namespaced',
+    }));
+  return [
+    ...resourceTypes.filter(({ group, version }) => group !== 'autoscaling' || version === 'v2'),
+    ...custom,
+  ];
+}
+
+const kinds = (objects: ObjectLister): Completion[] =>
+  typesIn(objects)
+    .map(asKind)
+    .sort((a, b) => (a.text < b.text ? -1 : 1));
 
 const asKind = ({ plural, group, kind }: ResourceType): Completion => ({
   text: group ? `${plural}.${group}` : plural,
@@ -212,13 +248,13 @@ const asKind = ({ plural, group, kind }: ResourceType): Completion => ({
 /** `pod/ng`. */
 function slashed({ typed, objects, line: { namespace } }: Asked): Completion[] {
   const [kind = ''] = typed.split('/');
-  const type = typeNamed(kind);
+  const type = typeNamed(kind, objects);
   return type ? namesOf(type, objects, namespace).map(({ text }) => plain(`${kind}/${text}`)) : [];
 }
 
-function typeNamed(word: string): ResourceType | undefined {
+function typeNamed(word: string, objects: ObjectLister): ResourceType | undefined {
   try {
-    return findType(word);
+    return findType(word, typesIn(objects));
   } catch {
     return undefined; // A kind that nobody knows has no names.
   }

@@ -2,7 +2,9 @@
  * What `--from-literal`, `--from-file` and `--from-env-file` put into a ConfigMap or a Secret.
  * Source: k8s.io/kubectl/pkg/cmd/create/create_{configmap,secret}.go, pkg/util/util.go.
  */
+
 import { configKeyFaults } from '../api/text-formats.ts';
+import { Files } from './clientcmd/loader.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { isVariableName } from './run-values.ts';
@@ -77,10 +79,10 @@ function inFile(session: Session, source: string): [string, string][] {
 }
 
 /** The text of a file that's around the command. */
-export function fileText({ environment: { files = {} } }: Session, name: string): string {
-  const text = files[name.replace(/^\.\//, '')] ?? files[name];
-  if (text === undefined) throw new CommandError(`error reading ${name}: no such file or directory`);
-  return text;
+export function fileText({ environment }: Session, name: string): string {
+  const files = new Files(environment.files);
+  if (!files.has(name)) throw new CommandError(`error reading ${name}: no such file or directory`);
+  return files.read(name);
 }
 
 export function inEnvironmentFile(text: string): [string, string][] {

@@ -8,8 +8,9 @@ import type { KubeList, KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { seconds } from '../sim/time.ts';
 import { close, cordonFlags, nodesOf } from './cordon.ts';
-import { AggregateCommandError, aggregate, CommandError } from './errors.ts';
+import { AggregateCommandError, aggregate, CommandError, ExitError, INTERRUPTED } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { isFailure } from './printed-error.ts';
 import { reportingOf } from './reporting.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
@@ -76,12 +77,14 @@ async function empty(session: Session, node: string, dryRun: string): Promise<vo
       try {
         await evict(session, pod, patience, dryRun === 'server');
       } catch (error) {
-        if (!(error instanceof CommandError || error instanceof StatusError)) throw error;
+        if (session.interrupted) return;
+        if (!isFailure(error)) throw error;
         errors.push(error);
       }
     }),
   );
   for (const eviction of evictions) await environment.sim.join(eviction);
+  if (session.interrupted) throw new ExitError(INTERRUPTED);
   const failure = aggregate(errors);
   if (failure) throw failure;
 }

@@ -7,6 +7,7 @@ import { goText } from '../api/go-values.ts';
 
 type Node =
   | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'jump'; readonly to: 'break' | 'continue' }
   | { readonly kind: 'print'; readonly pipeline: Pipeline }
   | {
       readonly kind: 'if' | 'range' | 'with';
@@ -18,6 +19,8 @@ type Node =
 interface Pipeline {
   /** `$i, $name := …`. */
   readonly variables: readonly string[];
+  /** `$name = …` changes a variable that's declared further out. */
+  readonly assigns: boolean;
   readonly commands: readonly (readonly Operand[])[];
 }
 
@@ -67,6 +70,7 @@ class Parser {
       if (action === 'end' || /^else\b/.test(action)) return { nodes, end: action };
       const [, kind] = /^(if|range|with)\b/.exec(action) ?? [];
       if (kind) nodes.push(this.#block(kind as 'if' | 'range' | 'with', action.slice(kind.length)));
+      else if (action === 'break' || action === 'continue') nodes.push({ kind: 'jump', to: action });
       else nodes.push({ kind: 'print', pipeline: this.#pipelineOf(action) });
     }
     return { nodes, end: undefined };
@@ -105,6 +109,7 @@ class Parser {
 
   #pipeline(): Pipeline {
     const assigned = this.#words.findIndex((word) => word === ':=' || word === '=');
+    const assigns = this.#words[assigned] === '=';
     const variables =
       assigned < 0 ? [] : this.#words.splice(0, assigned + 1).filter((word) => word.startsWith('$'));
     const commands: Operand[][] = [[]];
@@ -115,7 +120,7 @@ class Parser {
     }
     if (commands.some((command) => command.length === 0))
       throw new Error('template: output:1: missing value for command');
-    return { variables, commands };
+    return { variables, assigns, commands };
   }
 
   #operand(word: string): Operand {
@@ -159,20 +164,22 @@ const ordered = (a: unknown, b: unknown): number => ((a as number) < (b as numbe
 const printf = (format: unknown, ...values: readonly unknown[]): string => {
   const rest = [...values];
   return String(format).replace(
-    /%(-?)(\d*)([a-z%])/g,
-    (whole, minus: string, width: string, verb: string) => {
+    /%([-0]?)(\d{0,4})(?:\.(\d\d?))?([a-z%])/g,
+    (whole, flag: string, width: string, precision: string | undefined, verb: string) => {
       if (verb === '%') return '%';
       if (rest.length === 0) return `%!${verb}(MISSING)`;
       const value = rest.shift();
       if (!'sdvqft'.includes(verb)) return whole;
-      const shown = verb === 'q' ? JSON.stringify(text(value)) : text(value);
-      return minus ? shown.padEnd(Number(width)) : shown.padStart(Number(width));
+      const digits = precision === undefined ? undefined : Number(precision);
+      const plain = verb === 'f' ? Number(value).toFixed(digits ?? 6) : text(value).slice(0, digits);
+      const shown = verb === 'q' ? JSON.stringify(plain) : plain;
+      return flag === '-' ? shown.padEnd(Number(width)) : shown.padStart(Number(width), flag || ' ');
     },
   );
 };
 
 const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
-  and: (...args) => args.find((arg) => !isTrue(arg)) ?? args.at(-1),
+  and: (...args) => args.at(args.findIndex((arg) => !isTrue(arg))),
   or: (...args) => args.find(isTrue) ?? args.at(-1),
   not: (arg) => !isTrue(arg),
   eq: (first, ...others) => others.some((other) => other === first),
@@ -190,11 +197,15 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   print: (...args) => args.map(text).join(''),
   println: (...args) => `${args.map(text).join(' ')}\n`,
   printf,
+  slice: (value, from, to) =>
+    (Array.isArray(value) ? value : text(value)).slice(Number(from ?? 0), to as number | undefined),
   base64decode: (value) => fromUtf8(fromBase64(String(value))),
 };
 
 class Run {
-  #variables: Readonly<Record<string, unknown>>;
+  #variables: Readonly<Record<string, { value: unknown }>>;
+  /** Nothing more is printed until the innermost `range` has seen it. */
+  #jump: 'break' | 'continue' | undefined;
 
   readonly #text: string;
   readonly #allowMissingKeys: boolean;
@@ -202,22 +213,30 @@ class Run {
   constructor(data: unknown, text: string, allowMissingKeys: boolean) {
     this.#text = text;
     this.#allowMissingKeys = allowMissingKeys;
-    this.#variables = { $: data };
+    this.#variables = { $: { value: data } };
   }
 
   print(nodes: readonly Node[], dot: unknown): string {
     const outside = this.#variables;
-    const printed = nodes.map((node) => this.#node(node, dot)).join('');
+    const printed = nodes.map((node) => (this.#jump ? '' : this.#node(node, dot))).join('');
     this.#variables = outside;
     return printed;
   }
 
   #node(node: Node, dot: unknown): string {
     if (node.kind === 'text') return node.text;
+    if (node.kind === 'jump') {
+      this.#jump = node.to;
+      return '';
+    }
     const value = this.#value(node.pipeline, dot);
     const [first, second] = node.pipeline.variables;
     const named = (more: Readonly<Record<string, unknown>>): void => {
-      this.#variables = { ...this.#variables, ...more };
+      for (const [name, each] of Object.entries(more)) {
+        const declared = node.pipeline.assigns && this.#variables[name];
+        if (declared) declared.value = each;
+        else this.#variables = { ...this.#variables, [name]: { value: each } };
+      }
     };
     if (node.kind === 'print') {
       if (first === undefined) return text(value);
@@ -233,13 +252,16 @@ class Run {
       ? value.map((item, index) => [index, item])
       : Object.entries(value ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
     if (entries.length === 0) return this.print(node.otherwise, dot);
-    return entries
-      .map(([key, item]) => {
-        if (second !== undefined) named({ [first as string]: key, [second]: item });
-        else if (first !== undefined) named({ [first]: item });
-        return this.print(node.body, item);
-      })
-      .join('');
+    let printed = '';
+    for (const [key, item] of entries) {
+      if (second !== undefined) named({ [first as string]: key, [second]: item });
+      else if (first !== undefined) named({ [first]: item });
+      printed += this.print(node.body, item);
+      const ends = this.#jump === 'break';
+      this.#jump = undefined;
+      if (ends) break;
+    }
+    return printed;
   }
 
   #value({ commands }: Pipeline, dot: unknown): unknown {
@@ -262,7 +284,7 @@ class Run {
     if (typeof from === 'string' && from !== '.' && !(from in this.#variables))
       throw new Error(`template: output:1: undefined variable ${JSON.stringify(from)}`);
     let value =
-      typeof from === 'string' ? (from === '.' ? dot : this.#variables[from]) : this.#value(from, dot);
+      typeof from === 'string' ? (from === '.' ? dot : this.#variables[from]?.value) : this.#value(from, dot);
     const path = `.${fields.join('.')}`;
     const fault = (why: string): Error => {
       const column = this.#text.indexOf(path) + Math.max(0, path.indexOf('.', 1));

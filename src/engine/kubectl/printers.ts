@@ -2,6 +2,7 @@
 
 import { goJson, goSyntax, goText } from '../api/go-values.ts';
 import { toYaml } from '../api/yaml.ts';
+import { Files } from './clientcmd/loader.ts';
 import { CommandError } from './errors.ts';
 import { quote } from './flags.ts';
 import { parseTemplate } from './go-template.ts';
@@ -59,12 +60,12 @@ const isTemplate = (format: string): boolean =>
 function templateOf({ environment }: Session, format: string, template: string): string {
   if (!template) throw new CommandError('template format specified but no template given');
   if (!format.endsWith('file')) return template;
-  const text = environment.files?.[template.replace(/^\.\//, '')];
-  if (text === undefined)
+  const files = new Files(environment.files);
+  if (!files.has(template))
     throw new CommandError(
       `error reading --template ${template}, open ${template}: no such file or directory`,
     );
-  return text;
+  return files.read(template);
 }
 
 function goTemplatePrinter(session: Session, template: string, lenient: boolean): Printer {

@@ -72,9 +72,9 @@ export function unanswered({ config }: Session, request: ApiRequest, error: Erro
 export async function errorOf(request: KubectlRequest, response: ApiResponse): Promise<Error> {
   const { status, headers, body } = response;
   const { kind, code = status, reason = '', message = '', details } = (body ?? {}) as Partial<ApiStatus>;
-  if (kind === 'Status' && request.client !== 'discovery')
-    return new StatusError(code, reason, message, details);
   const [type = ''] = String(headers['content-type'] ?? '').split(';');
+  if (kind === 'Status' && !type.startsWith('text/') && request.client !== 'discovery')
+    return new StatusError(code, reason, message, details);
   if (status >= 300)
     return genericError(
       request,

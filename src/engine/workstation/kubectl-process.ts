@@ -6,6 +6,7 @@ import { shellQuoted } from '../kubectl/shell-words.ts';
 import type { CommandProgress, Terminal } from '../kubectl/terminal.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { SIGINT } from '../linux/signals.ts';
+import { BrokenPipe } from '../linux/streams.ts';
 import { filesAtHome, writeFiles } from './home.ts';
 
 /** `-f -`, `--from-file=-`, and what makes `exec` and `run` read. */
@@ -41,8 +42,14 @@ export async function runKubectl(
     if (progress.streams && !reads) onStream();
     shown.stdout += stdout.length;
     shown.stderr += stderr.length;
-    if (stdout) await output.write(stdout, wait);
-    if (stderr) await errors.write(stderr, wait);
+    try {
+      if (stdout) await output.write(stdout, wait);
+      if (stderr) await errors.write(stderr, wait);
+    } catch (error) {
+      // The next program has had enough, as `head` does.
+      if (error instanceof BrokenPipe) return 'interrupt';
+      throw error;
+    }
     unseen += stdout + stderr;
     if (progress.reads && outer) {
       const seen = { ...progress, stdout: unseen, stderr: '' };

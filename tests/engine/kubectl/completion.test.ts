@@ -65,3 +65,23 @@ test('flags and commands say what they are, in the words of the help', async () 
     },
   ]);
 });
+
+test('custom resources, workloads for logs, and the last command of a line are completed', async () => {
+  const stdin = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: teas.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {plural: teas, kind: Tea}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]`;
+  await cluster.kubectl('apply -f -', { stdin });
+  await cluster.kubectl('apply -f -', {
+    stdin: 'apiVersion: example.com/v1\nkind: Tea\nmetadata: {name: green}',
+  });
+  await cluster.kubectl('create deployment shop --image nginx');
+  expect(await candidates('get te')).toEqual(['teas.example.com']);
+  expect(await candidates('get pods && k describe tea ')).toEqual(['green']);
+  expect(await candidates('logs deploy/sh')).toEqual(['deploy/shop']);
+  expect(await candidates('vi p')).toEqual(['pod.yaml']);
+});

@@ -64,3 +64,10 @@ test.each(['logs deploy/two', 'logs deploy/two | head -1'])(
     expect(screen).toMatch(/^Found 2 pods, using pod\/two-\S+\n./);
   },
 );
+
+test('a watch ends when the program after it has had enough', async () => {
+  const { stdout } = await cluster.kubectl(
+    '(sleep 3; kubectl label pod web a=b >/dev/null) & kubectl get pods -w | head -1',
+  );
+  expect(stdout).toMatch(/^NAME .*\n$/);
+});

@@ -104,9 +104,10 @@ export class RestClient implements Client {
   }
 
   async #decoded(body: unknown): Promise<unknown> {
-    return body instanceof Uint8Array && body[0] === 'k'.charCodeAt(0)
-      ? (await this.#protobuf()).readObject(body).object
-      : body;
+    if (!(body instanceof Uint8Array) || body[0] !== 'k'.charCodeAt(0)) return body;
+    const { object } = (await this.#protobuf()).readObject(body);
+    // Protobuf can't tell an empty list from a missing one.
+    return object.kind.endsWith('List') && !('items' in object) ? { ...object, items: [] } : object;
   }
 
   /** Returns what it would throw, because that may be a reason to try again. */
