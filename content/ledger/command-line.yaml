@@ -4,6 +4,8 @@ claims:
     - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go, function: BasicPod.Generate }
   only-missing:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_PodSpec }
+  verbose:
+    - { recording: kubectl/run-help.json, at: run-v8, holds: [Request Body, Response Body, truncated] }
   dry-run:
     - { recording: kubectl/run-dryrun.json, at: dry-client-exists, holds: '"requests":[]' }
   dry-run-server:
@@ -41,6 +43,8 @@ claims:
     - { source: staging/src/k8s.io/kubectl/pkg/cmd/util/override_options.go, function: Overrider.Apply }
 waived:
   direction:
+    - Type vi nginx.yaml
+    - Try it at the prompt
     - The prompt next to this text
   said again:
     - But two of them matter later

@@ -1,4 +1,6 @@
 claims:
+  port-forward:
+    - { source: staging/src/k8s.io/client-go/tools/portforward/portforward.go, function: PortForwarder.ForwardPorts }
   two-words:
     - { recording: story/nginx.json, at: [e0001, e0034], holds: ['ms: 113.6', pod/nginx created] }
     - { ledger: c09 }

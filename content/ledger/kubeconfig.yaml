@@ -58,6 +58,9 @@ claims:
         at: kc-dangling-cluster,
         holds: "The connection to the server localhost:8080 was refused",
       }
+  exec-plugin:
+    - { recording: kubectl/kubeconfig.json, at: kc-exec, holds: [ExecCredential, "Bearer abcdef"] }
+    - { cell: client/log-in.ts, holds: "system:serviceaccount:default:default" }
   in-a-pod:
     - {
         recording: kubectl/kubeconfig.json,

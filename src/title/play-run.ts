@@ -3,6 +3,7 @@ import type { TraceEvent } from '#engine';
 import { drawMap } from '../player/map.ts';
 import { redraw } from '../player/redraw.ts';
 import { PlayerRun } from '../player/run.ts';
+import type { TraceMessage } from '../player/trace-message.ts';
 import { currentRun } from '../playground/current-run.ts';
 import type { RunBeat } from './run-lines.ts';
 
@@ -14,12 +15,28 @@ const wait = (ms: number): Promise<void> =>
 const TRAVEL_MS = 400;
 const calm = matchMedia('(prefers-reduced-motion: reduce)').matches;
 
+function draw(element: HTMLElement, run: PlayerRun, position: number): void {
+  const moment = run.moment(position);
+  for (const layout of ['wide', 'strip'] as const) {
+    const svg = element.querySelector(`.stage svg.${layout}`);
+    if (svg) redraw(svg, drawMap(moment, layout), calm ? undefined : TRAVEL_MS);
+  }
+}
+
+let followed = new PlayerRun('');
+
+/** Shows the prompt's cluster as it is after these events. */
+export function followRun(element: HTMLElement, { events, reset }: TraceMessage): void {
+  if (reset) followed = new PlayerRun('');
+  followed.append(events);
+  if (followed.length > 0) draw(element, followed, followed.length);
+}
+
 /** @param element has the map's stage and the lines, and `data-beats` and `data-trace-url` */
 export async function playRun(element: HTMLElement): Promise<void> {
   const beats = JSON.parse(element.dataset['beats'] ?? '[]') as RunBeat[];
   const response = await fetch(element.dataset['traceUrl'] ?? '');
   const run = new PlayerRun('', (await response.json()) as TraceEvent[]);
-  const stage = element.querySelector('.stage') as HTMLElement;
   const lines = [...element.querySelectorAll('.story li')];
   const steps = new Map(
     [...document.querySelectorAll<HTMLElement>('.bar [data-to-step]')].map((link) => [
@@ -34,11 +51,7 @@ export async function playRun(element: HTMLElement): Promise<void> {
   currentRun().speed = (run.events.at(-1)?.at ?? 0) / 1000 / whole;
   try {
     for (const { position, step, ms, line } of beats) {
-      const moment = run.moment(position);
-      for (const layout of ['wide', 'strip'] as const) {
-        const svg = stage.querySelector(`svg.${layout}`);
-        if (svg) redraw(svg, drawMap(moment, layout), calm ? undefined : TRAVEL_MS);
-      }
+      draw(element, run, position);
       for (const link of steps.values()) link.classList.remove('happening');
       steps.get(step)?.classList.add('lit', 'happening');
       if (line !== undefined) {

@@ -24,6 +24,7 @@ export class TitleElement extends HTMLElement {
       },
       { signal, capture: true },
     );
+    document.addEventListener('one-pod:trace', (event) => this.#follow(event), { signal });
     this.querySelector('[data-action="again"]')?.addEventListener('click', () => void this.#play(), {
       signal,
     });
@@ -37,6 +38,15 @@ export class TitleElement extends HTMLElement {
   #start(): void {
     if (this.dataset['state'] !== 'before' || currentCommand(this) !== headlineCommand) return;
     void this.#play();
+  }
+
+  /** Until the book's command is typed, the map shows what other commands do. */
+  #follow(event: Event): void {
+    if (this.dataset['state'] === 'before')
+      import('./play-run.ts').then(
+        ({ followRun }) => followRun(this, (event as CustomEvent).detail),
+        console.warn,
+      );
   }
 
   async #play(): Promise<void> {

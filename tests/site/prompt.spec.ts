@@ -301,6 +301,41 @@ test('YAML is typed behind <<EOF, or kept in a file', async ({ page }) => {
   await expect(answerOf(page)).toContainText('kind: ConfigMap');
 });
 
+test('a manifest is written next to the prompt, kept, applied and compared', async ({ page }) => {
+  await page.goto(handoff);
+  const press = (name: string) => page.locator('one-pod-prompt').getByRole('button', { name }).click();
+  const editor = page.getByRole('textbox', { name: 'is saved as you type' });
+  const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: red}';
+  await press('YAML');
+  await expect(editor).toHaveValue(/kind: Pod/);
+  await editor.fill(manifest);
+  await page.reload();
+  await type(page, 'vi pod.yaml');
+  await expect(editor).toHaveValue(manifest);
+  await editor.press('Control+Enter');
+  await expect(answerOf(page)).toHaveText('configmap/shop created');
+  await expect(inputOf(page)).toBeFocused();
+  await type(page, manifest.replace('red', 'blue'));
+  await press('Diff');
+  await expect(answerOf(page)).toContainText('+ color: blue');
+  await type(page, 'ls');
+  await expect(answerOf(page)).toHaveText('manifest.yaml pod.yaml');
+});
+
+test('curl reaches nginx through port-forward', async ({ page }) => {
+  await page.goto(handoff);
+  await type(page, '-n default port-forward nginx 8080:80');
+  await type(page, 'curl localhost:8080');
+  await expect(answerOf(page)).toContainText('Welcome to nginx!');
+});
+
+test("the title page's map follows a command that isn't the suggested one", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('');
+  await type(page, 'run shop --image nginx');
+  await expect(page.locator('one-pod-title .stage svg.wide')).toContainText('shop');
+});
+
 test('what was typed becomes a cell that does the same', async ({ page }) => {
   await page.goto(handoff);
   await type(page, 'run web --image nginx');

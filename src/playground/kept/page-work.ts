@@ -1,4 +1,6 @@
 /** The page's one door to the reader's work: the database, the other tabs, and the marker that pages open with. */
+import { browserStorage } from '../prompt/history.ts';
+import { deleteKeptFiles } from '../prompt/page-files.ts';
 import { addToLab, changesInLab, emptyLab } from './lab-revisions.ts';
 import { readMarker, writeMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
@@ -84,6 +86,7 @@ export class PageWork {
 
   async deleteAll(): Promise<void> {
     emptyLab();
+    deleteKeptFiles(browserStorage());
     await this.#work.deleteAll();
     await this.#replaced();
   }

@@ -14,10 +14,15 @@ export type Typed =
     }
   | { readonly kind: 'sleep'; readonly span: string }
   | { readonly kind: 'write'; readonly file: string; readonly text: string }
+  | { readonly kind: 'edit'; readonly file: string }
   | { readonly kind: 'show'; readonly files: readonly string[] }
   | { readonly kind: 'list' | 'clear' | 'history' | 'help' }
   /** Nothing that this prompt has; `words` says what it has instead. */
   | { readonly kind: 'refused'; readonly words: string };
+
+/** YAML or JSON that was pasted without a command. */
+export const isManifest = (text: string): boolean =>
+  /^(apiVersion:|kind:|\{\s*"(apiVersion|kind)")/.test(text.replace(/^(#|---).*/gm, '').trimStart());
 
 /** Undefined while a quotation mark or a heredoc is still open: more lines have to follow. */
 export function readTyped(text: string): Typed[] | undefined {
@@ -71,14 +76,14 @@ function isOpen(line: string): boolean {
 
 /** Programs that readers type out of habit, and that this page doesn't have. */
 const elsewhere = new Set(
-  'alias apt apt-get brew cd chmod cp crictl ctr docker etcdctl git helm k9s kind kubeadm kubelet man mkdir mv nano nerdctl node npm ping podman ps python rm source sudo touch vi vim wget yq'.split(
+  'alias apt apt-get brew cd crictl ctr docker etcdctl git helm k9s kind kubeadm kubelet man mv nano nerdctl node npm ping podman ps python rm source sudo vi vim wget yq'.split(
     ' ',
   ),
 );
 
 /** Programs that can begin a shell line. */
 const programs = new Set(
-  'awk base64 cat curl date echo egrep env exit export for grep head if jq ls minikube more printf pwd seq sleep sort ssh tail test time timeout uniq until watch wc which while xargs'.split(
+  'awk base64 cat chmod curl date echo egrep env exit export for grep head if jq ls minikube mkdir more printf pwd sed seq sh sleep sort ssh tail test time timeout touch uniq unset until watch wc which while xargs'.split(
     ' ',
   ),
 );
@@ -86,12 +91,15 @@ const programs = new Set(
 function command(line: string, stdin: string | undefined): Typed {
   const [first = ''] = line.split(/\s/, 1);
   const rest = line.slice(first.length).trim();
+  if (/^(vim?|nano)$/.test(first))
+    return /^[\w./~-]*$/.test(rest)
+      ? { kind: 'edit', file: rest.replace(/^\.\//, '') || 'pod.yaml' }
+      : { kind: 'refused', words: `Type ${first} and one file name, such as ${first} web.yaml.` };
   const stages = outsideQuotes(line).split(/[|;&\n]+/);
   const missing = stages
     .map((stage) => stage.trim().split(/\s/, 1)[0] ?? '')
     .find((name) => elsewhere.has(name));
-  // `kubectl cp` is typed without `kubectl` too.
-  if (missing !== undefined && !(missing === 'cp' && rest.includes(':')))
+  if (missing !== undefined)
     return { kind: 'refused', words: `There's no ${missing} on this page. ${whatThereIs}` };
   const into = /^cat\s*>\s*(\S+)$/.exec(line)?.[1];
   if (into !== undefined) return write(into, stdin);
@@ -114,7 +122,7 @@ function command(line: string, stdin: string | undefined): Typed {
 }
 
 export const whatThereIs =
-  'You can use kubectl and curl here, and cat, ls, clear, history and sleep. You can pipe to grep, jq, head, sort, wc and other everyday commands.';
+  'You can use kubectl and curl here, and cat, ls, vi, clear, history and sleep. You can pipe to grep, jq, head, sort, wc and other everyday commands.';
 
 const write = (file: string, text: string | undefined): Typed =>
   text === undefined
@@ -123,7 +131,10 @@ const write = (file: string, text: string | undefined): Typed =>
 
 function kubectl(text: string, stdin: string | undefined): Typed {
   const line = text.replace(/^(kubectl|k)(\s+|$)/, '');
-  const isScript = programs.has(line.split(/\s/, 1)[0] ?? '') || /^(\w+=|\W)/.test(line);
+  const isScript =
+    programs.has(line.split(/\s/, 1)[0] ?? '') ||
+    /^(\w+=|[^\w-])/.test(line) ||
+    /^(cp|diff)( -[ru])?( [^\s:-][^\s:]*){2}$/.test(text);
   // A semicolon tells the engine that the line isn't one for kubectl alone.
   const end = isScript && !/[|;&<>`$]/.test(outsideQuotes(line)) ? ';' : '';
   return {

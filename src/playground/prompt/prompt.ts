@@ -1,16 +1,16 @@
 /**
  * The prompt at work: what is typed is read (command-lines.ts), run one command after the other against the page's
- * current run, and shown in the log as it comes. Keys are those of a shell; nothing here ever blocks the page.
+ * current run, and shown in the log as it comes. Nothing here ever blocks the page.
  */
 import type { CommandProgress } from '#engine';
-import type { CommandResult, Program, Verdict } from '../../programs/protocol.ts';
-import type { TypesByFile } from '../../programs/without-types.ts';
+import type { CommandResult, Verdict } from '../../programs/protocol.ts';
 import { currentRun } from '../current-run.ts';
-import { readTyped, type Typed, whatThereIs } from './command-lines.ts';
+import { isManifest, readTyped, type Typed, whatThereIs } from './command-lines.ts';
 import type { ContainerInput } from './container-input.ts';
-import { browserStorage, History } from './history.ts';
-import { finished, insertion } from './insertion.ts';
+import { browserStorage } from './history.ts';
+import { LineEditor } from './line-editor.ts';
 import { Log } from './log.ts';
+import { makeCell, openBuiltIn } from './own-programs.ts';
 import { PageFiles } from './page-files.ts';
 import { type Moment, PlayerMoment } from './player-moment.ts';
 
@@ -25,6 +25,8 @@ const GOING_MS = 5_000;
 const GOING_EVERY_MS = 250;
 /** What does not let itself be interrupted for so long is ended with its run. */
 const STOP_MS = 1_000;
+
+const NO_EDITOR = "Couldn't load the editor. Check your connection and try again.";
 
 interface Running {
   readonly line: string;
@@ -41,23 +43,33 @@ interface Running {
 export class Prompt {
   readonly #element: HTMLElement;
   readonly #log: Log;
-  readonly #history = new History(browserStorage());
-  readonly #files = new PageFiles();
+  readonly #line: LineEditor;
+  readonly #files = new PageFiles(browserStorage());
+  /** The file that the editor had last. */
+  #file = 'pod.yaml';
   readonly #moment: PlayerMoment;
   #running: Running | undefined;
   /** Ends when everything that was typed so far is done. */
   #turn: Promise<void> = Promise.resolve();
-  /** Escape was pressed: the next Tab leaves the prompt. */
-  #tabLeaves = false;
-  #search: { text: string; at: number } | undefined;
   #title: string | undefined;
   #going: ReturnType<typeof setInterval> | undefined;
 
   constructor(element: HTMLElement, signal: AbortSignal) {
     this.#element = element;
     this.#log = new Log(this.#part('log'));
-    this.#input.addEventListener('keydown', (event) => this.#key(event), { signal });
-    this.#input.addEventListener('input', () => this.#edited(), { signal });
+    this.#line = new LineEditor(
+      element,
+      {
+        say: (words) => this.#say(words),
+        clear: () => this.#log.clear(),
+        interrupt: () => {
+          this.#interrupt();
+          return this.#running !== undefined;
+        },
+        complete: (line) => this.#turn.then(() => currentRun().complete(line, this.#files.names)),
+      },
+      signal,
+    );
     signal.addEventListener('abort', () => {
       this.#interrupt();
       clearInterval(this.#going);
@@ -82,18 +94,18 @@ export class Prompt {
   }
 
   async submit(text: string): Promise<void> {
-    this.#fit();
+    this.#line.fit();
     if (this.#running?.input) return this.#running.input.add(text);
     if (text.trim() === '') return;
+    if (isManifest(text)) return this.#openFile(this.#files.add(text));
     const typed = readTyped(text);
     if (!typed) {
-      this.#write(`${text}\n`);
+      this.#line.write(`${text}\n`);
       return this.#say(
         'Your command isn’t complete. Close the quotation mark, or end the text with the word after <<.',
       );
     }
-    this.#history.add(text.trim());
-    this.#search = undefined;
+    this.#line.remember(text.trim());
     // As in a terminal, what is typed while a command runs waits for its end.
     if (this.#running) this.#say(`${this.#running.line} is still running. Your command comes next.`, true);
     this.#turn = this.#turn.then(async () => {
@@ -113,12 +125,12 @@ export class Prompt {
       case 'help':
         log.command('help');
         log.note(
-          `${whatThereIs} "kubectl --help" lists the commands, and "kubectl run --help" explains one of them. Tab completes a word. The up and down arrows bring back earlier commands, and Ctrl+R searches them. To apply a manifest, type apply -f - <<EOF, then the manifest, then EOF.`,
+          `${whatThereIs} "kubectl --help" lists the commands, and "kubectl run --help" explains one of them. Tab completes a word. The up and down arrows bring back earlier commands, and Ctrl+R searches them. To apply a manifest, paste it here, or type vi and a file name.`,
         );
         return true;
       case 'history':
         log.command('history');
-        log.note(this.#history.lines.join('\n'));
+        log.note(this.#line.history.lines.join('\n'));
         return true;
       case 'list':
         log.command('ls');
@@ -133,6 +145,9 @@ export class Prompt {
         this.#files.write(typed.file, typed.text);
         log.note(`${typed.file} has ${typed.text.split('\n').length - 1} lines.`);
         return true;
+      case 'edit':
+        await this.#openFile(typed.file);
+        return false;
       case 'refused':
         log.refusal(typed.words);
         return true;
@@ -159,7 +174,7 @@ export class Prompt {
         {
           kind: 'kubectl',
           line,
-          files: this.#files.namedIn(line),
+          files: this.#files.neededBy(line),
           ...(at !== undefined && { at }),
           ...(stdin !== undefined && { stdin }),
         },
@@ -185,7 +200,7 @@ export class Prompt {
     this.#running = undefined;
     this.#goOn();
     this.#nameCluster(answer.element);
-    for (const [name, text] of Object.entries(result.files ?? {})) this.#files.write(name, text);
+    for (const [name, text] of Object.entries(result.files ?? {})) this.#files.received(name, text);
     answer.finish(result, running.interrupted);
     this.#say('');
     return !running.interrupted;
@@ -235,8 +250,23 @@ export class Prompt {
       return edited === undefined ? 'interrupt' : { saved: edited };
     } catch (error) {
       console.warn(error);
-      this.#log.note("Couldn't load the editor. Check your connection and try again.");
+      this.#log.note(NO_EDITOR);
       return 'interrupt';
+    }
+  }
+
+  async #openFile(name: string): Promise<void> {
+    this.#file = name;
+    try {
+      const { editFile } = await import('./edit-field.ts');
+      this.#say('');
+      editFile(this.#element, name, this.#files, {
+        say: (words) => this.#say(words),
+        run: (line) => this.submit(line),
+      });
+    } catch (error) {
+      console.warn(error);
+      this.#log.note(NO_EDITOR);
     }
   }
 
@@ -246,7 +276,12 @@ export class Prompt {
       if (this.#running !== running || running.interrupted) return 'interrupt';
       const input = (running.input ??= new ContainerInput(this.#element));
       running.wake = () => input.stop();
-      this.#say('What you type goes to the container. To leave, type exit or press Stop.', true);
+      this.#say(
+        /\(y\/N\):\s*$/.test(textContent)
+          ? 'Type y or n.'
+          : 'What you type goes to the container. To leave, type exit or press Stop.',
+        true,
+      );
       const typed = await input.next(textContent);
       return typed === undefined ? 'interrupt' : { typed };
     } catch (error) {
@@ -280,162 +315,15 @@ export class Prompt {
     this.#title = title;
   }
 
-  #key(event: KeyboardEvent): void {
-    const { key, ctrlKey, metaKey, altKey } = event;
-    const input = this.#input;
-    if (key === 'Tab' && !event.shiftKey) {
-      if (this.#tabLeaves || input.value.trim() === '') return;
-      event.preventDefault();
-      void this.#complete();
-    } else if (key === 'Escape') {
-      this.#choose([]);
-      this.#search = undefined;
-      this.#tabLeaves = true;
-      this.#say('Press Tab to leave the prompt.');
-    } else if (ctrlKey && !metaKey && !altKey && key === 'c' && input.selectionStart === input.selectionEnd) {
-      event.preventDefault();
-      if (this.#running) this.#interrupt();
-      else this.#write('');
-    } else if (ctrlKey && !metaKey && !altKey && key === 'l') {
-      event.preventDefault();
-      this.#log.clear();
-    } else if (ctrlKey && !metaKey && !altKey && key === 'r') {
-      event.preventDefault();
-      this.#searchHistory();
-    } else if (key === 'ArrowUp' || key === 'ArrowDown') {
-      this.#recall(event, key === 'ArrowUp' ? -1 : 1);
-    }
-  }
-
-  /** In a text of several lines, only from its first line up and from its last line down. */
-  #recall(event: KeyboardEvent, direction: -1 | 1): void {
-    const { value, selectionStart } = this.#input;
-    const [before, after] = [value.slice(0, selectionStart), value.slice(selectionStart)];
-    if ((direction < 0 ? before : after).includes('\n')) return;
-    const line = this.#history.step(direction, value);
-    if (line === undefined) return;
-    event.preventDefault();
-    this.#write(line);
-  }
-
-  /** Ctrl-R: the newest line that has what stands here; again, the one before. */
-  #searchHistory(): void {
-    const text = this.#search?.text ?? this.#input.value.trim();
-    const found = this.#history.search(text, this.#search?.at);
-    if (!found) return this.#say(`No earlier command contains "${text}".`);
-    this.#write(found.line);
-    this.#search = { text, at: found.at };
-    this.#say(`Press Ctrl+R again for an earlier one with "${text}".`);
-  }
-
-  #edited(): void {
-    this.#tabLeaves = false;
-    this.#search = undefined;
-    this.#choose([]);
-    this.#fit();
-  }
-
-  async #complete(): Promise<void> {
-    const input = this.#input;
-    const { value, selectionStart } = input;
-    const line = value.slice(0, selectionStart);
-    await this.#turn;
-    const completions = await currentRun().complete(line, this.#files.names);
-    if (input.value !== value || input.selectionStart !== selectionStart) return; // The reader typed on.
-    const { line: completed, choices } = insertion(line, completions);
-    if (completions.candidates.length === 0) {
-      this.#tabLeaves = true;
-      return this.#say('Nothing to complete. Press Tab again to leave the prompt.');
-    }
-    this.#write(completed + value.slice(selectionStart), completed.length);
-    this.#choose(
-      choices.map(({ text, note }) => ({
-        text,
-        note,
-        line: line.slice(0, completions.from) + finished(text),
-      })),
-    );
-    if (choices.length > 0)
-      this.#say(
-        `${choices.length} completions: ${choices
-          .slice(0, 8)
-          .map(({ text }) => text)
-          .join(', ')}${choices.length > 8 ? ', …' : ''}`,
-      );
-    else this.#say('');
-  }
-
-  /** The candidates, each a button; none takes them away. */
-  #choose(choices: readonly { text: string; note: string | undefined; line: string }[]): void {
-    this.#part('choices').replaceChildren(
-      ...choices.map(({ text, note, line }) => {
-        const button = document.createElement('button');
-        button.type = 'button';
-        button.textContent = text;
-        button.dataset['line'] = line;
-        if (note) button.title = note;
-        return button;
-      }),
-    );
-  }
-
   press({ dataset: { line, action } }: HTMLElement): void {
-    if (line !== undefined) {
-      this.#write(line);
-      this.#choose([]);
-      this.#input.focus();
-    }
+    if (line !== undefined) this.#line.accept(line);
+    if (action === 'manifest') void this.#openFile(this.#file);
     if (action === 'stop') this.#interrupt();
-    if (action === 'complete') void this.#complete().then(() => this.#input.focus());
+    if (action === 'complete') void this.#line.complete().then(() => this.#line.focus());
     if (action === 'clear') this.#log.clear();
-    if (action === 'cell') void this.#makeCell();
+    if (action === 'cell') void makeCell((words) => this.#say(words));
     if (action === 'to-the-end') this.#moment.toTheEnd();
-    if (action === 'built-in') void this.#openBuiltIn();
-  }
-
-  /** A file of the control plane, by its name, in a cell that swaps it in. */
-  async #openBuiltIn(): Promise<void> {
-    const name = this.#element.querySelector<HTMLSelectElement>('select[name="built-in"]')?.value ?? '';
-    const { builtInsUrl = '' } = this.#element.dataset;
-    this.#say(`Loading ${name}…`);
-    try {
-      const [{ openCard }, response] = await Promise.all([
-        import('./card.ts'),
-        fetch(new URL(`${name}.json`, new URL(builtInsUrl, document.baseURI))),
-      ]);
-      if (!response.ok) throw new Error(`${response.status} for ${name}.json`);
-      const { types, ...program } = (await response.json()) as Program & { types: TypesByFile };
-      const file = Object.keys(program.files).find((path) => path.startsWith('src/engine/')) ?? '';
-      openCard({
-        program,
-        types,
-        opens: file.replace('src/engine/', ''),
-        note: `This is the built-in plugin ${name}. Change it and press Run, and your version replaces it.`,
-      });
-      this.#say('');
-    } catch (error) {
-      console.warn(error);
-      this.#say(`Couldn't load ${name}. Check your connection and try again.`);
-    }
-  }
-
-  async #makeCell(): Promise<void> {
-    const { program, title, stretches, typed: last } = currentRun();
-    const [{ typedAcross, typedProgram }, { openCard }] = await Promise.all([
-      import('../../programs/typed-program.ts'),
-      import('./card.ts'),
-    ]);
-    const typed = typedAcross(stretches, last);
-    if (!typed)
-      return this.#say(
-        "You went back to a moment while a command was running, and a program can't do that. Go back to a moment between two commands.",
-      );
-    const made = typedProgram(program, typed);
-    if (!made)
-      return this.#say(
-        `The program doesn't have a variable for its cluster. Write const cluster = new Cluster() there.`,
-      );
-    openCard({ program: made, note: `Your commands, as a program. They run on ${title}.` });
+    if (action === 'built-in') void openBuiltIn(this.#element, (words) => this.#say(words));
   }
 
   #showTools(): void {
@@ -444,25 +332,10 @@ export class Prompt {
     if (button) button.hidden = typed.length === 0;
   }
 
-  #write(text: string, caret = text.length): void {
-    this.#input.value = text;
-    this.#input.setSelectionRange(caret, caret);
-    this.#fit();
-  }
-
-  /** As many rows as there are lines. */
-  #fit(): void {
-    this.#input.rows = Math.min(10, this.#input.value.split('\n').length);
-  }
-
   #say(words: string, running = false): void {
     this.#part('status').textContent = words;
     const stop = this.#element.querySelector<HTMLElement>('button[data-action="stop"]');
     if (stop) stop.hidden = !running;
-  }
-
-  get #input(): HTMLTextAreaElement {
-    return this.#element.querySelector('textarea[name="line"]') as HTMLTextAreaElement;
   }
 
   #part(name: string): HTMLElement {

@@ -30,6 +30,8 @@ test.each([
     [{ kind: 'kubectl', line: 'cat pod.yaml | kubectl apply -f -', isScript: true }],
   ],
   ['curl localhost:8001/api', [{ kind: 'kubectl', line: 'curl localhost:8001/api;', isScript: true }]],
+  ['kubectl -n web get pods', [{ kind: 'kubectl', line: '-n web get pods' }]],
+  ['vi ./web.yaml', [{ kind: 'edit', file: 'web.yaml' }]],
   ['cp nginx:/etc/hostname .', [{ kind: 'kubectl', line: 'cp nginx:/etc/hostname .' }]],
   [
     "get pods -o jsonpath='{.items[0]}|{>}'",
