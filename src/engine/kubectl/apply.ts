@@ -4,6 +4,8 @@ import { goJson } from '../api/go-values.ts';
 import { applyMergePatch } from '../api/json-patch.ts';
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
+import type { PatchSchema } from '../api/strategic-merge.ts';
+import { toYaml } from '../api/yaml.ts';
 import { infoOf } from './builder.ts';
 import { recorded } from './change-cause.ts';
 import { patchObject } from './changes.ts';
@@ -11,6 +13,8 @@ import { deleteOptions } from './delete-options.ts';
 import type { DryRun } from './dry-run.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, type Flags, quote } from './flags.ts';
+import { forEach } from './for-each.ts';
+import { verbose } from './klog.ts';
 import { LAST_APPLIED, lastApplied, withLastApplied } from './last-applied.ts';
 import {
   fieldValidation,
@@ -25,11 +29,11 @@ import { getNamed } from './named-object.ts';
 import { cacheOpenApi } from './open-api-client.ts';
 import { outputFlags } from './output.ts';
 import { ifFound } from './printed-error.ts';
-import { forEach, reportingOf, writeQuery } from './reporting.ts';
+import { reportingOf, writeQuery } from './reporting.ts';
 import { apiVersionOf, resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 import { sorted } from './sorted.ts';
-import { threeWayPatch } from './three-way-patch.ts';
+import { patchesConflict, threeWayPatch } from './three-way-patch.ts';
 
 export const applyFlags: FlagSpecs = {
   ...outputFlags,
@@ -78,6 +82,7 @@ export async function apply(session: Session): Promise<void> {
     items.push(object);
     if (!printsObjects) report(object, outcome);
   });
+  verbose(session, 4, 'apply.go:546', 'Running apply post-processor function');
   const list = { kind: 'List', apiVersion: 'v1', metadata: {}, items };
   if (printsObjects)
     (await reportingOf(session, true)).report(
@@ -232,6 +237,7 @@ async function patchedBy(
   if (Object.keys(patch).length === 0) return { object: current, outcome: 'unchanged' };
   const info = infoOf(type, current);
   try {
+    if (flags.changed('overwrite') && !flags.on('overwrite')) refuseConflicts(patch, current, schema);
     const object =
       dryRun === 'client'
         ? await (await sim.load(() => import('./patch.ts'))).patchedHere(session, info, 'strategic', patch)
@@ -248,6 +254,16 @@ async function patchedBy(
     const doing = `applying patch:\n${goJson(patch, '', true)}\nto:\n${described(manifest)}\nfor:`;
     throw withSource(withSource(error, 'patching', source), doing, source);
   }
+}
+
+/** `--overwrite=false`: the patch must not touch what has changed on the server since the last apply. */
+function refuseConflicts(patch: object, current: KubeObject, schema: PatchSchema): void {
+  const original = lastApplied(current) ?? {};
+  const changed = threeWayPatch(original, current, original, schema);
+  if (patchesConflict(patch, changed, schema))
+    throw new CommandError(
+      `patch:\n${toYaml(patch)}\nconflicts with changes made from original to current:\n${toYaml(changed)}\n`,
+    );
 }
 
 /** `--force`: what can't be patched is deleted and created again. If that fails, the old object comes back. */

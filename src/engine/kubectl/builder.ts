@@ -9,7 +9,7 @@ import { targetsOf } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { listed } from './lists.ts';
-import { manifestsOf } from './manifests.ts';
+import { manifestsOf, visitManifests } from './manifests.ts';
 import { checkNamed, getNamed } from './named-object.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import type { Session } from './session.ts';
@@ -54,23 +54,47 @@ export const namesFiles = ({ flags }: Session): boolean =>
  * means all its objects if `every` is true. Otherwise, a selector or `--all` has to say which.
  */
 export async function infosOf(session: Session, words: readonly string[], every = false): Promise<Infos> {
+  const found = await visitInfos(session, words, every);
+  const infos: Info[] = [];
+  for await (const info of found.infos) infos.push(info);
+  return { ...found, infos };
+}
+
+/** The same, but each object is only read when the verb gets to it. */
+export async function visitInfos(
+  session: Session,
+  words: readonly string[],
+  every = false,
+): Promise<Omit<Infos, 'infos'> & { readonly infos: Iterable<Info> | AsyncIterable<Info> }> {
   if (session.flags.on('local')) return localInfos(session, words);
   const errors: Error[] = [];
-  const infos: Info[] = [];
-  const targets: readonly (Target | FileTarget)[] = namesFiles(session)
+  const targets = namesFiles(session)
     ? await inFiles(session, words, errors)
     : await targetsOf(session, words);
-  if (targets.length === 0 && errors.length === 0) throw new CommandError(MISSING);
+  if (targets.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
+  return {
+    infos: visitTargets(session, targets, errors, every),
+    errors,
+    single: targets.length === 1 && targets[0]?.name !== undefined,
+  };
+}
+
+/** What the server refuses is added to `errors`. */
+export async function* visitTargets(
+  session: Session,
+  targets: readonly Target[],
+  errors: Error[],
+  every = false,
+): AsyncGenerator<Info> {
   for (const target of targets) {
     try {
       for (const object of await readTarget(session, target, namespaceOf(target), every))
-        infos.push(infoOf(target.type, object));
+        yield infoOf(target.type, object);
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       errors.push(error);
     }
   }
-  return { infos, errors, single: targets.length === 1 && targets[0]?.name !== undefined };
 }
 
 /** With `--local`, the objects are the ones in the files, and the server isn't asked. */
@@ -119,18 +143,10 @@ export async function inFiles(
     throw new CommandError(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
     );
-  const { manifests, errors: faults } = await manifestsOf(
-    session,
-    session.command.replace('kubectl ', ''),
-    false,
-  );
-  errors.push(...faults);
-  return manifests.map(({ type, namespace, object, source }) => ({
-    source,
-    type,
-    namespace,
-    name: object.metadata.name ?? '',
-  }));
+  const targets: FileTarget[] = [];
+  for await (const { type, namespace, object, source } of visitManifests(session, errors, false))
+    targets.push({ source, type, namespace, name: object.metadata.name ?? '' });
+  return targets;
 }
 
 /** One object, or those that `-l`, `--field-selector` or `--all` select. */

@@ -5,9 +5,9 @@ import { rfc3339 } from '../sim/time.ts';
 import { fileFlags, infosOf, namesFiles } from './builder.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
-import { forEach } from './reporting.ts';
 import type { Session } from './session.ts';
 
 export const certificateFlags: FlagSpecs = { ...outputFlags, ...fileFlags, force: { kind: 'bool' } };

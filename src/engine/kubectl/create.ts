@@ -2,12 +2,13 @@
 
 import { deepEqual } from '../api/object.ts';
 import { recorded } from './change-cause.ts';
-import { usageError } from './errors.ts';
+import { CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { withLastApplied } from './last-applied.ts';
-import { fieldValidation, manifestFlags, manifestsOf, withoutVersion, withSource } from './manifests.ts';
+import { fieldValidation, manifestFlags, visitManifests, withoutVersion, withSource } from './manifests.ts';
 import { outputFlags } from './output.ts';
-import { forEach, reportingOf, writeQuery } from './reporting.ts';
+import { reportingOf, writeQuery } from './reporting.ts';
 import { resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 
@@ -29,8 +30,10 @@ export async function create(session: Session): Promise<void> {
   if (flags.get('raw'))
     return (await session.environment.sim.load(() => import('./raw.ts'))).sendRaw(session, 'POST');
   const { dryRun, report } = await reportingOf(session);
-  const { manifests, errors } = await manifestsOf(session, 'create');
-  await forEach(manifests, [...errors], async ({ source, object, type, namespace }) => {
+  const errors: Error[] = [];
+  let count = 0;
+  await forEach(visitManifests(session, errors), errors, async ({ source, object, type, namespace }) => {
+    count++;
     const edits = flags.on('edit') && (await session.environment.sim.load(() => import('./edit-once.ts')));
     const wanted = recorded(session, edits ? await edits.editOnce(session, object) : object);
     if (edits && deepEqual(wanted, object)) {
@@ -49,4 +52,5 @@ export async function create(session: Session): Promise<void> {
       throw withSource(error, 'creating', source);
     }
   });
+  if (count === 0) throw new CommandError('no objects passed to create');
 }

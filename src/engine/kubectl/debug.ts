@@ -12,8 +12,10 @@ import { CommandError } from './errors.ts';
 import { attachTo } from './exec.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
 import { textOf } from './manifests.ts';
+import { accept } from './rest/media-types.ts';
 import { parseEnv } from './run-values.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 import { PATIENCE_MICROS } from './still-waiting.ts';
 import { untilPod } from './until-pod.ts';
 
@@ -142,7 +144,7 @@ function profileOf(session: Session, isInPod: boolean): Partial<Container> {
   const [name, file] = [session.flags.get('profile'), session.flags.get('custom')];
   if (!profiles.has(name)) throw new CommandError(`unknown profile: ${name}`);
   const securityContext = (isInPod || name !== 'general') && profiles.get(name);
-  const [custom] = file ? valuesOf(file, textOf(session, file, 'debug')) : [];
+  const [custom] = file ? valuesOf(file, textOf(session, file)) : [];
   const fields = applyMergePatch(
     securityContext ? { securityContext } : {},
     Object(custom),
@@ -168,9 +170,10 @@ async function inPod(session: Session, name: string, program: readonly string[])
   };
   const pod = await session.request<Pod>({
     method: 'PATCH',
+    accept: accept.protobuf,
     path: `${pathOf(session, name)}/ephemeralcontainers`,
     headers: { 'content-type': 'application/strategic-merge-patch+json' },
-    body: { spec: { ephemeralContainers: [added] } },
+    body: { spec: { ephemeralContainers: [sorted(added)] } },
   });
   return { pod, container };
 }
@@ -224,6 +227,7 @@ async function onCopy(session: Session, name: string, program: readonly string[]
     session,
     {
       name: flags.get('copy-to'),
+      namespace: session.namespace,
       ...(labels && flags.on('keep-labels') && { labels }),
       ...(annotations && flags.on('keep-annotations') && { annotations }),
     },
@@ -268,6 +272,7 @@ async function onNode(session: Session, node: string, program: readonly string[]
 const created = (session: Session, metadata: KubeObject['metadata'], spec: PodSpec): Promise<Pod> =>
   session.request<Pod>({
     method: 'POST',
+    accept: accept.protobuf,
     path: pathOf(session),
     body: { kind: 'Pod', apiVersion: 'v1', metadata, spec },
   });

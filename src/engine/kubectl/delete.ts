@@ -2,19 +2,19 @@
 
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { fileFlags, inFiles, MISSING, namesFiles, readTarget, selectionFlags } from './builder.ts';
+import { fileFlags, inFiles, MISSING, namesFiles, selectionFlags, visitTargets } from './builder.ts';
 import { deleteOptions } from './delete-options.ts';
 import { targetsOf } from './discovery.ts';
 import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { withSource } from './manifests.ts';
 import { checkNamed } from './named-object.ts';
 import { ask } from './pacing.ts';
 import { isNotFound } from './printed-error.ts';
-import { forEach } from './reporting.ts';
-import { kindName, resourcePath } from './resources.ts';
+import { kindName, resourcePath, type Target } from './resources.ts';
 import { dryRunOf } from './run.ts';
 import type { Session } from './session.ts';
 import { patienceUntil } from './still-waiting.ts';
@@ -56,10 +56,15 @@ export async function deleteResources(session: Session): Promise<void> {
   const ignoresMissing = flags.changed('ignore-not-found')
     ? flags.on('ignore-not-found')
     : selector || flags.on('all');
-  const { subjects, errors } = await select(session);
+  const errors: Error[] = [];
+  const targets = namesFiles(session)
+    ? await inFiles(session, flags.args, errors)
+    : await targetsOf(session, flags.args);
   if (flags.on('force')) session.stderr += immediately;
-  if (flags.on('interactive') && subjects.length > 0 && !(await confirmed(session, subjects))) return;
-  if (flags.get('namespace') && !flags.on('all-namespaces') && subjects.some(({ type }) => !type.namespaced))
+  const found = select(session, targets, errors);
+  const subjects = flags.on('interactive') ? await confirmed(session, found) : found;
+  if (!subjects) return;
+  if (flags.get('namespace') && !flags.on('all-namespaces') && targets.some(({ type }) => !type.namespaced))
     session.stderr += 'Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n';
   const deleted: Subject[] = [];
   await forEach(subjects, errors, async (subject) => {
@@ -75,7 +80,7 @@ export async function deleteResources(session: Session): Promise<void> {
       deleted.push(subject);
     }
   });
-  if (subjects.length === 0) session.stdout += 'No resources found\n';
+  if (deleted.length === 0) session.stdout += 'No resources found\n';
   if (dryRun !== 'none' || !flags.on('wait')) return;
   const deadline = patienceUntil(session, flags.micros('timeout'));
   try {
@@ -86,12 +91,16 @@ export async function deleteResources(session: Session): Promise<void> {
   }
 }
 
-async function confirmed(session: Session, subjects: readonly Subject[]): Promise<boolean> {
+/** Undefined unless the answer is yes. */
+async function confirmed(session: Session, found: AsyncIterable<Doomed>): Promise<Doomed[] | undefined> {
+  const subjects: Doomed[] = [];
+  for await (const subject of found) subjects.push(subject);
+  if (subjects.length === 0) return subjects;
   const names = subjects.map(({ type, name }) => `${kindName(type)}/${name}\n`).join('');
   session.stdout += `You are about to delete the following ${subjects.length} resource(s):\n${names}Do you want to continue? (y/N): `;
   const isYes = /^ *y *(\r?\n|$)/i.test(await readLine(session));
   if (!isYes) session.stdout += 'deletion is cancelled\n';
-  return isYes;
+  return isYes ? subjects : undefined;
 }
 
 /** From a pipe, or from the person at the terminal. */
@@ -109,27 +118,19 @@ async function readLine(session: Session): Promise<string> {
 type Deleted = KubeObject & { readonly details?: { readonly uid?: string } };
 
 /** What to delete: names as they are given, selectors by what they select now. */
-async function select(session: Session): Promise<{ subjects: Doomed[]; errors: Error[] }> {
-  const subjects: Subject[] = [];
-  const errors: Error[] = [];
-  if (namesFiles(session)) return { subjects: await inFiles(session, session.flags.args, errors), errors };
-  for (const target of await targetsOf(session, session.flags.args)) {
+async function* select(
+  session: Session,
+  targets: readonly Target[],
+  errors: Error[],
+): AsyncGenerator<Doomed> {
+  for (const target of targets) {
     const { type, name } = target;
-    if (name !== undefined) {
-      checkNamed(session, target);
-      subjects.push({ type, name, namespace: type.namespaced ? session.namespace : '' });
-      continue;
-    }
-    try {
-      for (const { metadata } of await readTarget(session, target)) {
-        subjects.push({ type, name: metadata.name ?? '', namespace: metadata.namespace ?? '' });
-      }
-    } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      errors.push(error);
+    if (name === undefined) yield* visitTargets(session, [target], errors);
+    else {
+      if (!namesFiles(session)) checkNamed(session, target);
+      yield { namespace: type.namespaced ? session.namespace : '', ...target, name };
     }
   }
-  return { subjects, errors };
 }
 
 /** Zero seconds need `--force`; without it they become one. */

@@ -12,10 +12,10 @@ import { fileFlags, type Info, infoOf } from './builder.ts';
 import { describeError } from './error-words.ts';
 import { ExitError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { manifestsOf } from './manifests.ts';
 import { isFailure } from './printed-error.ts';
 import { prunable } from './prune.ts';
-import { forEach } from './reporting.ts';
 import type { Session } from './session.ts';
 
 export const diffFlags: FlagSpecs = {

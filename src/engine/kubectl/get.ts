@@ -266,7 +266,7 @@ function printTables(
 /** If a table can't be sorted, the real kubectl drops it and says that it found nothing. */
 function sortedRows(rows: readonly TableRow[], sort: Sorter): readonly TableRow[] {
   try {
-    return sort(rows, (row) => row.object);
+    return rows.length < 2 ? rows : sort(rows, (row) => row.object);
   } catch (error) {
     if (error instanceof CommandError) return [];
     throw error;

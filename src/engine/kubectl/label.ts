@@ -3,13 +3,14 @@
 import { applyMergePatch } from '../api/json-patch.ts';
 import { labelValueFaults } from '../api/name-faults.ts';
 import type { KubeObject } from '../api/object.ts';
-import { fileFlags, type Info, infosOf, namesFiles, selectionFlags } from './builder.ts';
+import { fileFlags, type Info, namesFiles, selectionFlags, visitInfos } from './builder.ts';
 import { CHANGE_CAUSE, recorded } from './change-cause.ts';
 import { patchObject } from './changes.ts';
 import { aggregate, CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { type Pairs, parsePairs, resourcesAndPairs } from './pairs.ts';
-import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import type { Session } from './session.ts';
 
 const flags = (manager: string): FlagSpecs => ({
@@ -53,7 +54,9 @@ async function change(session: Session, field: Field): Promise<void> {
   if (pairs.length === 0 && !flags.on('list'))
     throw new CommandError(`at least one ${word} update is required`);
   const { dryRun, report } = await reportingOf(session);
-  const found = await infosOf(session, resources);
+  const found = await visitInfos(session, resources);
+  if (flags.get('resource-version') && !found.single)
+    throw new CommandError('--resource-version may only be used with a single resource');
   await forEach(found.infos, found.errors, async (info) => {
     const before = info.object.metadata[field] ?? {};
     if (!flags.on('overwrite')) refuseOverwrites(before, wanted.changes, field);

@@ -47,10 +47,11 @@ export async function logs(session: Session): Promise<void> {
   if (word !== undefined && selector)
     throw usageError(command, 'only a selector (-l) or a POD name is allowed');
   const container = inline ?? flags.get('container');
-  const query = queryOf(session, container);
+  const sinceTime = flags.get('since-time') && inUtc(flags.get('since-time'));
+  const pods = word === undefined ? await selected(session, selector) : await named(session, word);
+  const query = { ...queryOf(session, container), ...(sinceTime && { sinceTime }) };
   if (inline !== undefined && flags.changed('container'))
     throw new CommandError('only one of -c or an inline [CONTAINER] arg is allowed');
-  const pods = word === undefined ? await selected(session, selector) : await named(session, word);
   const everyContainer = flags.on('all-containers');
   const found = pods.flatMap((pod): Log[] =>
     everyContainer
@@ -125,7 +126,6 @@ function queryOf({ flags }: Session, container: string): Readonly<Record<string,
     ...(bytes > 0 && { limitBytes: String(bytes) }),
     ...(flags.on('previous') && { previous: 'true' }),
     ...(since > 0 && { sinceSeconds: String(Math.round(since / 1_000_000)) }),
-    ...(flags.get('since-time') && { sinceTime: inUtc(flags.get('since-time')) }),
     ...(lines !== -1 && { tailLines: String(lines) }),
     ...(flags.on('timestamps') && { timestamps: 'true' }),
   };

@@ -4,12 +4,13 @@
  */
 
 import type { KubeObject } from '../api/object.ts';
-import { SelectorError } from '../api/selectors.ts';
+import { type Selector, SelectorError } from '../api/selectors.ts';
 import { StatusError } from '../api/status.ts';
 import { Files } from './clientcmd/loader.ts';
 import { knownTypes, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { isFailure, wrapped } from './printed-error.ts';
 import { type ResourceType, resourcePath, resourceTypes, UnknownTypeError } from './resources.ts';
 import type { Session } from './session.ts';
@@ -43,48 +44,55 @@ interface Source {
 }
 
 /** Throws a CommandError if there are no objects at all. */
-export async function manifestsOf(
-  session: Session,
-  verb: string,
-  validates: boolean = fieldValidation(session) !== 'Ignore',
-): Promise<Manifests> {
-  const { sim } = session.environment;
+export async function manifestsOf(session: Session, verb: string, validates?: boolean): Promise<Manifests> {
   const manifests: Manifest[] = [];
   const errors: Error[] = [];
-  const collect = async (read: () => Promise<void>): Promise<void> => {
-    try {
-      await read();
-    } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
-      errors.push(error);
-    }
-  };
-  const sources = await sourcesOf(session, verb);
-  const { valuesOf } = await sim.load(() => import('./documents.ts'));
-  const { checkKind, checkMetadata, checkSupport } = await sim.load(() => import('./manifest-checks.ts'));
-  const readFile = async ({ source, text }: Source): Promise<void> => {
-    for (const value of valuesOf(source, text)) {
-      if (value === null) continue;
-      checkKind(source, value, validates);
-      if (validates) await checkSupport(session, source, value as KubeObject);
-      await collect(async () => {
-        checkMetadata(source, value);
-        for (const object of objectsOf(value as KubeObject))
-          await collect(async () => {
-            checkMetadata(source, object);
-            checkKind(source, object, false);
-            manifests.push(await manifest(session, source, object as KubeObject));
-          });
-      });
-    }
-  };
-  for (const source of sources) await collect(() => readFile(source));
-  const selected = await selectedOf(session, manifests);
-  if (selected.length === 0 && errors.length === 0) throw new CommandError(`no objects passed to ${verb}`);
-  return { manifests: selected, errors };
+  for await (const each of visitManifests(session, errors, validates)) manifests.push(each);
+  if (manifests.length === 0 && errors.length === 0) throw new CommandError(`no objects passed to ${verb}`);
+  return { manifests, errors };
 }
 
-async function sourcesOf(session: Session, verb: string): Promise<Source[]> {
+/** Reads one object at a time, as the verb gets to it. Faults are added to `errors` at the end. */
+export async function* visitManifests(
+  session: Session,
+  errors: Error[],
+  validates: boolean = fieldValidation(session) !== 'Ignore',
+): AsyncGenerator<Manifest> {
+  const { sim } = session.environment;
+  const sources = await sourcesOf(session);
+  const { namespace } = session;
+  const selector = await selectorOf(session);
+  const { valuesOf } = await sim.load(() => import('./documents.ts'));
+  const { checkKind, checkMetadata, checkSupport } = await sim.load(() => import('./manifest-checks.ts'));
+  const faults: Error[] = [];
+  const note = (error: unknown): undefined => {
+    if (!(error instanceof CommandError)) throw error;
+    faults.push(error);
+  };
+  const read = async (source: string, object: unknown): Promise<Manifest> => {
+    checkMetadata(source, object);
+    checkKind(source, object, false);
+    return manifest(session, source, object as KubeObject, namespace);
+  };
+  for (const { source, text } of sources) {
+    try {
+      for (const value of valuesOf(source, text)) {
+        if (value === null) continue;
+        checkKind(source, value, validates);
+        if (validates) await checkSupport(session, source, value as KubeObject);
+        for (const object of objectsOf(value as KubeObject)) {
+          const found = await read(source, object).catch(note);
+          if (found && (selector?.matches(found.object.metadata.labels ?? {}) ?? true)) yield found;
+        }
+      }
+    } catch (error) {
+      note(error);
+    }
+  }
+  errors.push(...faults);
+}
+
+async function sourcesOf(session: Session): Promise<Source[]> {
   const { flags, environment } = session;
   const names = flags.all('filename').flatMap((list) => list.split(','));
   const folder = flags.get('kustomize');
@@ -95,21 +103,23 @@ async function sourcesOf(session: Session, verb: string): Promise<Source[]> {
     return [{ source: folder, text: await kustomized(session, folder) }];
   }
   if (names.length === 0) throw new CommandError('must specify one of -f and -k');
-  return names
-    .flatMap((name) => inFolder(session, name))
-    .map((name) => ({ source: name === '-' ? 'STDIN' : name, text: textOf(session, name, verb) }));
+  const sources: Source[] = [];
+  await forEach(
+    names.flatMap((name) => inFolder(session, name)),
+    [],
+    async (name) => {
+      sources.push({ source: name === '-' ? 'STDIN' : name, text: textOf(session, name) });
+    },
+  );
+  return sources;
 }
 
-async function selectedOf(
-  { flags, environment }: Session,
-  manifests: readonly Manifest[],
-): Promise<readonly Manifest[]> {
+async function selectorOf({ flags, environment }: Session): Promise<Selector | undefined> {
   const text = flags.get('selector');
-  if (!text) return manifests;
+  if (!text) return undefined;
   const { parseLabelSelector } = await environment.sim.load(() => import('../api/parse-label-selector.ts'));
   try {
-    const selector = parseLabelSelector(text);
-    return manifests.filter(({ object }) => selector.matches(object.metadata.labels ?? {}));
+    return parseLabelSelector(text);
   } catch (error) {
     if (!(error instanceof SelectorError)) throw error;
     throw new CommandError(`the provided selector ${quote(text)} is not valid: ${error.message}`);
@@ -119,7 +129,7 @@ async function selectedOf(
 /** The object, or those of a list. They don't have to say what they are if the list does. */
 function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly unknown[] {
   const { apiVersion, kind, items } = value;
-  if (!kind.endsWith('List') || !Array.isArray(items)) return [value];
+  if (!String(kind).endsWith('List') || !Array.isArray(items)) return [value];
   const type = { apiVersion, kind: kind.slice(0, -'List'.length) };
   return items.map((item: Partial<KubeObject> | null) =>
     typeof item !== 'object' || item?.kind || item?.apiVersion ? item : { ...item, ...type },
@@ -143,11 +153,8 @@ function inFolder({ environment, flags }: Session, name: string): readonly strin
 }
 
 /** The text of a file, or of stdin for `-`. */
-export function textOf({ environment }: Session, file: string, verb: string): string {
-  if (file === '-') {
-    if (environment.stdin === undefined) throw new CommandError(`no objects passed to ${verb}`);
-    return environment.stdin;
-  }
+export function textOf({ environment }: Session, file: string): string {
+  if (file === '-') return environment.stdin ?? '';
   const files = new Files(environment.files);
   if (/^https?:/.test(file))
     throw new CommandError(`unable to read URL ${quote(file)}: this kubectl has no network`);
@@ -155,7 +162,12 @@ export function textOf({ environment }: Session, file: string, verb: string): st
   return files.read(file);
 }
 
-async function manifest(session: Session, source: string, value: KubeObject): Promise<Manifest> {
+async function manifest(
+  session: Session,
+  source: string,
+  value: KubeObject,
+  fallback: string,
+): Promise<Manifest> {
   const { kind } = value;
   const apiVersion = value.apiVersion ?? '';
   const metadata = value.metadata ?? {};
@@ -169,7 +181,7 @@ async function manifest(session: Session, source: string, value: KubeObject): Pr
     };
   await wrapped(`unable to recognize ${quote(source)}: `, knownTypes(session));
   const type = await withTypes(session, find);
-  const namespace = type.namespaced ? metadata.namespace || session.namespace : '';
+  const namespace = type.namespaced ? metadata.namespace || fallback : '';
   if (
     type.namespaced &&
     session.flags.get('namespace') &&

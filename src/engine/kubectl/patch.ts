@@ -10,10 +10,11 @@ import { patchObject } from './changes.ts';
 import { valuesOf } from './documents.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { jsonOrFault } from './json-input.ts';
 import { jsonPatched } from './json-patched.ts';
 import { textOf } from './manifests.ts';
-import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import type { Session } from './session.ts';
 import { sorted } from './sorted.ts';
 
@@ -43,7 +44,7 @@ export async function patch(session: Session): Promise<void> {
   const contentType = contentTypes[type];
   if (!contentType)
     throw new CommandError(`--type must be one of [json merge strategic], not ${quote(flags.get('type'))}`);
-  const given = file ? textOf(session, file, 'patch') : text;
+  const given = file ? textOf(session, file) : text;
   // What looks like a JSON object is sent as it is, even if it has a mistake.
   const bodyText = /^\s*\{/.test(given) ? given : undefined;
   const body = bodyText === undefined ? sorted(parsed(given)) : jsonIfValid(given);

@@ -98,7 +98,10 @@ export function containerOf(
 ): string {
   const { spec, metadata } = pod;
   const all = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
-  const wanted = asked || metadata.annotations?.[DEFAULT_CONTAINER] || '';
+  const preferred = metadata.annotations?.[DEFAULT_CONTAINER];
+  const wanted = asked || all.find(({ name }) => name === preferred)?.name;
+  if (preferred && !wanted && !quiet)
+    session.stderr += `Default container name ${quote(preferred)} not found in pod ${metadata.name}\n`;
   if (wanted && !all.some(({ name }) => name === wanted))
     throw new CommandError(
       `container ${wanted} is not valid for pod ${metadata.name} out of: ${containerNames(pod)}`,

@@ -26,7 +26,7 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
     accept: accept.any,
     client: 'stream',
     managedFields: true,
-    ...(file !== undefined && { bodyText: textOf(session, file, 'send') }),
+    ...(file !== undefined && { bodyText: textOf(session, file) }),
   });
   if (typeof body === 'string') session.stdout += body;
   else if ((body as OutputStream | undefined)?.output)

@@ -6,10 +6,11 @@ import { deepEqual, type KubeObject } from '../api/object.ts';
 import { fileFlags } from './builder.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { asGoPrints } from './generator.ts';
 import { type Manifest, manifestsOf, pathOf } from './manifests.ts';
 import { ifFound } from './printed-error.ts';
-import { forEach, type Reporting, reportingOf, writingFlags } from './reporting.ts';
+import { type Reporting, reportingOf, writingFlags } from './reporting.ts';
 import { resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 

@@ -8,6 +8,7 @@ import { recorded } from './change-cause.ts';
 import { deleteOptions } from './delete-options.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { withLastApplied } from './last-applied.ts';
 import {
   fieldValidation,
@@ -20,7 +21,7 @@ import {
 } from './manifests.ts';
 import { cacheOpenApi } from './open-api-client.ts';
 import { ifFound } from './printed-error.ts';
-import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { kindName, resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 import { patienceUntil } from './still-waiting.ts';

@@ -1,9 +1,7 @@
 /** What a verb says of each object that it has changed: `-o`, or a line such as `pod/nginx labeled`. */
 import type { KubeObject } from '../api/object.ts';
-import { StatusError } from '../api/status.ts';
 import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
-import { aggregate, CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
@@ -43,21 +41,3 @@ export const writeQuery = ({ flags }: Session, dryRun: DryRun): Readonly<Record<
   ...(dryRun === 'server' && { dryRun: 'All' }),
   ...(flags.get('field-manager') && { fieldManager: flags.get('field-manager') }),
 });
-
-/** Does `work` for each item. What fails doesn't keep the others from being done; all errors are thrown at the end. */
-export async function forEach<T>(
-  items: readonly T[],
-  errors: Error[],
-  work: (item: T) => Promise<void>,
-): Promise<void> {
-  for (const item of items) {
-    try {
-      await work(item);
-    } catch (error) {
-      if (!(error instanceof StatusError || error instanceof CommandError)) throw error;
-      errors.push(error);
-    }
-  }
-  const failure = aggregate(errors);
-  if (failure) throw failure;
-}

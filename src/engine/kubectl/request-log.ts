@@ -80,14 +80,15 @@ const callers: Readonly<Record<string, readonly [helper: number, generated: numb
   POST: [246, 213],
   PUT: [318, 228],
   PATCH: [269, 289],
-  DELETE: [197, 257],
+  DELETE: [202, 257],
 };
 
 function callerOf(
   session: Session,
   { method, path, client, accept: kind = session.accept }: KubectlRequest,
 ): string {
-  if (client === 'discovery') return `discovery_client.go:${path === '/api' ? 255 : 318}`;
+  if (client === 'discovery') return `discovery_client.go:${{ '/api': 255, '/version': 667 }[path] ?? 318}`;
+  if (path.endsWith('/log')) return 'logs.go:497';
   const isList = method === 'GET' && path.replace(/^\/apis\/[^/]+/, '/api').split('/').length % 2 === 0;
   const [helper, generated] = callers[isList ? 'LIST' : method] ?? [];
   return kind === accept.protobuf ? `type.go:${generated}` : `helper.go:${helper}`;

@@ -5,7 +5,7 @@ import type { Micros } from '../sim/time.ts';
 import type { Info } from './builder.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { forEach } from './reporting.ts';
+import { forEach } from './for-each.ts';
 import { resourcePath } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import { rolledOut, rolloutFlags, sayNothingFound } from './rollout.ts';

@@ -9,7 +9,8 @@ import { fileFlags, type Info, type Infos, infosOf, namesFiles } from './builder
 import { changedAt, differences, patchObject } from './changes.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
-import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { forEach } from './for-each.ts';
+import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import type { Session } from './session.ts';
 
 /** Flags of all the commands below `rollout`. */

@@ -51,11 +51,11 @@ export async function run(session: Session): Promise<void> {
   const { flags } = session;
   if (!flags.changed('image')) throw new CommandError('required flag(s) "image" not set');
   const dryRun = await dryRunOf(session);
+  const { namespace } = session;
   const printer = await printerFor(session, {});
   const { sim } = session.environment;
   const more = needsMore(session) ? await sim.load(() => import('./run-check.ts')) : undefined;
   more?.checkRun(session, dryRun);
-  const { namespace } = session;
   const generated = await sim.complete(() => buildPod(flags));
   const pod = deepFreeze(more ? await more.completed(session, generated, dryRun) : generated);
   session.emit('object.built', { object: pod });

@@ -7,10 +7,11 @@ import { patchObject } from './changes.ts';
 import { editOnce } from './edit-once.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { LAST_APPLIED, lastApplied } from './last-applied.ts';
 import { fieldValidation, manifestFlags, manifestsOf } from './manifests.ts';
 import { cacheOpenApi } from './open-api-client.ts';
-import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { apiVersionOf, resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
 export const setLastAppliedFlags: FlagSpecs = {

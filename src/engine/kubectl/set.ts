@@ -150,7 +150,7 @@ export async function setServiceAccount(session: Session): Promise<void> {
     operation: 'serviceaccount updated',
     failure: 'failed to patch ServiceAccountName ',
     change: (info) =>
-      withPodSpec(info, (spec) => ({ ...spec, serviceAccount: name, serviceAccountName: name })),
+      withPodSpec(info, (spec) => ({ ...spec, serviceAccountName: name })),
   });
 }
 

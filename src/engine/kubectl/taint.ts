@@ -7,8 +7,9 @@ import { type Info, infosOf } from './builder.ts';
 import { differences, patchObject } from './changes.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { forEach } from './for-each.ts';
 import { fieldValidation } from './manifests.ts';
-import { forEach, reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { findType } from './resources.ts';
 import type { Session } from './session.ts';
 

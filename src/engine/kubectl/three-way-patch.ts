@@ -75,7 +75,7 @@ function patchList(
     return;
   }
   const named = (items: readonly unknown[], name: unknown): Json | undefined =>
-    (items as readonly Json[]).find((item) => item[mergeKey] === name);
+    (items as readonly Json[]).find((item) => item?.[mergeKey] === name);
   // An empty item of a YAML list is null.
   const wanted = modified.map((item) => (item ?? {}) as Json);
   const changes = wanted.flatMap((item) => {
@@ -96,4 +96,18 @@ function patchList(
     [mergeKey]: item[mergeKey],
   }));
   if (changes.length + gone.length > 0) patch[key] = [...changes, ...gone];
+}
+
+/** Whether two patches give one field different values. Source: `MergingMapsHaveConflicts`. */
+export function patchesConflict(left: unknown, right: unknown, schema: PatchSchema): boolean {
+  if (!isMap(left) || !isMap(right)) return !deepEqual(left, right);
+  return Object.keys(left).some((key) => {
+    if (!(key in right) || key.startsWith('$')) return false;
+    const [ours, theirs, mergeKey] = [left[key], right[key], schema.mergeKey(key)];
+    const differ = (a: unknown, b: unknown): boolean => patchesConflict(a, b, schema.below(key));
+    if (!mergeKey || !Array.isArray(ours) || !Array.isArray(theirs)) return differ(ours, theirs);
+    return ours.some((item) =>
+      theirs.some((other) => other?.[mergeKey] === item?.[mergeKey] && differ(item, other)),
+    );
+  });
 }

@@ -143,6 +143,7 @@ function jsonPathCondition(input: string): Condition {
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     );
   }
+  if (expression === '') throw new CommandError('jsonpath expression cannot be empty');
   const template = relaxed(expression);
   if (expected === '') {
     throw new CommandError(

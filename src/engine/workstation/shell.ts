@@ -3,6 +3,9 @@
  * in front of the cluster, where kubectl is one of the programs and the others are those of the containers.
  */
 
+import { toYaml } from '../api/yaml.ts';
+import { configObject } from '../kubectl/clientcmd/config-object.ts';
+import { configOf } from '../kubectl/clientcmd/loader.ts';
 import { pace } from '../kubectl/pacing.ts';
 import { withScreen } from '../kubectl/screen.ts';
 import type { KubectlEnvironment, Session } from '../kubectl/session.ts';
@@ -36,7 +39,14 @@ function isVerb([name = '', ...args]: readonly string[]): boolean {
 }
 
 export async function runInShell(line: string, environment: KubectlEnvironment): Promise<CommandResult> {
-  const { sim, files = {}, env = {}, stdin = '', terminal, interruptAfter, ...others } = environment;
+  const { sim, files: given, env = {}, stdin = '', terminal, interruptAfter, ...others } = environment;
+  const { kubeconfig } = environment;
+  const files: Record<string, string> = {
+    // kubectl knows the administrator's kubeconfig without reading it. Other programs need the file.
+    ...(kubeconfig.context &&
+      line.includes('.kube') && { [kubeconfig.path]: toYaml(configObject(configOf(kubeconfig))) }),
+    ...given,
+  };
   const root = machineWith(programs, files);
   const output = new Collected();
   const turns: Session['turns'] = [];

@@ -103,7 +103,7 @@ function command(line: string, stdin: string | undefined): Typed {
     return { kind: 'refused', words: `There's no ${missing} on this page. ${whatThereIs}` };
   const into = /^cat\s*>\s*(\S+)$/.exec(line)?.[1];
   if (into !== undefined) return write(into, stdin);
-  if (/[|;&<>`$]/.test(outsideQuotes(line))) return kubectl(line, stdin);
+  if (/[|;&<>`$~]/.test(outsideQuotes(line))) return kubectl(line, stdin);
   switch (first) {
     case 'clear':
       return { kind: 'clear' };

@@ -258,6 +258,10 @@ export class Prompt {
   async #openFile(name: string): Promise<void> {
     this.#file = name;
     try {
+      if (name.startsWith('~/') && this.#files.read(name) === undefined) {
+        const { stdout } = await currentRun().command({ kind: 'kubectl', line: `cat ${name};` });
+        this.#files.received(name, stdout);
+      }
       const { editFile } = await import('./edit-field.ts');
       this.#say('');
       editFile(this.#element, name, this.#files, {

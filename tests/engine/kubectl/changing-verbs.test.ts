@@ -140,7 +140,7 @@ test('sort-by orders by value, and says so if no object has the field', async ()
       .split('\n')
       .map((row) => row.split(' ')[0]);
   expect(await names('get cm a b c --no-headers --sort-by=.data.memory')).toEqual(['b', 'a', 'c']);
-  expect((await cluster.kubectl('get cm --sort-by=.data.memroy')).stderr).toBe(
+  expect((await cluster.kubectl('get cm -o name --sort-by=.data.memroy')).stderr).toBe(
     `error: couldn't find any field with path "{.data.memroy}" in the list of objects\n`,
   );
   expect(await cluster.kubectl('get pods -o name')).toEqual({ stdout: '', stderr: '', exitCode: 0 });

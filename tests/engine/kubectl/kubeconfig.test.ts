@@ -164,3 +164,12 @@ test('an empty cache is filled once', async () => {
   expect(await said('get pods --cache-dir /tmp/cache -v=6', {}, cluster)).toContain('/apis?timeout=32s');
   expect(await said('get pods --cache-dir /tmp/cache -v=6', {}, cluster)).not.toContain('/apis?timeout=32s');
 });
+
+test("the administrator's kubeconfig is a file that can be read, copied and named", async () => {
+  expect(await said('grep server: ~/.kube/config;', {})).toBe(`    server: ${server}\n`);
+  for (const line of [
+    'cp ~/.kube/config kc; kubectl get ns default -o name --kubeconfig kc',
+    'get ns default -o name --kubeconfig ~/.kube/config',
+  ])
+    expect(await said(line, {})).toBe('namespace/default\n');
+});

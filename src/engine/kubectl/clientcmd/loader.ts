@@ -10,7 +10,8 @@ import type { Config } from './config-file.ts';
 
 const HOME = '/home/user';
 const WORKING_DIRECTORY = `${HOME}/work`;
-const HOME_FILE = `${HOME}/.kube/config`;
+
+const isAtHome = (path: string): boolean => absolute(path) === `${HOME}/.kube/config`;
 
 /** The files around a command by their absolute paths. */
 export class Files {
@@ -61,7 +62,8 @@ export interface Loaded {
 export async function loadConfig({ environment, flags }: Session, files: Files): Promise<Loaded> {
   // region: precedence
   const explicit = flags.get('kubeconfig');
-  if (explicit && !files.has(explicit)) throw new CommandError(`stat ${explicit}: no such file or directory`);
+  if (explicit && !files.has(explicit) && !isAtHome(explicit))
+    throw new CommandError(`stat ${explicit}: no such file or directory`);
   const listed = environment.env?.KUBECONFIG ?? '';
   const named = explicit ? [explicit] : listed ? [...new Set(listed.split(':'))] : ['~/.kube/config'];
   // endregion
@@ -82,7 +84,7 @@ async function readConfig(
   { kubeconfig, sim }: KubectlEnvironment,
 ): Promise<Config | undefined> {
   const path = absolute(name);
-  if (!files.has(path)) return path === HOME_FILE && kubeconfig.context ? configOf(kubeconfig) : undefined;
+  if (!files.has(path)) return isAtHome(path) && kubeconfig.context ? configOf(kubeconfig) : undefined;
   return sim.load(async () =>
     (await import('./config-decoding.ts')).parseConfig(shownPath(name), files.read(path)),
   );
@@ -103,7 +105,7 @@ function merge(configs: readonly Config[]): Config {
 // endregion
 
 /** What stands in `~/.kube/config` unless the reader puts another there. */
-function configOf({ context, cluster, server, user, certificate }: Kubeconfig): Config {
+export function configOf({ context, cluster, server, user, certificate }: Kubeconfig): Config {
   return {
     clusters: new Map([
       [cluster, { server, 'certificate-authority-data': base64('subject=CN=kubernetes\n') }],

@@ -13,6 +13,9 @@ import { type Files, type Loaded, shownPath } from './loader.ts';
 import { choose, defaultServer, flagOf } from './overrides.ts';
 import { checkUsable } from './validation.ts';
 
+/** The verbs that build a client before they ask for the namespace. */
+const connectsFirst = /^kubectl (api-|apply|auth|cluster-info|create |run|version)/;
+
 const gates = {
   AtomicFIFO: true,
   ClientsAllowCARotation: true,
@@ -34,7 +37,7 @@ export function restConfig(session: Session, files: Files, loaded: Loaded): Kube
   const chosen = choose(session, loaded);
   const missing = missingByName(session, config);
   // Most verbs ask for the namespace first. If a flag names it, other faults are found first.
-  if (missing && (session.flags.get('namespace') || session.command === 'kubectl run')) throw missing;
+  if (missing && (session.flags.get('namespace') || connectsFirst.test(session.command))) throw missing;
   checkUsable(config, chosen, files);
   if (missing) throw missing;
   const { contextName, clusterName, userName, context, cluster } = chosen;
@@ -83,10 +86,10 @@ function timeoutOf(text: string): Micros {
   }
 }
 
-/** With a scheme, and without a slash at the end. */
+/** With a scheme. */
 function serverOf(host: string): string {
   const bare = host.replace(/\/+$/, '');
-  if (/^[a-z]+:\/\/[^/]/.test(bare)) return bare;
+  if (/^[a-z]+:\/\/[^/]/.test(bare)) return host;
   if (bare.includes('/')) throw new CommandError(`host must be a URL or a host:port pair: ${quote(host)}`);
   return `http://${bare}`;
 }

@@ -13,7 +13,7 @@ export interface ServerUrl {
 export function parseServer(server: string): ServerUrl {
   const [, origin = '', scheme = 'http', host = '', port = scheme === 'https' ? '443' : '80', prefix = ''] =
     /^((?:([a-z\d]+):\/\/)?([^/]*?)(?::(\d+))?)(\/.*)?$/s.exec(server) ?? [];
-  return { scheme, host, port, origin, prefix };
+  return { scheme, host, port, origin, prefix: prefix.replace(/\/+$/, '') };
 }
 
 /** The address that a server has after its name is looked up. */
