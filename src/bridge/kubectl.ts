@@ -70,7 +70,7 @@ const editors = (): Record<string, string> =>
 
 /** The HTTP transport speaks JSON and doesn't upgrade connections. The server takes JSON wherever it takes protobuf. */
 function inJson({ bodyBytes, headers: all = {}, ...request }: ApiRequest): ApiRequest {
-  const { upgrade: _upgrade, connection: _connection, ...headers } = all;
+  const { upgrade: _upgrade, connection: _connection, ...headers }: Record<string, string> = all;
   if (headers.accept === accept.protobuf) headers.accept = accept.json;
   if (bodyBytes) headers['content-type'] = accept.json;
   return { ...request, headers };

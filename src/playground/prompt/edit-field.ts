@@ -31,7 +31,7 @@ export function editFile(
     prompt,
     `${name} is saved as you type.`,
     files.read(name) ?? '',
-    [...verbs, 'Close'],
+    [...verbs, 'Done'],
   );
   area.addEventListener('input', () =>
     say(

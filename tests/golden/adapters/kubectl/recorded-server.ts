@@ -77,11 +77,9 @@ export class RecordedServer implements Transport {
   }
 
   #headersOf({ n, responseHeaders, responseContentType = '' }: RecordedRequest): ApiResponse['headers'] {
-    const logged = this.#logged[n - 1]
-      ?.matchAll(/\t(.*?): (.*)/g)
-      .map(([, name = '', value = '']) => [name, value] as const);
+    const logged = this.#logged[n - 1]?.match(/(?<=\t).+/g)?.map((line) => line.split(/: (.*)/));
     const headers: Record<string, string[]> = {};
-    for (const [name, value] of logged ??
+    for (const [name = '', value = ''] of logged ??
       Object.entries({ 'Content-Type': responseContentType, ...responseHeaders }))
       (headers[name.toLowerCase()] ??= []).push(...[value].flat());
     return headers;
