@@ -1,11 +1,12 @@
 /** After any sequence of creations, crashes, outages and deletions, a node settles and keeps nothing. */
 import { expect, test } from 'vitest';
-import type { Node } from '../../../src/engine/containerd/task.ts';
+import { killProcess, leftovers } from '../../../src/engine/containerd/accidents.ts';
 import { Cluster } from '../../../src/engine/index.ts';
 import type { Directory } from '../../../src/engine/linux/files.ts';
 import { find } from '../../../src/engine/linux/files.ts';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
-import type { Simulation } from '../../../src/engine/sim/simulation.ts';
+import type { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
+import { createPod, output, runtimeOf } from './pods.ts';
 import { privateField } from '../private-field.ts';
 
 const busybox = (...command: readonly string[]): object => ({ name: 'a', image: 'busybox', command });
@@ -25,6 +26,8 @@ const specs: readonly object[] = [
   { containers: [busybox('sleep', '1000')], terminationGracePeriodSeconds: 3 },
   { containers: [busybox('true')], restartPolicy: 'Never' },
   { containers: [busybox('nope')] },
+  { initContainers: [{ ...busybox('sleep', '2'), name: 'setup' }], containers: [{ name: 'a', image: 'nginx' }] },
+  { containers: [{ ...busybox('sleep', '9'), lifecycle: { postStart: { exec: { command: ['sleep', '2'] } } }, readinessProbe: { exec: { command: ['true'] } } }] },
   { containers: [{ name: 'a', image: 'nginx:none' }] },
   {
     containers: [{ ...busybox('sleep', '5'), ...data }],
@@ -53,45 +56,60 @@ const names = (disk: Directory, path: string): string[] => {
   }
 };
 
-test.each([1, 2, 3, 4])('sequence %i', async (seed) => {
-  const cluster = new Cluster({ nodes: 1 });
+const parts = ['kubelet/node-1', 'containerd/node-1', 'node-1'];
+const seeds = Array.from({ length: process.env['SOAK'] ? 300 : 6 }, (_, index) => index + 1);
+
+test.each(seeds)('sequence %i', async (seed) => {
+  const cluster = new Cluster({ nodes: 1, seed });
+  const runtime = runtimeOf(cluster);
   const random = new RandomStream(seed, 'sequence');
-  const alive: string[] = [];
-  for (let step = 0; step < 14; step++) {
-    const choice = random.below(10);
-    if (choice < 6 || alive.length === 0) {
-      const name = `pod-${step}`;
-      const spec = specs[random.below(specs.length)];
-      await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec } as never);
-      alive.push(name);
-    } else if (choice < 9) {
-      const [name] = alive.splice(random.below(alive.length), 1);
-      await cluster.kubectl(`delete pod ${name} --wait=false ${choice === 8 ? '--force' : ''}`);
-    } else {
-      await cluster.setFaults([{ node: 'node-1' }]);
-      await cluster.sleep('15s');
-      await cluster.setFaults([]);
-    }
-    await cluster.sleep(`${random.below(6_000)}ms`);
+  const any = <T>(items: readonly T[]): T => items[random.below(items.length)] as T;
+  const podName = (): string => `pod-${random.below(6)}`;
+  const create = (name = podName()) => cluster.pod(name) ?? createPod(cluster, name, any(specs));
+  const crash = (ids: Iterable<string>) =>
+    runtime.sim.call('crash', () => runtime.sim.inStep(21, async () => killProcess(runtime, any([...ids, '']))));
+  const actions = [
+    create,
+    create,
+    create,
+    () => cluster.kubectl(`delete pod ${podName()} --wait=false`),
+    () => cluster.kubectl(`delete pod ${podName()} --force`),
+    () => crash(runtime.tasks.keys()),
+    () => crash(runtime.sandboxes.keys()),
+    () => cluster.stop(any(parts)),
+    () => cluster.start(any(parts)),
+    () => cluster.setFaults(any([[], [], [], [{ node: 'node-1' }]])),
+    async () => {
+      const name = any([...parts, 'kube-apiserver', 'etcd-1']);
+      await cluster.stop(name);
+      await cluster.sleep(`${random.below(any([300, 15_000]))}ms`);
+      await cluster.start(name);
+      if (name === 'etcd-1') await cluster.sleep('5s');
+    },
+  ];
+  await createPod(cluster, 'steady', specs[0] as object);
+  for (let step = 0; step < 30; step++) {
+    await any(actions)();
+    await cluster.sleep(`${random.below(any([100, 1_000, 6_000]))}ms`);
   }
-  await cluster.kubectl('delete pods --all');
+  await cluster.setFaults([]);
+  await cluster.sleep('2m');
+  await cluster.until({ pod: 'steady', condition: 'Ready' }, { deadline: '6m' });
+  const running = [...runtime.tasks.values()].filter(
+    ({ state, config }) => state === 'CONTAINER_RUNNING' && config.labels['io.kubernetes.pod.name'] === 'steady',
+  );
+  expect(running).toHaveLength(1);
+  expect(await output(cluster, 'get pods')).not.toContain('Terminating');
+
+  await cluster.kubectl('delete pods --all --wait=false');
   await cluster.sleep('3m');
-  const { shared } = privateField<Simulation>(cluster, '#sim');
-  const { sandboxes, tasks, runc, cni } = shared.get('containerd/node-1') as Node;
-  const disk = shared.get('disk/node-1') as Directory;
-  expect({
-    sandboxes: sandboxes.size,
-    tasks: tasks.size,
-    processes: runc.containers.size,
-    addresses: [...cni.leases.keys()],
-    podFolders: names(disk, '/var/lib/kubelet/pods'),
-    logFolders: names(disk, '/var/log/pods'),
-  }).toEqual({
-    sandboxes: 0,
-    tasks: 0,
-    processes: 0,
-    addresses: ['last_reserved_ip.0'],
-    podFolders: [],
-    logFolders: [],
-  });
+  expect(await output(cluster, 'get pods -o name')).toBe('');
+  expect(leftovers(runtime)).toEqual([]);
+  const disk = runtime.sim.shared.get('disk/node-1') as Directory;
+  expect([...names(disk, '/var/lib/kubelet/pods'), ...names(disk, '/var/log/pods')]).toEqual([]);
+  const { workers, statuses, volumes, pleg } = privateField<Kubelet[]>(cluster, '#kubelets')[1] as Kubelet;
+  expect([workers, statuses.entries, volumes.mounted, volumes.tokens, pleg.cache].map(({ size }) => size)).toEqual([0, 0, 0, 0, 0]);
+  const settled = cluster.trace.length;
+  await cluster.sleep('1m');
+  expect(cluster.trace.events.slice(settled).filter(({ kind }) => /^(cri|sync|pleg|status)/.test(kind))).toEqual([]);
 });

@@ -1,0 +1,102 @@
+/** A node without its kubelet, its runtime, or power. */
+import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { containerOf, createPod, nginx, output, reached } from './pods.ts';
+
+async function withWeb(): Promise<Cluster> {
+  const cluster = new Cluster({ nodes: 1 });
+  const volumeMounts = [{ name: 'data', mountPath: '/data' }];
+  await createPod(cluster, 'web', {
+    containers: [{ ...nginx, volumeMounts, readinessProbe: { tcpSocket: { port: 80 } } }],
+    volumes: [{ name: 'data', emptyDir: {} }],
+  });
+  await cluster.until({ pod: 'web', condition: 'Ready' });
+  await cluster.kubectl('exec web -- touch /data/kept');
+  return cluster;
+}
+
+const ready = (cluster: Cluster) => cluster.node('node-1')?.status.conditions?.find(({ type }) => type === 'Ready');
+const taints = (cluster: Cluster) => cluster.node('node-1')?.spec.taints?.map(({ key, effect }) => `${key}:${effect}`) ?? [];
+
+test.each([
+  { name: 'kubelet/node-1', quiet: '45s', status: 'Unknown', taint: 'unreachable', restartCount: 0, podIP: '10.244.1.2' },
+  { name: 'containerd/node-1', quiet: '29s', status: 'False', taint: 'not-ready', restartCount: 0, podIP: '10.244.1.2' },
+  { name: 'node-1', quiet: '45s', status: 'Unknown', taint: 'unreachable', restartCount: 1, podIP: '10.244.1.3' },
+])('$name is stopped and started', async ({ name, quiet, status, taint, restartCount, podIP }) => {
+  const cluster = await withWeb();
+  await cluster.stop(name);
+  await cluster.sleep(quiet);
+  expect(ready(cluster)?.status).toBe('True');
+  await cluster.sleep('17s');
+  expect(ready(cluster)?.status).toBe(status);
+  expect(taints(cluster)).toEqual(['NoSchedule', 'NoExecute'].map((effect) => `node.kubernetes.io/${taint}:${effect}`));
+  expect(await output(cluster, 'get pod web')).toMatch(/1\/1 +Running/);
+  expect((await cluster.kubectl('exec web -- true')).exitCode).toBe(1);
+  await cluster.start(name);
+  await cluster.sleep('20s');
+  expect(taints(cluster)).toEqual([]);
+  expect(containerOf(cluster, 'web')).toMatchObject({ ready: true, restartCount });
+  expect(cluster.pod('web')?.status.podIP).toBe(podIP);
+  expect(await output(cluster, 'exec web -- ls /data')).toBe('kept\n');
+});
+
+test('without containerd, PLEG is unhealthy, and an evicted Pod is Terminating until it is back', async () => {
+  const cluster = await withWeb();
+  await cluster.stop('containerd/node-1');
+  await cluster.sleep('7m');
+  expect(ready(cluster)?.message).toMatch(/^\[container runtime is down, PLEG is not healthy: pleg was last seen active 6m/);
+  expect(await output(cluster, 'get pod web')).toContain('Terminating');
+  await cluster.start('containerd/node-1');
+  await cluster.until({ pod: 'web', deleted: true }, { deadline: '5s' });
+});
+
+test('a Pod that is deleted by force runs until the kubelet is back', async () => {
+  const cluster = await withWeb();
+  await cluster.stop('kubelet/node-1');
+  await cluster.kubectl('delete pod web --force');
+  await cluster.sleep('20s');
+  expect(reached(cluster, 'exited')).toEqual([]);
+  await cluster.start('kubelet/node-1');
+  await cluster.sleep('5s');
+  expect(reached(cluster, 'exited').map(({ container }) => container)).toEqual(['web', 'pause']);
+});
+
+test('a quick restart of the kubelet changes no Pod', async () => {
+  const cluster = await withWeb();
+  await cluster.kubectl('run done --image busybox --restart Never -- true');
+  await cluster.sleep('10s');
+  const before = [cluster.pod('web'), cluster.pod('done')];
+  await cluster.ssh('node-1', 'systemctl restart kubelet');
+  await cluster.sleep('2m');
+  expect(cluster.trace.ofKind('kubelet.started')).toHaveLength(1);
+  expect([cluster.pod('web'), cluster.pod('done')]).toEqual(before);
+});
+
+test('a kubelet that starts registers its deleted Node again', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.stop('kubelet/node-1');
+  await cluster.kubectl('delete node node-1');
+  await cluster.start('kubelet/node-1');
+  await createPod(cluster, 'web', { containers: [nginx] });
+  await cluster.until({ pod: 'web', condition: 'Ready' });
+  expect(ready(cluster)?.status).toBe('True');
+});
+
+test('without a CNI configuration, the node is NotReady', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.ssh('node-1', 'mv /etc/cni/net.d /etc/cni/old');
+  await cluster.sleep('21s');
+  expect(ready(cluster)?.message).toContain('container runtime network not ready: NetworkReady=false');
+  await createPod(cluster, 'web', { containers: [nginx], nodeName: 'node-1' });
+  await cluster.sleep('2s');
+  expect(await output(cluster, 'describe pod web')).toContain('NetworkNotReady');
+  await cluster.ssh('node-1', 'mv /etc/cni/old /etc/cni/net.d');
+  await cluster.until({ pod: 'web', condition: 'Ready' });
+});
+
+test('the kubelet corrects a status that someone else has written', async () => {
+  const cluster = await withWeb();
+  await cluster.kubectl(`patch pod web --subresource status -p '{"status":{"phase":"Pending"}}'`);
+  expect(cluster.pod('web')?.status.phase).toBe('Pending');
+  await cluster.until({ pod: 'web', phase: 'Running' }, { deadline: '10s' });
+});

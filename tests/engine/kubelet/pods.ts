@@ -1,0 +1,33 @@
+/** Short ways to make Pods and ask about them. */
+import type { Cluster } from '#engine';
+import type { Node } from '../../../src/engine/containerd/task.ts';
+import type { Simulation } from '../../../src/engine/sim/simulation.ts';
+import { privateField } from '../private-field.ts';
+
+export const nginx = { name: 'web', image: 'nginx' };
+
+export const shell = (name: string, script: string, more: object = {}): object => ({
+  name,
+  image: 'busybox',
+  command: ['sh', '-c', script],
+  ...more,
+});
+
+export const createPod = (cluster: Cluster, name: string, spec: object): Promise<unknown> =>
+  cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec } as never);
+
+export async function output(cluster: Cluster, line: string): Promise<string> {
+  const { stdout, stderr } = await cluster.kubectl(line);
+  return stdout + stderr;
+}
+
+export const containerOf = (cluster: Cluster, pod: string) => cluster.pod(pod)?.status.containerStatuses?.[0];
+
+/** The containers that have reached a state, with the time in seconds. */
+export const reached = (cluster: Cluster, state: 'running' | 'exited') =>
+  cluster.trace
+    .ofKind('container.state')
+    .flatMap(({ at, data }) => (data.state === state ? { ...data, seconds: at / 1e6 } : []));
+
+export const runtimeOf = (cluster: Cluster): Node =>
+  privateField<Simulation>(cluster, '#sim').shared.get('containerd/node-1') as Node;
