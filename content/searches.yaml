@@ -31,6 +31,7 @@ filter:
   - Unschedulable
 sync-pod:
   - FailedMount
+  - Kubelet stopped posting node status
 run-pod-sandbox:
   - FailedCreatePodSandBox
   - what is the pause container
@@ -49,6 +50,8 @@ runc:
   - exit code 137
 pleg:
   - PLEG is not healthy
+  - container runtime is down
+  - Liveness probe failed
   - CrashLoopBackOff
   - why does my container restart
 status-patch:

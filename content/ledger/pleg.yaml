@@ -1,4 +1,6 @@
 claims:
+  every-check:
+    - { cell: first-breath/checks.ts, holds: ['569 ms, all containers: nothing new', '1074 ms, default/nginx: a change', '1571 ms, all containers: nothing new'] }
   twenty-ms:
     - { recording: story/nginx.json, at: kubectlWatch, holds: [ContainerCreating, Running] }
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.RequestRelist }

@@ -1,4 +1,9 @@
 claims:
+  probed:
+    - { cell: first-breath/probed.ts, holds: [1/1, 0/1] }
+  grace:
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
+    - { cell: first-breath/last-seconds.ts, holds: [Terminating, 31s] }
   no-probe:
     - { source: pkg/kubelet/prober/prober_manager.go, function: manager.UpdatePodStatus }
   every-ten:

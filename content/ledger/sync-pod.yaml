@@ -1,4 +1,12 @@
 claims:
+  unused:
+    - { source: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go, function: desiredStateOfWorldPopulator.processPodVolumes }
+  in-order:
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.computeInitContainerActions }
+    - { cell: node/in-order.ts, holds: [proxy running, setup exited, nginx running] }
+  no-kubelet:
+    - { recording: story/scenarios/kubelet-down-long.json, at: kubectlWatch, holds: [NotReady, Terminating] }
+    - { cell: node/no-kubelet.ts, holds: [NotReady, Running] }
   own-pods:
     - { ledger: c14 }
   worker:

@@ -22,9 +22,12 @@ export const bench: Bench = {
       collect();
       return process.memoryUsage().heapUsed;
     };
+    // If they were collected during a later measurement, it would seem to need less memory.
+    const kept: Cluster[] = [];
     const measure = async (nodes: number, pods: number): Promise<Measures> => {
       const [bytes, began] = [heap(), process.cpuUsage()];
       const cluster = await filled(nodes, pods);
+      kept.push(cluster);
       const { user, system } = process.cpuUsage(began);
       const name = `${pods} Pods on ${nodes} node${nodes > 1 ? 's' : ''}`;
       return {

@@ -8,6 +8,11 @@ export interface ObjectLister {
     namespace: string,
     name: string,
   ): T | undefined;
-  /** All objects in a namespace, or in all of them with `''`. */
-  list<T extends KubeObject>(group: string, resource: string, namespace?: string): readonly T[];
+  /** All objects in a namespace, or in all of them with `''`. For Pods, `node` picks those of one node. */
+  list<T extends KubeObject>(
+    group: string,
+    resource: string,
+    namespace?: string,
+    node?: string,
+  ): readonly T[];
 }

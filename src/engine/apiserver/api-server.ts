@@ -162,12 +162,12 @@ export class ApiServer implements Server {
    * All objects of a kind in a namespace, or with `''` in all, as the server's own informers know them.
    * @param resource the plural
    */
-  list<T extends KubeObject>(group: string, resource: string, namespace = ''): readonly T[] {
+  list<T extends KubeObject>(group: string, resource: string, namespace = '', node?: string): readonly T[] {
     if (group === RBAC && !this.rolesAreMade)
       return coreObjects(resource) as readonly KubeObject[] as readonly T[];
     const declared = this.#find(group, resource);
     return declared
-      ? (this.storage.cachedList(declared, namespace) as readonly KubeObject[] as readonly T[])
+      ? (this.storage.cachedList(declared, namespace, node) as readonly KubeObject[] as readonly T[])
       : [];
   }
 

@@ -86,8 +86,8 @@ export class Storage {
   }
 
   /** All of a namespace, or with `''` all there are, as the watch cache knows them. */
-  cachedList(resource: StoredResource, namespace: string): KubeObject[] {
-    return this.cache(resource).list(storageKey(resource, namespace, ''));
+  cachedList(resource: StoredResource, namespace: string, trigger?: string): KubeObject[] {
+    return this.cache(resource).list(storageKey(resource, namespace, ''), trigger);
   }
 
   /** Puts an object that existed before time began. */

@@ -71,6 +71,8 @@ export class WatchCache {
   /** The watchers with a trigger, by its value: of a thousand kubelets one has to be told of a change of a pod. */
   readonly #triggered = new Map<string, Set<Watcher>>();
   readonly #untriggered = new Set<Watcher>();
+  /** The objects by the value of their trigger field, too. */
+  readonly #indexed = new Map<string, Map<string, KubeObject>>();
   #turns = 0;
   readonly #bookmark: (revision: number, end: boolean) => KubeObject;
   #window: Change[] = [];
@@ -114,14 +116,15 @@ export class WatchCache {
   }
 
   /** The cached states of the keys with a prefix, in the order in which they were made. */
-  list(prefix: string): KubeObject[] {
-    if (prefix === this.prefix) return [...this.#objects.values()];
-    return [...this.#objects].filter(([key]) => key.startsWith(prefix)).map(([, object]) => object);
+  list(prefix: string, trigger?: string): KubeObject[] {
+    const objects = trigger === undefined ? this.#objects : this.#indexOf(trigger);
+    if (prefix === this.prefix) return [...objects.values()];
+    return [...objects].filter(([key]) => key.startsWith(prefix)).map(([, object]) => object);
   }
 
   /** What existed before time began, without a change that a watcher could see. */
   load(key: string, object: KubeObject, revision: number): void {
-    this.#objects.set(key, object);
+    this.#keep(key, object);
     this.#revision = revision;
     this.#oldest = revision;
   }
@@ -167,6 +170,23 @@ export class WatchCache {
     };
   }
 
+  /** Without an object, the key is removed. */
+  #keep(key: string, object?: KubeObject): void {
+    const before = this.#objects.get(key);
+    if (this.#triggerOf) {
+      if (before) this.#indexOf(this.#triggerOf(before)).delete(key);
+      if (object) this.#indexOf(this.#triggerOf(object)).set(key, object);
+    }
+    if (object) this.#objects.set(key, object);
+    else this.#objects.delete(key);
+  }
+
+  #indexOf(trigger: string): Map<string, KubeObject> {
+    let objects = this.#indexed.get(trigger);
+    if (!objects) this.#indexed.set(trigger, (objects = new Map()));
+    return objects;
+  }
+
   #peersOf({ trigger }: WatcherOptions): Set<Watcher> {
     if (trigger === undefined || !this.#triggerOf) return this.#untriggered;
     let peers = this.#triggered.get(trigger);
@@ -207,10 +227,10 @@ export class WatchCache {
     let change: Change;
     if (type === 'PUT') {
       const object = this.#decode(kv);
-      this.#objects.set(kv.key, object);
+      this.#keep(kv.key, object);
       change = { at, revision, key: kv.key, object, before };
     } else {
-      this.#objects.delete(kv.key);
+      this.#keep(kv.key);
       const gone = prevKv && this.#decode({ value: prevKv.value, modRevision: revision });
       change = { at, revision, key: kv.key, object: undefined, before: gone };
     }

@@ -40,6 +40,8 @@ export const UNTRACED = -1;
 export class Trace implements Iterable<TraceEvent> {
   /** What was written to etcd without an event, in order: everything that was there from the start. */
   readonly untraced: UntracedWrite[] = [];
+  /** Decides which events of routine work are left out. The kubelets use it for their heartbeats. */
+  omits: ((actor: Actor, kind: EventKind, data: object) => boolean) | undefined;
   readonly #sim: Simulation;
   readonly #events: TraceEvent[] = [];
   readonly #listeners = new Set<(event: TraceEvent) => void>();
@@ -64,6 +66,7 @@ export class Trace implements Iterable<TraceEvent> {
       if (this.#paused || this.#sim.cause === UNTRACED) return 0;
       const step = typeof said[0] === 'number' ? (said.shift() as Step) : stepOfKind.get(kind);
       const [data, options] = said as [EventData[typeof kind], EmitOptions?];
+      if (this.omits?.(actor, kind, data)) return 0;
       const id = this.#events.length + 1;
       const cause = options?.cause ?? this.#sim.cause;
       // A spread in the middle of a literal would make every field after it slow.

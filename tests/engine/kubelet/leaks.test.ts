@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { killProcess, leftovers } from '../../../src/engine/containerd/accidents.ts';
 import { Cluster } from '../../../src/engine/index.ts';
+import type { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
 import type { Directory } from '../../../src/engine/linux/files.ts';
 import { find } from '../../../src/engine/linux/files.ts';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
-import type { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
-import { createPod, output, runtimeOf } from './pods.ts';
 import { privateField } from '../private-field.ts';
+import { createPod, output, runtimeOf } from './pods.ts';
 
 const busybox = (...command: readonly string[]): object => ({ name: 'a', image: 'busybox', command });
 const data = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
@@ -26,8 +26,19 @@ const specs: readonly object[] = [
   { containers: [busybox('sleep', '1000')], terminationGracePeriodSeconds: 3 },
   { containers: [busybox('true')], restartPolicy: 'Never' },
   { containers: [busybox('nope')] },
-  { initContainers: [{ ...busybox('sleep', '2'), name: 'setup' }], containers: [{ name: 'a', image: 'nginx' }] },
-  { containers: [{ ...busybox('sleep', '9'), lifecycle: { postStart: { exec: { command: ['sleep', '2'] } } }, readinessProbe: { exec: { command: ['true'] } } }] },
+  {
+    initContainers: [{ ...busybox('sleep', '2'), name: 'setup' }],
+    containers: [{ name: 'a', image: 'nginx' }],
+  },
+  {
+    containers: [
+      {
+        ...busybox('sleep', '9'),
+        lifecycle: { postStart: { exec: { command: ['sleep', '2'] } } },
+        readinessProbe: { exec: { command: ['true'] } },
+      },
+    ],
+  },
   { containers: [{ name: 'a', image: 'nginx:none' }] },
   {
     containers: [{ ...busybox('sleep', '5'), ...data }],
@@ -67,7 +78,9 @@ test.each(seeds)('sequence %i', async (seed) => {
   const podName = (): string => `pod-${random.below(6)}`;
   const create = (name = podName()) => cluster.pod(name) ?? createPod(cluster, name, any(specs));
   const crash = (ids: Iterable<string>) =>
-    runtime.sim.call('crash', () => runtime.sim.inStep(21, async () => killProcess(runtime, any([...ids, '']))));
+    runtime.sim.call('crash', () =>
+      runtime.sim.inStep(21, async () => killProcess(runtime, any([...ids, '']))),
+    );
   const actions = [
     create,
     create,
@@ -96,7 +109,8 @@ test.each(seeds)('sequence %i', async (seed) => {
   await cluster.sleep('2m');
   await cluster.until({ pod: 'steady', condition: 'Ready' }, { deadline: '6m' });
   const running = [...runtime.tasks.values()].filter(
-    ({ state, config }) => state === 'CONTAINER_RUNNING' && config.labels['io.kubernetes.pod.name'] === 'steady',
+    ({ state, config }) =>
+      state === 'CONTAINER_RUNNING' && config.labels['io.kubernetes.pod.name'] === 'steady',
   );
   expect(running).toHaveLength(1);
   expect(await output(cluster, 'get pods')).not.toContain('Terminating');
@@ -108,8 +122,12 @@ test.each(seeds)('sequence %i', async (seed) => {
   const disk = runtime.sim.shared.get('disk/node-1') as Directory;
   expect([...names(disk, '/var/lib/kubelet/pods'), ...names(disk, '/var/log/pods')]).toEqual([]);
   const { workers, statuses, volumes, pleg } = privateField<Kubelet[]>(cluster, '#kubelets')[1] as Kubelet;
-  expect([workers, statuses.entries, volumes.mounted, volumes.tokens, pleg.cache].map(({ size }) => size)).toEqual([0, 0, 0, 0, 0]);
+  expect(
+    [workers, statuses.entries, volumes.mounted, volumes.tokens, pleg.cache].map(({ size }) => size),
+  ).toEqual([0, 0, 0, 0, 0]);
   const settled = cluster.trace.length;
   await cluster.sleep('1m');
-  expect(cluster.trace.events.slice(settled).filter(({ kind }) => /^(cri|sync|pleg|status)/.test(kind))).toEqual([]);
+  expect(
+    cluster.trace.events.slice(settled).filter(({ kind }) => /^(cri|sync|pleg|status)/.test(kind)),
+  ).toEqual([]);
 });

@@ -7,10 +7,30 @@ const mounting = { containers: [{ ...nginx, volumeMounts: [{ name: 'data', mount
 const volumes = [{ name: 'data', configMap: { name: 'setings' } }];
 
 test.each([
-  ['the command', { containers: [{ ...nginx, command: ['ngnix'] }] }, 'StartContainer', 'exec: "ngnix": executable file not found in $PATH'],
-  ['the image', { containers: [{ ...nginx, image: 'nginx:lastest' }] }, 'PullImage', 'Failed to pull image "nginx:lastest"'],
-  ['a ConfigMap for variables', { containers: [{ ...nginx, envFrom: [{ configMapRef: { name: 'setings' } }] }] }, 'PullImage', 'Error: configmap "setings" not found'],
-  ['a ConfigMap for a volume', { ...mounting, volumes }, undefined, 'failed for volume "data" : configmap "setings" not found'],
+  [
+    'the command',
+    { containers: [{ ...nginx, command: ['ngnix'] }] },
+    'StartContainer',
+    'exec: "ngnix": executable file not found in $PATH',
+  ],
+  [
+    'the image',
+    { containers: [{ ...nginx, image: 'nginx:lastest' }] },
+    'PullImage',
+    'Failed to pull image "nginx:lastest"',
+  ],
+  [
+    'a ConfigMap for variables',
+    { containers: [{ ...nginx, envFrom: [{ configMapRef: { name: 'setings' } }] }] },
+    'PullImage',
+    'Error: configmap "setings" not found',
+  ],
+  [
+    'a ConfigMap for a volume',
+    { ...mounting, volumes },
+    undefined,
+    'failed for volume "data" : configmap "setings" not found',
+  ],
 ])('a typo in %s', async (_, spec, lastCall, message) => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'web', spec);
@@ -29,19 +49,30 @@ test('a volume that no container uses is not mounted', async () => {
 });
 
 test.each([
-  ['OutOfcpu', { containers: [{ ...nginx, resources: { requests: { cpu: '5' } } }] }, 'cpu, requested: 5000, used: 0, capacity: 4000'],
+  [
+    'OutOfcpu',
+    { containers: [{ ...nginx, resources: { requests: { cpu: '5' } } }] },
+    'cpu, requested: 5000, used: 0, capacity: 4000',
+  ],
   ['NodeAffinity', { containers: [nginx], nodeSelector: { disk: 'ssd' } }, 'Predicate NodeAffinity failed'],
 ])('the kubelet rejects a Pod that skipped the scheduler: %s', async (reason, spec, message) => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'web', { ...spec, nodeName: 'node-1' });
   await cluster.sleep('15s');
-  expect(cluster.pod('web')?.status).toMatchObject({ phase: 'Failed', reason, message: expect.stringContaining(message) });
+  expect(cluster.pod('web')?.status).toMatchObject({
+    phase: 'Failed',
+    reason,
+    message: expect.stringContaining(message),
+  });
   expect(cluster.trace.ofKind('runc.called')).toEqual([]);
 });
 
 test('a private image on the node is only for Pods with credentials, also after a restart of the kubelet', async () => {
   const cluster = new Cluster({ nodes: 1 });
-  for (const [name, password] of [['right', 'open-sesame'], ['wrong', 'guess']])
+  for (const [name, password] of [
+    ['right', 'open-sesame'],
+    ['wrong', 'guess'],
+  ])
     await cluster.kubectl(
       `create secret docker-registry ${name} --docker-server=private.example.com --docker-username=me --docker-password=${password}`,
     );

@@ -15,13 +15,36 @@ async function withWeb(): Promise<Cluster> {
   return cluster;
 }
 
-const ready = (cluster: Cluster) => cluster.node('node-1')?.status.conditions?.find(({ type }) => type === 'Ready');
-const taints = (cluster: Cluster) => cluster.node('node-1')?.spec.taints?.map(({ key, effect }) => `${key}:${effect}`) ?? [];
+const ready = (cluster: Cluster) =>
+  cluster.node('node-1')?.status.conditions?.find(({ type }) => type === 'Ready');
+const taints = (cluster: Cluster) =>
+  cluster.node('node-1')?.spec.taints?.map(({ key, effect }) => `${key}:${effect}`) ?? [];
 
 test.each([
-  { name: 'kubelet/node-1', quiet: '45s', status: 'Unknown', taint: 'unreachable', restartCount: 0, podIP: '10.244.1.2' },
-  { name: 'containerd/node-1', quiet: '29s', status: 'False', taint: 'not-ready', restartCount: 0, podIP: '10.244.1.2' },
-  { name: 'node-1', quiet: '45s', status: 'Unknown', taint: 'unreachable', restartCount: 1, podIP: '10.244.1.3' },
+  {
+    name: 'kubelet/node-1',
+    quiet: '45s',
+    status: 'Unknown',
+    taint: 'unreachable',
+    restartCount: 0,
+    podIP: '10.244.1.2',
+  },
+  {
+    name: 'containerd/node-1',
+    quiet: '29s',
+    status: 'False',
+    taint: 'not-ready',
+    restartCount: 0,
+    podIP: '10.244.1.2',
+  },
+  {
+    name: 'node-1',
+    quiet: '45s',
+    status: 'Unknown',
+    taint: 'unreachable',
+    restartCount: 1,
+    podIP: '10.244.1.3',
+  },
 ])('$name is stopped and started', async ({ name, quiet, status, taint, restartCount, podIP }) => {
   const cluster = await withWeb();
   await cluster.stop(name);
@@ -29,7 +52,9 @@ test.each([
   expect(ready(cluster)?.status).toBe('True');
   await cluster.sleep('17s');
   expect(ready(cluster)?.status).toBe(status);
-  expect(taints(cluster)).toEqual(['NoSchedule', 'NoExecute'].map((effect) => `node.kubernetes.io/${taint}:${effect}`));
+  expect(taints(cluster)).toEqual(
+    ['NoSchedule', 'NoExecute'].map((effect) => `node.kubernetes.io/${taint}:${effect}`),
+  );
   expect(await output(cluster, 'get pod web')).toMatch(/1\/1 +Running/);
   expect((await cluster.kubectl('exec web -- true')).exitCode).toBe(1);
   await cluster.start(name);
@@ -44,7 +69,9 @@ test('without containerd, PLEG is unhealthy, and an evicted Pod is Terminating u
   const cluster = await withWeb();
   await cluster.stop('containerd/node-1');
   await cluster.sleep('7m');
-  expect(ready(cluster)?.message).toMatch(/^\[container runtime is down, PLEG is not healthy: pleg was last seen active 6m/);
+  expect(ready(cluster)?.message).toMatch(
+    /^\[container runtime is down, PLEG is not healthy: pleg was last seen active 6m/,
+  );
   expect(await output(cluster, 'get pod web')).toContain('Terminating');
   await cluster.start('containerd/node-1');
   await cluster.until({ pod: 'web', deleted: true }, { deadline: '5s' });

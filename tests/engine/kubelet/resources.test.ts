@@ -6,7 +6,14 @@ import { containerOf, createPod, nginx, output, shell } from './pods.ts';
 test('a node that is low on memory evicts the Pod that uses more than it requested', async () => {
   const cluster = new Cluster({ nodes: [{ name: 'small', memory: '1Gi' }] });
   const using = (bytes: string, memory: string) => ({
-    containers: [{ name: 'app', image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', bytes], resources: { requests: { memory } } }],
+    containers: [
+      {
+        name: 'app',
+        image: 'polinux/stress',
+        command: ['stress', '--vm', '1', '--vm-bytes', bytes],
+        resources: { requests: { memory } },
+      },
+    ],
   });
   await createPod(cluster, 'honest', using('600M', '700Mi'));
   await createPod(cluster, 'greedy', using('350M', '100Mi'));
@@ -26,22 +33,42 @@ test('a node that is low on memory evicts the Pod that uses more than it request
 test('a Pod is evicted if its emptyDir is too full', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'writer', {
-    containers: [shell('app', 'seq 1000 > /data/numbers; sleep 600', { volumeMounts: [{ name: 'data', mountPath: '/data' }] })],
+    containers: [
+      shell('app', 'seq 1000 > /data/numbers; sleep 600', {
+        volumeMounts: [{ name: 'data', mountPath: '/data' }],
+      }),
+    ],
     volumes: [{ name: 'data', emptyDir: { sizeLimit: '1Ki' } }],
   });
   await cluster.until({ pod: 'writer', phase: 'Failed' });
-  expect(cluster.pod('writer')?.status.message).toBe('Usage of EmptyDir volume "data" exceeds the limit "1Ki". ');
+  expect(cluster.pod('writer')?.status.message).toBe(
+    'Usage of EmptyDir volume "data" exceeds the limit "1Ki". ',
+  );
 });
 
-test.each([['NotRequired', 0], ['RestartContainer', 1]])('a resize with %s waits for room on the node', async (restartPolicy, restartCount) => {
+test.each([
+  ['NotRequired', 0],
+  ['RestartContainer', 1],
+])('a resize with %s waits for room on the node', async (restartPolicy, restartCount) => {
   const cluster = new Cluster({ nodes: 1 });
-  const containers = [{ ...nginx, resources: { requests: { cpu: '2' } }, resizePolicy: [{ resourceName: 'cpu', restartPolicy }] }];
+  const containers = [
+    {
+      ...nginx,
+      resources: { requests: { cpu: '2' } },
+      resizePolicy: [{ resourceName: 'cpu', restartPolicy }],
+    },
+  ];
   for (const name of ['web', 'other']) await createPod(cluster, name, { containers });
   await cluster.sleep('3s');
   const resources = { requests: { cpu: '3' } };
-  await cluster.kubectl(`patch pod web --subresource resize -p '${JSON.stringify({ spec: { containers: [{ name: 'web', resources }] } })}'`);
+  await cluster.kubectl(
+    `patch pod web --subresource resize -p '${JSON.stringify({ spec: { containers: [{ name: 'web', resources }] } })}'`,
+  );
   await cluster.sleep('2s');
-  expect(cluster.pod('web')?.status.conditions?.[0]).toMatchObject({ type: 'PodResizePending', reason: 'Deferred' });
+  expect(cluster.pod('web')?.status.conditions?.[0]).toMatchObject({
+    type: 'PodResizePending',
+    reason: 'Deferred',
+  });
   expect(containerOf(cluster, 'web')?.resources).toEqual({ requests: { cpu: '2' } });
   await cluster.kubectl('delete pod other');
   await cluster.sleep('12s');

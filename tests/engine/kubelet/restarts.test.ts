@@ -13,7 +13,9 @@ const volumes = [{ name: 'data', emptyDir: {} }];
 const started = (cluster: Cluster): string[] => reached(cluster, 'running').map(({ container }) => container);
 const waits = (cluster: Cluster): number[] => {
   const ends = reached(cluster, 'exited');
-  return reached(cluster, 'running').slice(2).map(({ seconds }, index) => seconds - (ends[index]?.seconds ?? 0));
+  return reached(cluster, 'running')
+    .slice(2)
+    .map(({ seconds }, index) => seconds - (ends[index]?.seconds ?? 0));
 };
 
 test('CrashLoopBackOff waits 10, 20, … 300 seconds, and old containers are removed', async () => {
@@ -25,7 +27,9 @@ test('CrashLoopBackOff waits 10, 20, … 300 seconds, and old containers are rem
     expect(waits(cluster)[index]).toBeLessThan(least + Math.min(least, 60) / 2 + 2);
   }
   expect(await output(cluster, 'logs crash --previous')).toBe('oops\n');
-  expect(cluster.trace.ofKind('cri.called').filter(({ data }) => data.method === 'RemoveContainer').length).toBeGreaterThan(5);
+  expect(
+    cluster.trace.ofKind('cri.called').filter(({ data }) => data.method === 'RemoveContainer').length,
+  ).toBeGreaterThan(5);
 });
 
 test('a container that has run for ten minutes is restarted right away', async () => {

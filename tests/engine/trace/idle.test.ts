@@ -28,3 +28,15 @@ test('a run without periodic work has none', async () => {
   await cluster.kubectl('run nginx --image nginx');
   expect(idleWork(cluster.trace.events)).toEqual({ stretches: new Map(), folded: new Set() });
 });
+
+test('after the first minute, a renewal is three events', async () => {
+  const cluster = new Cluster({ nodes: [{ name: 'only' }] });
+  await cluster.sleep('65s');
+  const before = cluster.trace.length;
+  await cluster.sleep('10s');
+  expect(cluster.trace.events.slice(before).map(({ kind }) => kind)).toEqual([
+    'request.sent',
+    'etcd.put',
+    'response.received',
+  ]);
+});

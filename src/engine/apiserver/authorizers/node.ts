@@ -139,7 +139,7 @@ function related(question: Question, isRelated: IsRelated): Objection {
 }
 
 const podsHere = ({ node, objects, attributes }: Question, namespace = attributes.namespace): Pod[] =>
-  objects.list<Pod>('', 'pods', namespace).filter(({ spec }) => spec.nodeName === node);
+  objects.list<Pod>('', 'pods', namespace, node);
 
 /** Mirror Pods don't count. The kubelet creates them itself, and could otherwise give itself access to anything. */
 const trusted = ({ metadata }: Pod): boolean =>
