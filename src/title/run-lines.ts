@@ -79,7 +79,7 @@ export function runBeats(trace: readonly TraceEvent[]): readonly RunBeat[] {
   });
   const steps = new Set(told.map(({ step }) => step));
   const others = trace.flatMap((event, index): RunBeat[] => {
-    if (steps.has(event.step)) return [];
+    if (steps.has(event.step) || event.kind === 'pleg.checked') return [];
     steps.add(event.step);
     return [{ position: index + 1, step: event.step, ms: 150 }];
   });

@@ -16,7 +16,7 @@ export interface PullBackOff {
 type Tell = (type: 'Normal' | 'Warning', reason: string, message: string) => void;
 
 export function invalidName(image: string, tell: Tell): StartError {
-  const message = `Failed to apply default image tag "${image}": couldn't parse image reference "${image}": ${referenceFault(image)}`;
+  const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${referenceFault(image)}`;
   tell('Warning', 'InspectFailed', message);
   return new StartError('InvalidImageName', message);
 }
@@ -25,7 +25,7 @@ export function invalidName(image: string, tell: Tell): StartError {
 function referenceFault(image: string): string {
   const [, registry = '', rest = image] = /^([^/]*)\/(.*)$/s.exec(image) ?? [];
   const isRegistry = /[.:A-Z]/.test(registry) || registry === 'localhost';
-  const [repository = ''] = (isRegistry ? rest : image).split(':');
+  const [repository = ''] = (isRegistry ? rest : registry ? image : `library/${image}`).split(':');
   const why =
     repository === repository.toLowerCase() ? '' : `: repository name (${repository}) must be lowercase`;
   return `invalid reference format${why}`;

@@ -26,6 +26,6 @@ export function idleWork(events: readonly TraceEvent[]): IdleWork {
 }
 
 /** A request that nothing has caused, about the Lease of a node, or a check that finds nothing new. */
-const beginsIdleWork = (event: TraceEvent): boolean =>
+export const beginsIdleWork = (event: TraceEvent): boolean =>
   (event.kind === 'pleg.checked' && event.data.changed === 0) ||
   (event.kind === 'request.sent' && event.data.path.includes('/namespaces/kube-node-lease/leases'));
