@@ -142,7 +142,7 @@ test.each([
 ])('the image name %s is not one', async (image, why) => {
   const cluster = await created(pod({ image }));
   await cluster.sleep('3s');
-  const message = `Failed to apply default image tag "${image}": couldn't parse image reference "${image}": ${why}`;
+  const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${why}`;
   expect(status(cluster)?.state?.waiting).toEqual({ reason: 'InvalidImageName', message });
   expect((await events(cluster)).map((event) => event.replace(/^\S+ /, ''))).toContain(
     `InspectFailed: ${message}`,

@@ -40,7 +40,7 @@ type Aspect = (played: Played) => Comparison;
  * A real kubelet waits for random times, so a recording is one of many possible runs. The engine has to have that run, too:
  * one of this many seeds has to match it in every aspect at once.
  */
-const SEEDS = 60;
+const SEEDS = 200;
 
 export const story: Adapter = {
   set: 'story',

@@ -1,0 +1,92 @@
+/** What a reader can do to Pods and nodes at the prompt, and what the kubelet makes of it. */
+import type { Page } from '@playwright/test';
+import { cell, pageOf, run, statusOf } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { kubectl } from './run-column.ts';
+
+const mystery = 'first-breath/not-ready.ts';
+
+/** Types the commands as one line, and waits for its end. Returns what it has printed. */
+async function type(page: Page, ...commands: string[]): Promise<string> {
+  const done = `done ${await page.locator('one-pod-prompt .answer').count()}`;
+  await kubectl(page, [...commands, `echo ${done}`].join('; '));
+  const answer = page.locator('one-pod-prompt .answer').last();
+  await expect(answer).toContainText(done, { timeout: 60_000 });
+  return (await answer.textContent()) ?? '';
+}
+
+const runWith = (name: string, container: object, spec: object = {}): string =>
+  `kubectl run ${name} --image nginx --overrides '${JSON.stringify({
+    spec: { containers: [{ name, image: 'nginx', ...container }], ...spec },
+  })}'`;
+
+test.beforeEach(({ page }) => page.goto(`${pageOf(mystery)}#not-ready`));
+
+test('probes decide about READY and restarts', async ({ page }) => {
+  const probe = { httpGet: { path: '/none', port: 80 }, periodSeconds: 3 };
+  const pods = ['liveness', 'readiness', 'startup'].map((kind) => runWith(kind, { [`${kind}Probe`]: probe }));
+  expect(await type(page, ...pods, 'sleep 13', 'kubectl get pods')).toMatch(
+    /liveness +1\/1 +Running +1 .*readiness +0\/1 +Running +0 .*startup +0\/1 +Running +1 /s,
+  );
+  expect(await type(page, 'kubectl describe pod liveness')).toContain('failed liveness probe, will be restarted');
+});
+
+test('describe shows a typo in the command, the image or the name of a ConfigMap', async ({ page }) => {
+  const text = await type(
+    page,
+    runWith('a', { command: ['ngnix'] }),
+    runWith('b', { image: 'nginx:lastest' }),
+    runWith('c', { envFrom: [{ configMapRef: { name: 'setings' } }] }),
+    'sleep 4',
+    'kubectl describe pods | grep Warning',
+  );
+  expect(text).toMatch(/"ngnix": executable file not found.*Failed to pull image.*configmap "setings" not found/s);
+});
+
+test('logs, exec, attach, cp and port-forward reach the container', async ({ page }) => {
+  const talker = runWith('talker', { command: ['sh', '-c', 'echo early; sleep 5; echo late'] });
+  expect(await type(page, runWith('web', {}), talker, 'sleep 3', 'kubectl logs -f talker')).toMatch(/early\s+late/);
+  expect(await type(page, 'sleep 2', 'kubectl logs talker --previous')).toMatch(/early\s+late/);
+  expect(await type(page, 'kubectl attach talker')).toContain('late');
+  expect(await type(page, 'kubectl exec web -- nope')).toContain('executable file not found');
+  const home = '/usr/share/nginx/html/index.html';
+  expect(await type(page, 'echo mine > page', `kubectl cp page web:${home}`, `kubectl exec web -- cat ${home}`)).toContain('mine');
+  expect(await type(page, 'kubectl port-forward web 8080:80 & sleep 1', 'curl -s localhost:8080')).toContain('mine');
+});
+
+test('init containers and hooks run in order, and a crashing container waits', async ({ page }) => {
+  const initContainers = [
+    { name: 'side', image: 'nginx', restartPolicy: 'Always' },
+    { name: 'setup', image: 'nginx', command: ['sleep', '3'] },
+  ];
+  const app = {
+    command: ['sh', '-c', 'sleep 1; cat /tmp/note; exit 42'],
+    lifecycle: { postStart: { exec: { command: ['sh', '-c', 'echo hooked > /tmp/note'] } } },
+    restartPolicy: 'Never',
+    restartPolicyRules: [{ action: 'Restart', exitCodes: { operator: 'In', values: [42] } }],
+  };
+  const status = 'kubectl get pod app';
+  expect(await type(page, runWith('app', app, { initContainers }), 'sleep 3', status)).toContain('Init:1/2');
+  expect(await type(page, 'sleep 12', status, 'kubectl logs app')).toMatch(/1\/2 +\w+ +1 \(.*hooked/s);
+  expect(await type(page, 'sleep 15', status)).toMatch(/1\/2 +\w+ +2 \(/);
+});
+
+test('a node is NotReady without containerd, and loses its Pods without a kubelet', async ({ page }) => {
+  const card = cell(page, mystery);
+  await run(card);
+  expect(await type(page, 'kubectl describe node node-1')).toContain('container runtime is down');
+  await type(page, 'ssh node-1 systemctl start containerd', 'sleep 20');
+  await expect(statusOf(card)).toHaveText('Solved');
+  const taints = 'kubectl describe node node-1 | grep Taints';
+  expect(await type(page, 'ssh node-1 systemctl stop kubelet', 'sleep 35', taints)).toContain('<none>');
+  expect(await type(page, 'sleep 330', taints, 'kubectl get pods')).toMatch(/unreachable.*Terminating/s);
+});
+
+test('a deleted Pod gets its signal and its grace period, unless it is deleted by force', async ({ page }) => {
+  const stubborn = { command: ['sh', '-c', 'trap "echo got QUIT" QUIT; while true; do sleep 1; done'] };
+  await type(page, runWith('slow', stubborn), runWith('forced', stubborn), 'sleep 3');
+  await type(page, 'kubectl delete pod slow --wait=false', 'kubectl delete pod forced --force');
+  expect(await type(page, 'kubectl get pod forced')).toContain('NotFound');
+  expect(await type(page, 'sleep 20', 'kubectl logs slow', 'kubectl get pods')).toMatch(/got QUIT.*Terminating/s);
+  expect(await type(page, 'sleep 12', 'kubectl get pod slow')).toContain('NotFound');
+});
