@@ -66,5 +66,7 @@ waived:
     - For the first third
   direction:
     - kubectl describe pod tells
+    - You can also stop
+    - To bring it back
     - This is the report
     - This is how long

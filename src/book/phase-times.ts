@@ -14,7 +14,8 @@ export function phaseTimes(
 ): { readonly from: number; readonly to: number } {
   const [first, last] = [steps[0], steps.at(-1)];
   if (!first || !last) return { from: 0, to: 0 };
-  const begins = (number: number): number => trace.find((event) => event.step === number && !beginsIdleWork(event))?.at ?? 0;
+  const begins = (number: number): number =>
+    trace.find((event) => event.step === number && !beginsIdleWork(event))?.at ?? 0;
   const lastMoment = trace[positionOf(trace, { step: last.number, ...last.moment }) - 1]?.at ?? 0;
   const ms = (at: number): number => Math.round(at / 1000);
   return { from: ms(begins(first.number)), to: ms(Math.max(lastMoment, begins(last.number + 1))) };

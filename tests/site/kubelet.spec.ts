@@ -28,7 +28,9 @@ test('probes decide about READY and restarts', async ({ page }) => {
   expect(await type(page, ...pods, 'sleep 13', 'kubectl get pods')).toMatch(
     /liveness +1\/1 +Running +1 .*readiness +0\/1 +Running +0 .*startup +0\/1 +Running +1 /s,
   );
-  expect(await type(page, 'kubectl describe pod liveness')).toContain('failed liveness probe, will be restarted');
+  expect(await type(page, 'kubectl describe pod liveness')).toContain(
+    'failed liveness probe, will be restarted',
+  );
 });
 
 test('describe shows a typo in the command, the image or the name of a ConfigMap', async ({ page }) => {
@@ -40,18 +42,26 @@ test('describe shows a typo in the command, the image or the name of a ConfigMap
     'sleep 4',
     'kubectl describe pods | grep Warning',
   );
-  expect(text).toMatch(/"ngnix": executable file not found.*Failed to pull image.*configmap "setings" not found/s);
+  expect(text).toMatch(
+    /"ngnix": executable file not found.*Failed to pull image.*configmap "setings" not found/s,
+  );
 });
 
 test('logs, exec, attach, cp and port-forward reach the container', async ({ page }) => {
   const talker = runWith('talker', { command: ['sh', '-c', 'echo early; sleep 5; echo late'] });
-  expect(await type(page, runWith('web', {}), talker, 'sleep 3', 'kubectl logs -f talker')).toMatch(/early\s+late/);
+  expect(await type(page, runWith('web', {}), talker, 'sleep 3', 'kubectl logs -f talker')).toMatch(
+    /early\s+late/,
+  );
   expect(await type(page, 'sleep 2', 'kubectl logs talker --previous')).toMatch(/early\s+late/);
   expect(await type(page, 'kubectl attach talker')).toContain('late');
   expect(await type(page, 'kubectl exec web -- nope')).toContain('executable file not found');
   const home = '/usr/share/nginx/html/index.html';
-  expect(await type(page, 'echo mine > page', `kubectl cp page web:${home}`, `kubectl exec web -- cat ${home}`)).toContain('mine');
-  expect(await type(page, 'kubectl port-forward web 8080:80 & sleep 1', 'curl -s localhost:8080')).toContain('mine');
+  expect(
+    await type(page, 'echo mine > page', `kubectl cp page web:${home}`, `kubectl exec web -- cat ${home}`),
+  ).toContain('mine');
+  expect(await type(page, 'kubectl port-forward web 8080:80 & sleep 1', 'curl -s localhost:8080')).toContain(
+    'mine',
+  );
 });
 
 test('init containers and hooks run in order, and a crashing container waits', async ({ page }) => {
@@ -82,11 +92,15 @@ test('a node is NotReady without containerd, and loses its Pods without a kubele
   expect(await type(page, 'sleep 330', taints, 'kubectl get pods')).toMatch(/unreachable.*Terminating/s);
 });
 
-test('a deleted Pod gets its signal and its grace period, unless it is deleted by force', async ({ page }) => {
+test('a deleted Pod gets its signal and its grace period, unless it is deleted by force', async ({
+  page,
+}) => {
   const stubborn = { command: ['sh', '-c', 'trap "echo got QUIT" QUIT; while true; do sleep 1; done'] };
   await type(page, runWith('slow', stubborn), runWith('forced', stubborn), 'sleep 3');
   await type(page, 'kubectl delete pod slow --wait=false', 'kubectl delete pod forced --force');
   expect(await type(page, 'kubectl get pod forced')).toContain('NotFound');
-  expect(await type(page, 'sleep 20', 'kubectl logs slow', 'kubectl get pods')).toMatch(/got QUIT.*Terminating/s);
+  expect(await type(page, 'sleep 20', 'kubectl logs slow', 'kubectl get pods')).toMatch(
+    /got QUIT.*Terminating/s,
+  );
   expect(await type(page, 'sleep 12', 'kubectl get pod slow')).toContain('NotFound');
 });

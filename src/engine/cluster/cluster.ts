@@ -119,6 +119,7 @@ export class Cluster implements Displayable {
     const registry = new Registry();
     server.seed(initialObjects(nodes, registry));
     this.#network = new Network(sim, this.trace, server);
+    sim.shared.set('systemd', (change: FaultChange) => this.#changeFaults(change));
     sim.shared.set('services', () => this.#serviceNetwork());
     this.#scheduler = new Scheduler({
       ...scheduler,

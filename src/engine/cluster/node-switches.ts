@@ -10,7 +10,7 @@ const NO_SOCKET =
   'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
 
 /** In `sim.outages`, a program's plain name means that it has no network. */
-export const stopped = (name: string): string => `${name} stopped`;
+const stopped = (name: string): string => `${name} stopped`;
 
 export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string, Switch]> {
   for (const [index, { nodeName, name }] of kubelets.entries()) {

@@ -1,4 +1,5 @@
 /** crictl, which asks containerd what the kubelet would ask. Its tables have fewer columns than the real ones. */
+
 import { CriError } from '../api/cri-v1.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { readOptions, UsageError } from '../userland/options.ts';
@@ -6,6 +7,7 @@ import { columns, joined } from '../userland/program.ts';
 import { criImage } from './image-store.ts';
 import { completeSpec } from './made-containers.ts';
 import { StopContainer, StopPodSandbox } from './rare-methods.ts';
+import { isStopped } from './systemctl.ts';
 import type { Node, Sandbox, Task } from './task.ts';
 
 const states = {
@@ -20,6 +22,11 @@ const short = (id: string): string => id.replace('sha256:', '').slice(0, 13);
 
 export async function crictl(node: Node, process: LinuxProcess): Promise<number> {
   try {
+    if (isStopped(node, 'containerd'))
+      throw new CriError(
+        'Unavailable',
+        'dial unix /run/containerd/containerd.sock: connect: no such file or directory',
+      );
     await process.print(await answer(node, process.argv.slice(1)));
     return 0;
   } catch (error) {

@@ -13,7 +13,8 @@ import { type Node, nodeNameOf } from './task.ts';
 
 export const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 
-const tools = 'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl uptime wget'.split(' ');
+const tools =
+  'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl systemctl uptime wget'.split(' ');
 
 const installed = new WeakSet<Node>();
 

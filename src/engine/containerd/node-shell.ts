@@ -14,6 +14,7 @@ import { crictl } from './crictl.ts';
 import { kernelOf } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
 import { podNetwork } from './pod-network.ts';
+import { systemctl } from './systemctl.ts';
 import type { Node } from './task.ts';
 
 /** Nobody can press Ctrl-C, so a command such as `ping` has to be stopped. */
@@ -34,7 +35,10 @@ export async function runOnNode(
     network: podNetwork(node, undefined, files, runPrograms),
     image: { repository: 'library/debian', tag: 'latest' },
     namespaces: nodeNamespaces,
-    execute: (process) => (process.command === 'crictl' ? crictl(node, process) : execute(process)),
+    execute: (process) => {
+      if (process.command === 'systemctl') return systemctl(node, process);
+      return process.command === 'crictl' ? crictl(node, process) : execute(process);
+    },
   });
   // The shell still works if a reader has put something else at these paths.
   errnoOf(() => files.mount('/proc', procOf(group), false, 'proc'));

@@ -6,6 +6,7 @@ import { EvictionManager } from './eviction.ts';
 import { isTerminal } from './full-status.ts';
 import { collectGarbage } from './garbage.ts';
 import { heartbeat } from './node-lease.ts';
+import { checkNetwork } from './node-status.ts';
 import { rotateToken } from './pod-files.ts';
 import { merged } from './status-manager.ts';
 import type { WorkerContext } from './worker-context.ts';
@@ -22,6 +23,7 @@ export function keepHouse(context: WorkerContext): void {
     });
   };
   const evictions = new EvictionManager(context);
+  every('5s', 'runtime status', () => checkNetwork(context));
   every('10s', 'heartbeat', heartbeat(context));
   every('10s', 'eviction manager', () => evictions.check());
   every('60s', 'garbage collector', () => collectGarbage(context), '50s');

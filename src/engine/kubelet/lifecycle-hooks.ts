@@ -8,7 +8,7 @@ import { CriError } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { ConnectionError } from '../linux/network.ts';
 import { seconds } from '../sim/time.ts';
-import { connectToPort, portNumber } from './probe.ts';
+import { connectToPort, dialError, portNumber } from './probe.ts';
 import { readySandbox } from './status.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -59,7 +59,7 @@ async function request(
   const host = `${ip}:${number}`;
   const listener = await connectToPort(context, sandbox?.id ?? '', number);
   if (listener instanceof ConnectionError || !listener.http)
-    return `Get "http://${host}${path}": dial tcp ${host}: connect: connection refused`;
+    return `Get "http://${host}${path}": ${dialError(host, listener)}`;
   await listener.http({
     method: 'GET',
     path,

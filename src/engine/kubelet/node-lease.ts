@@ -20,12 +20,16 @@ export function heartbeat(context: WorkerContext): () => Promise<void> {
   const lease = new LeaseRenewal(sim, client, nodeName);
   context.options.trace.omits ??= routineSteps(sim);
   let renewedAt = sim.now;
-  let reported = JSON.stringify(conditionsOf(context));
+  let reported = conditionsOf(context)
+    .map(({ type }) => context.node.status.conditions?.find((each) => each.type === type)?.message)
+    .join();
   return async () => {
     if (!(await lease.renew())) return;
     if (sim.now - renewedAt > CUT_OFF_MICROS) reported = '';
     renewedAt = sim.now;
-    const conditions = JSON.stringify(conditionsOf(context));
+    const conditions = conditionsOf(context)
+      .map(({ message }) => message)
+      .join();
     sim.cause = undefined;
     if (conditions !== reported && (await reportNode(context))) reported = conditions;
   };

@@ -15,10 +15,16 @@ export interface Condition {
   readonly message: string;
 }
 
-export function conditionsOf({ sim, pleg, hasMemoryPressure }: WorkerContext): Condition[] {
+export function conditionsOf({ sim, pleg, hasMemoryPressure, networkError }: WorkerContext): Condition[] {
   const silence = micros(sim.now - pleg.relistedAt);
-  const down = 'container runtime is down';
-  const stuck = `PLEG is not healthy: pleg was last seen active ${formatDuration(silence)} ago; threshold is 3m0s`;
+  const problems = [
+    silence > RUNTIME_MICROS_MAX && 'container runtime is down',
+    silence > PLEG_MICROS_MAX &&
+      `PLEG is not healthy: pleg was last seen active ${formatDuration(silence)} ago; threshold is 3m0s`,
+    networkError,
+  ]
+    .filter(Boolean)
+    .map(String);
   return [
     hasMemoryPressure
       ? [
@@ -30,10 +36,20 @@ export function conditionsOf({ sim, pleg, hasMemoryPressure }: WorkerContext): C
       : ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
     ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
     ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
-    silence > RUNTIME_MICROS_MAX
-      ? ['Ready', 'False', 'KubeletNotReady', silence > PLEG_MICROS_MAX ? `[${down}, ${stuck}]` : down]
+    problems.length > 0
+      ? ['Ready', 'False', 'KubeletNotReady', problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]]
       : ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status'],
   ].map(([type = '', status = '', reason = '', message = '']) => ({ type, status, reason, message }));
+}
+
+/** Asks the runtime whether it can give Pods a network. */
+export async function checkNetwork(context: WorkerContext): Promise<void> {
+  if (context.cri.refusal) return;
+  const { conditions } = (await context.cri.poll('Status', {})).status;
+  const broken = conditions.find(({ type, status }) => type === 'NetworkReady' && !status);
+  context.networkError =
+    broken &&
+    `container runtime network not ready: NetworkReady=false reason:${broken.reason} message:${broken.message}`;
 }
 
 export function announce({ events, node, nodeName }: WorkerContext, { reason }: Condition): void {

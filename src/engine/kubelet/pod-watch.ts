@@ -71,6 +71,7 @@ export class PodWatch implements Watch {
   ): Promise<{ start: readonly DeepReadonly<Container>[]; acted: boolean }> {
     const context = this.#context;
     const { pod } = this;
+    this.failures.requireNetwork();
     this.probes.start();
     for (const { metadata } of runtime.containers)
       this.nextAttempts.set(metadata.name, (metadata.attempt ?? 0) + 1);

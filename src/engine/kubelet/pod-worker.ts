@@ -109,6 +109,7 @@ export class PodWorker implements Worker<PodWatch> {
     const { metadata, spec, status } = this.pod;
     return (
       this.#context.hasMemoryPressure ||
+      this.#context.networkError !== undefined ||
       (metadata.generation ?? 1) > 1 ||
       !status.conditions ||
       (!this.#synced && unusualFields.test(JSON.stringify([spec, status]))) ||

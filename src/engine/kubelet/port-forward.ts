@@ -21,7 +21,7 @@ export function portForwarder(context: WorkerContext, pod: DeepReadonly<Pod>): P
           const { status } = await cri.poll('PodSandboxStatus', { podSandboxId: id });
           if (status.state !== 'SANDBOX_READY')
             return failure(`network namespace for sandbox "${id}" is closed`);
-          const listener = await connectToPort(context, id, port);
+          const listener = await connectToPort(context, id, port, 'sandbox');
           if (!(listener instanceof ConnectionError)) return { listener };
         } catch (error) {
           if (!(error instanceof CriError)) throw error;

@@ -76,7 +76,7 @@ async function httpProbe(
   const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`;
   const listener = await connectToPort(context, target.podSandboxId, number);
   if (listener instanceof ConnectionError || !listener.http)
-    return failure(`Get "${url}": ${refused(address)}`);
+    return failure(`Get "${url}": ${dialError(address, listener)}`);
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name.toLowerCase(), value]));
   const request = {
     method: 'GET',
@@ -105,7 +105,9 @@ async function tcpProbe(
   const number = portNumber(port, target.container);
   if (number === undefined) return noPort(port);
   const listener = await connectToPort(context, target.podSandboxId, number);
-  return listener instanceof ConnectionError ? failure(refused(`${target.podIP}:${number}`)) : success;
+  return listener instanceof ConnectionError
+    ? failure(dialError(`${target.podIP}:${number}`, listener))
+    : success;
 }
 
 async function grpcProbe(
@@ -135,12 +137,13 @@ export async function connectToPort(
   { sim, options }: WorkerContext,
   podSandboxId: string,
   port: number,
+  from: 'node' | 'sandbox' = 'node',
 ): Promise<Listener | ConnectionError> {
   try {
     const { url } = await options.runtime.PortForward({ podSandboxId, port: [port] });
-    const open = sim.shared.get(url) as (port: number) => Promise<Listener>;
+    const open = sim.shared.get(url) as (port: number, fromNode: boolean) => Promise<Listener>;
     sim.shared.delete(url);
-    return await open(port);
+    return await open(port, from === 'node');
   } catch (error) {
     if (error instanceof ConnectionError) return error;
     if (error instanceof CriError) return new ConnectionError('refused');
@@ -148,7 +151,11 @@ export async function connectToPort(
   }
 }
 
-const refused = (address: string): string => `dial tcp ${address}: connect: connection refused`;
+export function dialError(address: string, outcome: Listener | ConnectionError): string {
+  const reason = outcome instanceof ConnectionError ? outcome.reason : 'refused';
+  if (reason === 'timeout') return `dial tcp ${address}: i/o timeout`;
+  return `dial tcp ${address}: connect: ${reason === 'unreachable' ? 'no route to host' : 'connection refused'}`;
+}
 
 /** A port by its number or its name in the container. */
 export function portNumber(

@@ -5,7 +5,7 @@
 import { stopOrphans } from './garbage.ts';
 import { Kubelet } from './kubelet.ts';
 import { LeaseRenewal } from './lease-renewal.ts';
-import { announce, conditionsOf, reportNode } from './node-status.ts';
+import { announce, checkNetwork, conditionsOf, reportNode } from './node-status.ts';
 import { succeeds } from './succeeds.ts';
 
 /** Its containers keep running. */
@@ -40,6 +40,7 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean): Promise<void> {
   await new LeaseRenewal(sim, client, nodeName).renew();
   await pause('200ms');
   events.record(node, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
+  await checkNetwork(kubelet);
   await register(kubelet);
   if (hasRebooted)
     events.record(
@@ -48,7 +49,11 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean): Promise<void> {
       'Rebooted',
       `Node ${nodeName} has been rebooted, boot id: ${random.uuid()}`,
     );
-  await reportNode(kubelet);
+  while (!(await reportNode(kubelet))) {
+    await pause('7s');
+    pleg.relistedAt = sim.now;
+    await register(kubelet);
+  }
   do await pause('700ms');
   while (!(await pleg.relist()));
   // Its informers can't list anything while etcd is away.

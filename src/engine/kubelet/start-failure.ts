@@ -34,6 +34,16 @@ export class StartFailures {
     this.#worker = worker;
   }
 
+  /** Throws a StartError if the pod needs a network, and the node has none to give. That's tried again soon. */
+  requireNetwork(): void {
+    const { networkError, events, sim } = this.#context;
+    const { pod } = this.#worker;
+    if (!networkError || pod.spec.hostNetwork) return;
+    const message = `network is not ready: ${networkError}`;
+    events.record(pod, 'Warning', 'NetworkNotReady', message);
+    throw new StartError('NetworkNotReady', message, sim.now + TICK_MICROS);
+  }
+
   /** Throws a StartError if the container has to wait. */
   beforeStart(container: DeepReadonly<Container>, runtime: RuntimeStatus): void {
     this.reasons.delete(container.name);

@@ -138,8 +138,10 @@ function related(question: Question, isRelated: IsRelated): Objection {
   return `no relationship found between node '${question.node}' and this object`;
 }
 
-const podsHere = ({ node, objects, attributes }: Question, namespace = attributes.namespace): readonly Pod[] =>
-  objects.list<Pod>('', 'pods', namespace, node);
+const podsHere = (
+  { node, objects, attributes }: Question,
+  namespace = attributes.namespace,
+): readonly Pod[] => objects.list<Pod>('', 'pods', namespace, node);
 
 /** Mirror Pods don't count. The kubelet creates them itself, and could otherwise give itself access to anything. */
 const trusted = ({ metadata }: Pod): boolean =>

@@ -1,0 +1,47 @@
+/** systemctl, for a node's two services. */
+import type { LinuxProcess } from '../linux/process.ts';
+import { type Node, nodeNameOf } from './task.ts';
+
+type Systemd = (change: { readonly stop: string } | { readonly start: string }) => Promise<void>;
+
+const units = new Map([
+  ['kubelet', 'kubelet: The Kubernetes Node Agent'],
+  ['containerd', 'containerd container runtime'],
+]);
+const verbs = ['status', 'is-active', 'start', 'stop', 'restart'];
+const NOT_RUNNING = 3;
+const NO_SUCH_UNIT = 4;
+
+export async function systemctl(node: Node, process: LinuxProcess): Promise<number> {
+  const [verb = '', ...names] = process.argv.slice(1).filter((word) => !word.startsWith('-'));
+  const systemd = node.sim.shared.get('systemd') as Systemd | undefined;
+  if (!systemd || !verbs.includes(verb) || names.length === 0) {
+    await process.complain(
+      `On this page, systemctl takes a command (${verbs.join(', ')}) and kubelet or containerd.`,
+    );
+    return 1;
+  }
+  let exitCode = 0;
+  for (const unit of names.map((name) => name.replace(/\.service$/, ''))) {
+    if (!units.has(unit)) {
+      await process.complain(`Unit ${unit}.service could not be found.`);
+      return NO_SUCH_UNIT;
+    }
+    const component = `${unit}/${nodeNameOf(node)}`;
+    if (verb === 'stop' || verb === 'restart') await systemd({ stop: component });
+    if (verb === 'start' || verb === 'restart') await systemd({ start: component });
+    if (verb !== 'status' && verb !== 'is-active') continue;
+    const isDead = isStopped(node, unit);
+    const [dot, state, detail] = isDead ? ['○', 'inactive', 'dead'] : ['●', 'active', 'running'];
+    await process.print(
+      verb === 'status'
+        ? `${dot} ${unit}.service - ${units.get(unit)}\n     Active: ${state} (${detail})\n`
+        : `${state}\n`,
+    );
+    if (isDead) exitCode = NOT_RUNNING;
+  }
+  return exitCode;
+}
+
+export const isStopped = (node: Node, unit: string): boolean =>
+  node.sim.outages.has(`${unit}/${nodeNameOf(node)} stopped`);
