@@ -83,7 +83,8 @@ async function execute(
 
 /** `run` is there from the start. Other verbs, the flags that all have, and preferences load when a line needs them. */
 function plainRun(words: readonly string[], { files, env }: KubectlEnvironment): Invocation | undefined {
-  if (words[0] !== 'run' || /kuberc/i.test(Object.keys({ ...files, ...env }).join())) return undefined;
+  if (words[0] !== 'run' || /kuberc|kubecache/i.test(Object.keys({ ...files, ...env }).join()))
+    return undefined;
   const command = 'kubectl run';
   try {
     return { command, flags: parseFlags(words.slice(1), runFlags, command), body: run };

@@ -173,3 +173,9 @@ test("the administrator's kubeconfig is a file that can be read, copied and name
   ])
     expect(await said(line, {})).toBe('namespace/default\n');
 });
+
+test('KUBECACHEDIR names the cache for a plain run, too', async () => {
+  const cluster = new Cluster();
+  await said('run web --image nginx', { env: { KUBECACHEDIR: '/tmp/cache' } }, cluster);
+  expect(await said('get pods --cache-dir /tmp/cache -v=6', {}, cluster)).not.toContain('/apis?timeout=32s');
+});
