@@ -16,7 +16,7 @@ export class RemoteSession {
     };
     this.#worker.onerror = () => {
       this.#failure = new Error(
-        "Couldn't run the scheduler in this browser. Reload the page, or use `npx one-pod why`.",
+        "Couldn't run the scheduler in this browser. Reload the page, or use a terminal, as shown below.",
       );
       for (const call of this.#calls.splice(0)) call.reject(this.#failure);
     };

@@ -35,7 +35,7 @@ export class Session {
     const large = files.find(({ size }) => size > FILE_MEGABYTES_MAX * 1e6);
     if (large)
       throw new InputError(
-        `This page reads files of up to ${FILE_MEGABYTES_MAX} MB, and ${large.name} is larger. Use \`npx one-pod why -f FILE\` instead.`,
+        `This page reads files of up to ${FILE_MEGABYTES_MAX} MB, and ${large.name} is larger. In a terminal, \`one-pod why -f FILE\` can read it.`,
       );
     const added = new ClusterExport();
     for (const file of files) added.merge(await readFile(file.name, this.#chunks(file)));
