@@ -40,7 +40,7 @@ test('describe shows a typo in the command, the image or the name of a ConfigMap
     runWith('b', { image: 'nginx:lastest' }),
     runWith('c', { envFrom: [{ configMapRef: { name: 'setings' } }] }),
     'sleep 4',
-    'kubectl describe pods | grep Warning',
+    'kubectl describe pods --show-events | grep Warning',
   );
   expect(text).toMatch(
     /"ngnix": executable file not found.*Failed to pull image.*configmap "setings" not found/s,

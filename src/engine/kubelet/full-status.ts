@@ -91,6 +91,7 @@ function withHistory(container: Spec, { pod, runtime, reasons, previous }: Statu
     if (older) status.lastState = stateOf(older);
     else if (old?.state?.terminated && old.containerID !== status.containerID) status.lastState = old.state;
   } else if (old && !old.state?.waiting && isTrue(previous, 'AllContainersRestarting')) {
+    if (old.state?.terminated) Object.assign(status, old);
     status.state = { waiting: RESTARTING_ALL };
     status.lastState = { terminated: { exitCode: 137, ...RESTARTING_ALL, ...NO_TIMES } };
     status.restartCount = old.restartCount + 1;

@@ -22,15 +22,15 @@ export function successorOf(stopped: Kubelet, hasRebooted: boolean): Kubelet {
   const kubelet = new Kubelet(stopped.options);
   kubelet.node = stopped.node;
   kubelet.images.pulledWith = stopped.images.pulledWith;
+  kubelet.emit('kubelet.started', 16, { node: kubelet.nodeName });
   kubelet.sim.spawn(`${kubelet.name} start`, () => boot(kubelet, hasRebooted));
   return kubelet;
 }
 
 async function boot(kubelet: Kubelet, hasRebooted: boolean): Promise<void> {
-  const { sim, emit, events, node, nodeName, pleg, client, random } = kubelet;
+  const { sim, events, node, nodeName, pleg, client, random } = kubelet;
   const pause = (span: string) => kubelet.whileRunning(() => sim.sleep(span));
   sim.step = 16;
-  emit('kubelet.started', { node: nodeName });
   await pause('400ms');
   // Without a runtime, the program exits, and the machine starts it again.
   while (kubelet.cri.refusal) await pause('10s');
