@@ -68,8 +68,8 @@ function drawLink(scene: Scene, one: string, other: string, at: (name: string) =
   const [from, to] = [at(one), at(other)];
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   // If only one direction is cut, the cross is near the member that doesn't get the messages.
-  const cross = length * (there === back ? 0.5 : there ? 0.62 : 0.38);
-  const inner = `<g transform="${along(from, to, 0)}">${rectangle({ x: 0, y: -14, width: length, height: 28 }, 0)}<path class="line" d="M0 0H${length.toFixed(1)}"/><path class="cross" d="M${(cross - 5).toFixed(1)} -5l10 10m0-10l-10 10"/></g>`;
+  const [x, y] = between(from, to, there === back ? 0.5 : there ? 0.62 : 0.38);
+  const inner = `<g transform="${along(from, to, 0)}">${rectangle({ x: 0, y: -14, width: length, height: 28 }, 0)}<path class="line" d="M0 0H${length.toFixed(1)}"/></g><path class="cross" d="M${x.toFixed(1)} ${y.toFixed(1)}m-5-5l10 10m0-10l-10 10"/>`;
   const [className, method, verb] = there || back ? ['link cut', 'heal', 'Repair'] : ['link', 'cut', 'Cut'];
   return button(className, [method, one, other], `${verb} the link between ${one} and ${other}`, inner);
 }
@@ -131,7 +131,6 @@ function drawLogs(scene: Scene, height: number): string {
 }
 
 function entryWords({ type, path }: MemberState['tail'][number]): string {
-  if (type === 'empty') return 'elected';
   if (path === undefined) return type.replace(/[A-Z].*/, '');
   return /^\/registry\/(event|lease)s\//.exec(path)?.[1] ?? shorten(path.slice(path.lastIndexOf('/') + 1), 7);
 }

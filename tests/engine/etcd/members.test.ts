@@ -78,7 +78,10 @@ test('the single member of a plain cluster can be stopped in the middle of a run
   await cluster.kubectl(RUN);
   await cluster.stop('etcd-1');
   expect(await timed(cluster, 'create namespace a')).toEqual([expect.stringContaining('Timeout'), 34]);
-  expect(await timed(cluster, 'get pods')).toEqual([expect.stringContaining('Timeout'), 60]);
+  expect(await timed(cluster, 'get pods')).toEqual([
+    'Error from server (Timeout): the server was unable to return a response in the time allotted, but may still be processing the request (get pods)',
+    60,
+  ]);
   const cached = await cluster.request({
     method: 'GET',
     path: '/api/v1/pods',
@@ -123,6 +126,28 @@ test.each([{}, { snapshotCount: 2, snapshotCatchUpEntries: 1 }])(
     expect(new Set((await cluster.etcd.status()).map(({ revision }) => revision)).size).toBe(1);
   },
 );
+
+test('a CustomResourceDefinition is established after an outage', async () => {
+  const cluster = three();
+  await cluster.create({
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'teams.example.com' },
+    spec: {
+      group: 'example.com',
+      scope: 'Cluster',
+      names: { plural: 'teams', kind: 'Team' },
+      versions: [
+        { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
+      ],
+    },
+  });
+  await cluster.etcd.partition(['etcd-1'], ['etcd-2']);
+  await cluster.sleep('50s');
+  await cluster.etcd.heal();
+  await cluster.sleep('5s');
+  expect(await timed(cluster, 'get teams')).toEqual(['No resources found', 0]);
+});
 
 test('a member can be replaced', async () => {
   const cluster = three();

@@ -9,6 +9,8 @@ import type {
 } from '../../api/apiextensions-v1.ts';
 import { type DeepReadonly, deepCopy, type KubeObject, type WatchEvent } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
+import { StatusError } from '../../api/status.ts';
+import { EtcdError } from '../../etcd/etcd.ts';
 import { Channel } from '../../sim/channel.ts';
 import { rfc3339, seconds } from '../../sim/time.ts';
 import type { Server } from '../request-context.ts';
@@ -47,14 +49,16 @@ export function startDefinitionController(
     definition: Definition,
     status: (current: Definition) => CustomResourceDefinitionStatus,
   ): Promise<void> =>
-    server.amend<CustomResourceDefinition>(
-      definitions.group,
-      definitions.resource,
-      definition,
-      (current) => ({
-        ...(current as CustomResourceDefinition),
-        status: status(current),
-      }),
+    untilEtcdAnswers(server, () =>
+      server.amend<CustomResourceDefinition>(
+        definitions.group,
+        definitions.resource,
+        definition,
+        (current) => ({
+          ...(current as CustomResourceDefinition),
+          status: status(current),
+        }),
+      ),
     );
   sim.spawn('custom resource definitions', async () => {
     for (let event = await events.receive(); event; event = await events.receive()) {
@@ -65,7 +69,7 @@ export function startDefinitionController(
         if (!definition.metadata.finalizers?.includes(CLEANUP)) continue;
         const resource = resourceOf(definition);
         sim.spawn(`delete ${definition.metadata.name}`, () =>
-          cleanUp(server, definitions, definition, resource),
+          untilEtcdAnswers(server, () => cleanUp(server, definitions, definition, resource)),
         );
       } else if (!semanticEqual(definition.spec?.names, definition.status?.acceptedNames)) {
         const others = storage.cachedList(definitions, '') as KubeObject[] as CustomResourceDefinition[];
@@ -82,6 +86,20 @@ export function startDefinitionController(
       }
     }
   });
+}
+
+async function untilEtcdAnswers({ sim }: Server, work: () => Promise<void>): Promise<void> {
+  for (;;) {
+    try {
+      return await work();
+    } catch (error) {
+      const code = error instanceof StatusError && error.status.code;
+      // The definition is gone.
+      if (code === 404) return;
+      if (code !== 504 && !(error instanceof EtcdError)) throw error;
+      await sim.sleep('1s');
+    }
+  }
 }
 
 /** Names that another definition of the group has aren't accepted. Source: `calculateNamesAndConditions`. */
