@@ -25,7 +25,8 @@ export function drawMap(
   const places = placesOf(moment, layout);
   const sender = moment.message && placeOf(places, moment.message.from, moment.focus);
   const receiver = moment.message && placeOf(places, moment.message.to, moment.focus);
-  const actor = moment.event && placeOf(places, moment.event.actor, moment.focus);
+  const isIdle = moment.event?.kind === 'pleg.checked' && moment.event.data.changed === 0;
+  const actor = moment.event && !isIdle ? placeOf(places, moment.event.actor, moment.focus) : undefined;
   const acting = new Set(moment.message ? [sender, receiver] : [actor]);
   const place = (name: string, inner: (box: Box) => string): string => {
     const box = places.boxes.get(name);

@@ -139,8 +139,13 @@ export const mapFold: Fold<MapState> = {
   apply,
 };
 
-/** A kubelet sends requests all the time, such as the renewal of its Lease. They don't open its node. */
-const traffic: ReadonlySet<EventKind> = new Set(['connection.opened', 'request.sent', 'response.received']);
+/** A kubelet checks its containers and sends requests all the time. That doesn't open its node. */
+const traffic: ReadonlySet<EventKind> = new Set([
+  'connection.opened',
+  'request.sent',
+  'response.received',
+  'pleg.checked',
+]);
 
 function apply(state: MapState, event: TraceEvent): void {
   const node = nodeOf(event.actor);

@@ -80,7 +80,9 @@ export function respond(
 /** The answer of a refusal. */
 export function refusal(error: unknown, warnings: readonly string[] = []): ApiResponse {
   const status = toStatus(error);
-  const response = respond(status.code, status, warnings);
+  // The timeout filter doesn't set a content type, so Go takes its JSON for text.
+  const isText = status.code === 504 && status.message?.includes('allotted');
+  const response = respond(status.code, status, warnings, isText ? 'text/plain; charset=utf-8' : undefined);
   const retry = status.details?.retryAfterSeconds;
   return retry === undefined
     ? response
