@@ -38,8 +38,8 @@ export const editAddress = (repository: string, file: string): string => `${repo
 export const reportAddress = (repository: string, where: string): string =>
   `${repository}issues/new?title=${encodeURIComponent(`${where}: `)}`;
 
-/** Installs the `one-pod` package: from the repository if it's known, or else from a checkout in the folder BOOK. */
+/** Installs the `one-pod` package: from the repository if it's known, or else from a checkout. */
 export const installCommand = (repository: string | undefined): string =>
   repository
     ? `npm install git+${repository.replace(/(?:\.git)?\/$/, '.git')}`
-    : `npm pack BOOK\nnpm install ./one-pod-${manifest.version}.tgz`;
+    : `npm pack /path/to/book\nnpm install ./one-pod-${manifest.version}.tgz`;

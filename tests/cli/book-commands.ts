@@ -16,7 +16,7 @@ const MY_IP = process.platform === 'linux' ? `127.0.0.${2 + (process.pid % 250)}
 
 /** Returns a new folder in which the package is installed. */
 export async function installPackage(
-  command = installCommand(undefined).replace('BOOK', '"$BOOK"'),
+  command = installCommand(undefined).replace('/path/to/book', '"$BOOK"'),
 ): Promise<string> {
   const cwd = folderWith({ 'package.json': '{}' });
   const { exitCode, stderr } = await runToEnd('sh', ['-ec', command], {
