@@ -1,5 +1,4 @@
 /** Readers change what a container may do, its memory and its network, and see what the kernel makes of it. */
-import { basename } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { desktop, expect, test } from './fixtures.ts';
@@ -8,7 +7,7 @@ test.use({ viewport: desktop });
 
 /** Runs a program with one change, and returns its output. */
 async function changed(page: Page, file: string, before: string, after: string): Promise<Locator> {
-  await page.goto(`${pageOf(file)}#${basename(file, '.ts')}`);
+  await page.goto(`${pageOf(file)}#${file}`);
   const card = cell(page, file);
   await rewrite(card, (source) => source.replace(before, after));
   await run(card);
@@ -66,5 +65,5 @@ test('curl only gets a reply while the cable is plugged in', async ({ page }) =>
 test("a deleted file is still in the image's layer", async ({ page }) => {
   const output = await changed(page, 'node/layers.ts', 'touch /hello', 'rm /docker-entrypoint.sh');
   await expect(output).toContainText('/docker-entrypoint.sh (deleted)');
-  await expect(output.getByRole('row', { name: 'image 3' })).toContainText('/docker-entrypoint.sh');
+  await expect(output).toContainText(/3 +\/docker-entrypoint\.sh/);
 });

@@ -34,19 +34,13 @@ export class Layers implements Displayable {
   view(): View {
     const { files, deleted } = this.container;
     const changes = [...deleted.map((path) => `${path} (deleted)`), ...folded(files)];
-    return {
-      kind: 'table',
-      columns: [{ title: 'layer' }, { title: 'files' }],
-      rows: [
-        ...(changes.length > 0 ? changes : ['(empty)']).map((text, index) => [
-          { text: index ? '' : 'container' },
-          { text },
-        ]),
-        ...this.image
-          .map((layer, index) => [{ text: `image ${index + 1}` }, { text: summary(layer.files) }])
-          .reverse(),
-      ],
-    };
+    const lines = [
+      "The container's own layer:",
+      ...(changes.length > 0 ? changes : ['(empty)']).map((change) => `   ${change}`),
+      "The image's layers:",
+      ...this.image.map((layer, index) => `${index + 1}  ${summary(layer.files)}`).reverse(),
+    ];
+    return { kind: 'text', text: lines.join('\n') };
   }
 }
 

@@ -178,6 +178,7 @@ const curl: Program = async (process, args) => {
     flags.get('X') ??
     flags.get('request') ??
     (flags.has('I') || flags.has('head') ? 'HEAD' : body ? 'POST' : 'GET');
+  const began = process.sim.now;
   try {
     const { response } = await fetchUrl(process, target, {
       method,
@@ -190,7 +191,7 @@ const curl: Program = async (process, args) => {
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
-    const [status, words] = curlFailure(error, target, timeoutSeconds);
+    const [status, words] = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
     if (!silent) await process.complain(`curl: (${status}) ${words}`);
     return status;
   }
@@ -224,16 +225,18 @@ async function showResponse(
 function curlFailure(
   { reason }: ConnectionError,
   { host, port }: Target,
-  timeoutSeconds: number,
+  milliseconds: number,
 ): [number, string] {
   if (reason === 'unknown host') return [6, `Could not resolve host: ${host}`];
-  if (reason === 'timeout')
-    return [28, `Connection timed out after ${Math.round(timeoutSeconds * 1_000) + 1} milliseconds`];
+  if (reason === 'timeout') return [28, `Connection timed out after ${milliseconds + 1} milliseconds`];
   if (reason === 'unknown authority')
     return [60, 'SSL certificate problem: unable to get local issuer certificate'];
   if (reason === 'not TLS')
     return [35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long'];
-  return [7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`];
+  return [
+    7,
+    `Failed to connect to ${host} port ${port} after ${milliseconds} ms: Could not connect to server`,
+  ];
 }
 
 /** `-H` may come more than once. */
