@@ -64,6 +64,20 @@ test('the Lab’s programs are saved, deleted and opened with the other work', a
   await expect.poll(inLab).toBe('// at the workshop');
 });
 
+test('a manifest from the prompt’s editor moves to another browser with the work file', async ({
+  page,
+  browser,
+}) => {
+  await page.goto('your-work/');
+  await page.evaluate(() => localStorage.setItem('one-pod.file.web.yaml', 'kind: Pod'));
+  const other = await browser.newPage();
+  await other.goto(page.url());
+  await other.getByLabel('Open a file').setInputFiles(await savedFile(page.locator('main')));
+  await expect(other.getByText('Prompt: web.yaml')).toBeVisible();
+  expect(await other.evaluate(() => localStorage.getItem('one-pod.file.web.yaml'))).toBe('kind: Pod');
+  await other.close();
+});
+
 test('if the browser won’t promise to keep the work, the third solved exercise suggests a file', async ({
   page,
 }) => {

@@ -1,7 +1,5 @@
 /** The page's one door to the reader's work: the database, the other tabs, and the marker that pages open with. */
-import { browserStorage } from '../prompt/history.ts';
-import { deleteKeptFiles } from '../prompt/page-files.ts';
-import { addToLab, changesInLab, emptyLab } from './lab-revisions.ts';
+import { addLooseFiles, changedLooseFiles, deleteLooseFiles } from './loose-files.ts';
 import { readMarker, writeMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
 import { askToKeep } from './persistence.ts';
@@ -39,7 +37,7 @@ export class PageWork {
 
   async contents(): Promise<Contents> {
     const { revisions } = await this.#work.contents();
-    await Promise.all(changesInLab(revisions, tab).map((revision) => this.#work.keep(revision)));
+    await Promise.all(changedLooseFiles(revisions, tab).map((revision) => this.#work.keep(revision)));
     return this.#work.contents();
   }
 
@@ -79,14 +77,13 @@ export class PageWork {
 
   async merge(more: Contents): Promise<void> {
     await this.#work.merge(more);
-    addToLab(more.revisions);
+    addLooseFiles(more.revisions);
     void askToKeep();
     await this.#replaced();
   }
 
   async deleteAll(): Promise<void> {
-    emptyLab();
-    deleteKeptFiles(browserStorage());
+    deleteLooseFiles();
     await this.#work.deleteAll();
     await this.#replaced();
   }

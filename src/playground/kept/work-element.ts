@@ -1,7 +1,6 @@
 /** `<one-pod-work>`: all that the reader has written, as a list, as a file, and gone. */
-import { keepProgram } from '../../lab/kept-programs.ts';
 import { button } from '../notices.ts';
-import { labFileOf } from './lab-revisions.ts';
+import { isLooseFile, writeLooseFile } from './loose-files.ts';
 import type { PageWork } from './page-work.ts';
 import type { Revision } from './revision.ts';
 import type { Contents } from './work.ts';
@@ -89,25 +88,24 @@ export class WorkElement extends HTMLElement {
             : []),
           ...(solved.some((one) => one.cell === cell) ? ['solved'] : []),
         ].join('; ');
-        item.append(details, ...this.#otherLabVersions(cell, texts));
+        item.append(details, ...this.#otherVersions(cell, texts));
         return item;
       }),
     );
     return work.trouble ?? (cells.length === 0 ? 'You haven’t changed any programs yet.' : '');
   }
 
-  /** The Lab has no history, so this is where you get a version back, such as the one from a file. */
-  #otherLabVersions(cell: string, revisions: readonly Revision[]): HTMLButtonElement[] {
-    const file = labFileOf(cell);
-    if (file === undefined) return [];
+  /** The Lab and the prompt have no history, so this is where you get a version back, such as the one from a file. */
+  #otherVersions(cell: string, revisions: readonly Revision[]): HTMLButtonElement[] {
+    if (!isLooseFile(cell)) return [];
     const times = new Map(revisions.map(({ text, at }) => [text, new Date(at).toLocaleString()]));
     return [...times]
       .filter(([text]) => text !== '' && text !== revisions.at(-1)?.text)
       .map(([text, time]) =>
         button(`Restore the version from ${time}`, async () => {
-          const isKept = keepProgram(file, text);
+          const isKept = writeLooseFile(cell, text);
           await this.#draw();
-          this.#say(isKept ? `Restored ${file}. Open the Lab to see it.` : 'Your browser couldn’t save it.');
+          this.#say(isKept ? 'Restored.' : 'Your browser couldn’t save it.');
         }),
       );
   }

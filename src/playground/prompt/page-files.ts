@@ -6,6 +6,9 @@ const keptNames = (storage: Storage | undefined): string[] =>
     .filter((key) => key.startsWith(PREFIX))
     .map((key) => key.slice(PREFIX.length));
 
+export const keptFiles = (storage: Storage | undefined): Record<string, string> =>
+  Object.fromEntries(keptNames(storage).map((name) => [name, storage?.getItem(PREFIX + name) ?? '']));
+
 export function deleteKeptFiles(storage: Storage | undefined): void {
   for (const name of keptNames(storage)) storage?.removeItem(PREFIX + name);
 }
