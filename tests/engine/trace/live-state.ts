@@ -3,7 +3,6 @@
  * right after the event that tells of it, all others right before; so theirs is read when the next event comes.
  */
 
-import { type Node as Runtime } from '../../../src/engine/containerd/task.ts';
 import type { Cluster } from '#engine';
 import { objectKey } from '../../../src/engine/api/object.ts';
 import type { Cni } from '../../../src/engine/cni/cni.ts';
@@ -11,6 +10,7 @@ import type { Containerd } from '../../../src/engine/containerd/containerd.ts';
 import type { ImageStore } from '../../../src/engine/containerd/image-store.ts';
 import type { RegistryImage } from '../../../src/engine/containerd/registry.ts';
 import { formatReference } from '../../../src/engine/containerd/registry.ts';
+import type { Node as Runtime, Sandbox } from '../../../src/engine/containerd/task.ts';
 import type { Etcd } from '../../../src/engine/etcd/etcd.ts';
 import type { KeyValueStore } from '../../../src/engine/etcd/key-value-store.ts';
 import type { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
@@ -39,7 +39,7 @@ interface TappedNode {
   name: string;
   /** After a restart, it's another one. */
   kubelet(): Kubelet;
-  sandboxes: ReadonlyMap<string, { state: string; network?: { result?: { ips?: { address: string }[] } } }>;
+  sandboxes: ReadonlyMap<string, Sandbox>;
   tasks: ReadonlyMap<string, { state: string; exitCode?: number }>;
   images: ReadonlyMap<string, RegistryImage>;
   processes: ReadonlyMap<string, unknown>;

@@ -1,8 +1,9 @@
 /** Plays a recording again: a cluster like the recorded one, with its commands and its operator's actions at their times. */
-import { Cluster, type CommandResult } from '#engine';
+import { Cluster } from '#engine';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { NodeOptions } from '../../../../src/engine/cluster/node-options.ts';
 import { PAUSE_IMAGE } from '../../../../src/engine/containerd/containerd.ts';
+import type { CommandResult } from '../../../../src/engine/kubectl/terminal.ts';
 import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import { act } from './actions.ts';
 import { endOf, entriesOf, type Json, type RecordedCommand, type Recording } from './recording.ts';
