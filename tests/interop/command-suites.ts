@@ -30,6 +30,7 @@ export function commandSuites(): Suite[] {
   const folder = join(source, 'test/cmd');
   if (!existsSync(folder)) return [];
   const text = readdirSync(folder)
+    .filter((file) => file.endsWith('.sh'))
     .map((file) => readFileSync(join(folder, file), 'utf8'))
     .join('\n');
   const functions = text.split(/^(?:function )?(?=run_\w+ ?\(\))/m);
