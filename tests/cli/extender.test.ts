@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster } from '#engine';
 import { listedCluster, podOn } from './listed-cluster.ts';
 import { sendRandomRequests } from './random-requests.ts';
 import { recorded } from './recorded.ts';
-import { cell, type Json, objectsIn, startService } from './running-service.ts';
+import { cell, type Json, objectsIn, type RunningService, startService } from './running-service.ts';
 
 const [{ nodes, pods }, ...exchanges] = recorded('extender');
 const soon = { timeout: 30_000 };
@@ -29,7 +29,7 @@ test("a real scheduler's requests get the same answers, even if each binding arr
   expect(exchanges.at(-1).response.NodeNames).toEqual([]);
 });
 
-describe('an extender that watches a cluster', async () => {
+describe('an extender that watches a cluster', () => {
   const source = `
     import { Status } from 'one-pod';
     export const Counter = {
@@ -52,10 +52,14 @@ describe('an extender that watches a cluster', async () => {
     pods: [podOn('n1199', 'old')],
     namespaces: [{ metadata: { name: 'default', labels: { points: '14' } } }],
   };
-  const cluster = await listedCluster(lists);
-  const extender = await startService('extender counter.ts', {
-    'counter.ts': source,
-    kubeconfig: cluster.kubeconfig,
+  let cluster: Awaited<ReturnType<typeof listedCluster>>;
+  let extender: RunningService;
+  beforeAll(async () => {
+    cluster = await listedCluster(lists);
+    extender = await startService('extender counter.ts', {
+      'counter.ts': source,
+      kubeconfig: cluster.kubeconfig,
+    });
   });
   afterAll(() => extender.stop().finally(cluster.close));
   const args = (pod: string, NodeNames = ['n0', 'n1199']) => ({
@@ -106,13 +110,16 @@ describe('an extender that watches a cluster', async () => {
   });
 });
 
-describe('an extender without a kubeconfig', async () => {
+describe('an extender without a kubeconfig', () => {
   const source = `
     import { Cluster } from '#engine';
     const points = { 'node-1': 85, 'node-2': 94, 'node-3': 4 };
     const score = (pod, node) => points[node.name] ?? 0;
     new Cluster({ scheduler: { score: [{ plugin: { name: 'Points', score }, weight: 5 }, { plugin: { name: 'ImageLocality', score } }] } });`;
-  const extender = await startService('extender points.ts --name default-scheduler', { 'points.ts': source });
+  let extender: RunningService;
+  beforeAll(async () => {
+    extender = await startService('extender points.ts --name default-scheduler', { 'points.ts': source });
+  });
   afterAll(() => extender.stop());
 
   test('prints a configuration for a scheduler, rounds the scores, and says what gets lost', async () => {

@@ -1,15 +1,18 @@
 import { X509Certificate } from 'node:crypto';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { sendRandomRequests } from './random-requests.ts';
 import { recorded } from './recorded.ts';
-import { cell, objectsIn, onePod, startService } from './running-service.ts';
+import { cell, objectsIn, onePod, type RunningService, startService } from './running-service.ts';
 
 const exchanges = recorded('webhook');
 const soon = { timeout: 30_000 };
 
-describe("the book's add-team.ts", async () => {
-  const webhook = await startService('webhook add-team.ts', { 'add-team.ts': cell('gate/add-team.ts') });
+describe("the book's add-team.ts", () => {
+  let webhook: RunningService;
+  beforeAll(async () => {
+    webhook = await startService('webhook add-team.ts', { 'add-team.ts': cell('gate/add-team.ts') });
+  });
   afterAll(async () => expect(await webhook.stop()).toBe(0));
   const [{ path, request, response }] = exchanges;
 
@@ -54,7 +57,7 @@ describe("the book's add-team.ts", async () => {
   });
 });
 
-describe('a hook that misbehaves', async () => {
+describe('a hook that misbehaves', () => {
   const source = `
     const review = async ({ name, userInfo }) => {
       if (name === 'throws') throw new Error('no database');
@@ -69,7 +72,10 @@ describe('a hook that misbehaves', async () => {
       { name: 'ignore.example.com', rules: [], review, failurePolicy: 'Ignore' },
       { name: 'quick.example.com', rules: [], review, timeoutSeconds: 1 },
     ];`;
-  const webhook = await startService('webhook hooks.ts --validating', { 'hooks.ts': source });
+  let webhook: RunningService;
+  beforeAll(async () => {
+    webhook = await startService('webhook hooks.ts --validating', { 'hooks.ts': source });
+  });
   afterAll(() => webhook.stop());
   const ask = async (hook: string, request: object = {}) => {
     const review = {
