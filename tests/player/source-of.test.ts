@@ -193,6 +193,12 @@ async function running(): Promise<void> {
   await cluster.kubectl('run nginx --image nginx');
   await cluster.kubectl('run crash --image busybox -- sh -c "exit 1"');
   await cluster.kubectl('run once --image busybox --restart Never -- true');
+  await cluster.kubectl(
+    'create secret docker-registry key --docker-server private.example.com --docker-username me --docker-password guess',
+  );
+  await cluster.kubectl(
+    `run private --image private.example.com/shop:1.0 --overrides '{"spec":{"imagePullSecrets":[{"name":"key"}]}}'`,
+  );
   await cluster.kubectl('run missing --image nginx:no-such-tag');
   await cluster.kubectl('run typo --image busybox -- no-such-program');
   await cluster.create({

@@ -70,7 +70,7 @@ function check(context: WorkerContext, pod: DeepReadonly<Pod>): Objection | unde
     )
   )
     return failed('NodePorts', "didn't have free ports for the requested pod ports");
-  if (node.spec?.taints?.some((taint) => taint.effect === 'NoExecute' && minds(taint)))
+  if (node.spec.taints?.some((taint) => taint.effect === 'NoExecute' && minds(taint)))
     return failed('TaintToleration', "had taints that the pod didn't tolerate");
   return undefined;
 }

@@ -5,6 +5,7 @@ import type { ApiRequest, ApiResponse, Transport, Watch } from '../../../src/eng
 import type { Pod, Service } from '../../../src/engine/api/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, type WatchEvent } from '../../../src/engine/api/object.ts';
 import { notFound } from '../../../src/engine/api/status.ts';
+import { nodeObject } from '../../../src/engine/cluster/initial-objects.ts';
 import { Channel } from '../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { millis } from '../../../src/engine/sim/time.ts';
@@ -92,8 +93,7 @@ export class FakeApiServer implements Transport {
   }
 
   #answer({ method, path, body }: ApiRequest): unknown {
-    if (path.startsWith('/api/v1/nodes/'))
-      return { status: { addresses: [{ type: 'InternalIP', address: '172.18.0.3' }] } };
+    if (path.startsWith('/api/v1/nodes/')) return nodeObject({ name: 'node-1' }, 1);
     if (path === '/api/v1/pods')
       return { metadata: { resourceVersion: String(this.#revision) }, items: [...this.pods.values()] };
     if (path === '/api/v1/services')

@@ -5,9 +5,6 @@
 
 import type { Cluster } from '#engine';
 import { objectKey } from '../../../src/engine/api/object.ts';
-import type { Cni } from '../../../src/engine/cni/cni.ts';
-import type { Containerd } from '../../../src/engine/containerd/containerd.ts';
-import type { ImageStore } from '../../../src/engine/containerd/image-store.ts';
 import type { RegistryImage } from '../../../src/engine/containerd/registry.ts';
 import { formatReference } from '../../../src/engine/containerd/registry.ts';
 import type { Node as Runtime, Sandbox } from '../../../src/engine/containerd/task.ts';
@@ -15,7 +12,6 @@ import type { Etcd } from '../../../src/engine/etcd/etcd.ts';
 import type { KeyValueStore } from '../../../src/engine/etcd/key-value-store.ts';
 import type { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
 import type { PodWorker } from '../../../src/engine/kubelet/pod-worker.ts';
-import type { Runc } from '../../../src/engine/runc/runc.ts';
 import type { SchedulingQueue } from '../../../src/engine/scheduler/queue.ts';
 import { privateField } from '../private-field.ts';
 
