@@ -51,16 +51,16 @@ export const DefaultPreemption = {
     async postFilter(pod, nodes, state) {
       const why = notEligible(pod, nodes, handle);
       if (why) return Status.unschedulable(`preemption: ${why}`);
-      const { candidates, rejections } = await findCandidates(pod, nodes, state, handle, args);
-      if (candidates.length === 0) {
+      const { candidates: found, rejections } = await findCandidates(pod, nodes, state, handle, args);
+      if (found.length === 0) {
         rejections.absent = Status.unresolvable(notHelpful);
         const all = handle.nodes().length;
         const message = `0/${all} nodes are available: ${countReasons(rejections, all).join(', ')}.`;
         return { result: { nominatedNodeName: '' }, status: Status.unschedulable(`preemption: ${message}`) };
       }
-      const accepted = (await handle.callExtenders?.(pod, candidates)) ?? candidates;
-      if (accepted instanceof Status) return accepted;
-      const [best] = pickBest(accepted);
+      const candidates = (await handle.callExtenders?.(pod, found)) ?? found;
+      if (candidates instanceof Status) return candidates;
+      const best = pickBest(candidates)[0];
       if (!best) return Status.unschedulable('preemption: no candidate node for preemption');
       handle.preempt(pod, best.victims, best.node);
       return { nominatedNodeName: best.node };
