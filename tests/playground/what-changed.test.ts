@@ -8,7 +8,7 @@ test('what solved a mystery: the command, and what the Pods did because of it', 
   expect(whatChanged(events, from)).toEqual([
     {
       command: 'kubectl delete pod report-tuesday',
-      effects: ['web gets the node north.', 'web is running.', 'report-tuesday is gone.'],
+      effects: ['web gets the node north.', 'report-tuesday is gone.', 'web is running.'],
     },
   ]);
   expect(whatChanged(events, events.length)).toEqual([]);
