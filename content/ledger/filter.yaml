@@ -40,5 +40,5 @@ waived:
     - If you open it again
     - To find out, run kubectl describe
   direction:
-    - The Pod wants an SSD
+    - The event above is for a Pod
     - Then the scheduler doesn't

@@ -63,7 +63,7 @@ waived:
     - So why does only
     - Since the last step
     - So the kubelet on node-1 heard
-    - For the first third
+    - For the first 341 ms
   direction:
     - kubectl describe pod tells
     - You can also stop
