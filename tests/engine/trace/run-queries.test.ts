@@ -44,7 +44,7 @@ test('system calls are those of one container, and can be chosen', async () => {
         .filter(({ call }) => /^(unshare|execve\("\/[dp])/.test(call))
         .view(),
     );
-  expect(await joins()).toContain('unshare(CLONE_NEWNS|CLONE_NEWPID)');
+  expect(await joins()).toContain('unshare(CLONE_NEWNS|CLONE_NEWCGROUP|CLONE_NEWPID)');
   expect(await joins()).toContain('execve("/docker-entrypoint.sh"');
   expect(await joins('pause')).toContain('execve("/pause"');
   await expect(cluster.systemCalls('nginx', 'other')).rejects.toThrow(
