@@ -162,6 +162,9 @@
   word: priority and fairness
   forms: [Priority and fairness]
   text: How the API server decides which requests go first when it’s busy. They wait in separate queues, so a client that sends too many doesn’t block yours.
+- id: private-key
+  word: private key
+  text: A secret number that belongs to a certificate. Only its owner can sign data with it, and anyone who has the certificate can check that signature.
 - id: protobuf
   word: protobuf
   text: A data format that takes less space than JSON. Pods and other built-in objects are stored in etcd this way, but kubectl gets them as JSON.
@@ -198,6 +201,9 @@
 - id: seccomp
   word: seccomp
   text: A Linux feature that restricts which system calls a process can make. Containers usually run without it, unless you set `seccompProfile` in the Pod’s `securityContext`.
+- id: server-side-apply
+  word: server-side apply
+  text: A way to change an object. You send only the fields you care about, and the API server merges them in and remembers that they’re yours.
 - id: service-account
   word: service account
   forms: [ServiceAccount, service accounts]

@@ -54,7 +54,7 @@ export class WatchLog implements Displayable {
         { title: 'what it says' },
       ],
       rows: this.events.map(rowOf),
-      caption: this.events.length === 0 ? 'It has been sent nothing.' : this.#ended ? 'It is closed.' : '',
+      caption: this.events.length === 0 ? 'No events yet.' : this.#ended ? 'It is closed.' : '',
     };
   }
 }
