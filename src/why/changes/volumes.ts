@@ -69,7 +69,7 @@ function createVolume({ pod }: Obstacle, { name, claim: existing }: PodClaim): F
   return {
     kind: 'volume',
     text: existing ? forClaim : `create the claim ${code(name)}`,
-    caveat: 'This assumes that the claim gets a volume that any node can reach.',
+    caveat: 'This assumes that every node can reach the volume.',
     put: [volume, claim],
   };
 }
