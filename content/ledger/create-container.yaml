@@ -47,8 +47,7 @@ claims:
 waived:
   said again:
     - By now, your Pod's YAML is
-    - If your Pod doesn't say anything
-    - Here, the first part is a
-    - You can replace them
+    - By default, containerd puts
+    - Here, ENTRYPOINT is a
   direction:
     - On the node itself
