@@ -40,9 +40,13 @@ test("a security context gets the kernel's errors, and a user namespace changes 
   await expect(output).toContainText('ping: permission denied');
   await expect(output).toContainText('unshare(0x10000000): Operation not permitted');
   await expect(await answerTo(page, 'exec box -- id')).toContainText('uid=1000');
-  await expect(
-    await changed(page, 'first-breath/user-namespace.ts', 'hostUsers: true', 'hostUsers: false'),
-  ).toContainText(/65536 .*sleep 1h/);
+  const processes = await changed(
+    page,
+    'first-breath/user-namespace.ts',
+    'hostUsers: true',
+    'hostUsers: false',
+  );
+  await expect(processes.locator('tr', { hasText: 'sleep 1h' })).toContainText(['root', '65536']);
 });
 
 test('a container that exceeds its memory limit is killed, and the cgroup files say so', async ({ page }) => {

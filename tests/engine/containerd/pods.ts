@@ -1,7 +1,7 @@
 /** A cluster with Pods in it, and short ways to run commands in them and on their nodes. */
-import { Cluster, type ClusterOptions, type CommandResult, type Container, type Pod } from '#engine';
+import { Cluster, type ClusterOptions, type Container, type Pod } from '#engine';
 
-const printed = ({ stdout, stderr }: CommandResult): string =>
+const printed = ({ stdout, stderr }: { stdout: string; stderr: string }): string =>
   (stdout + stderr).replace(/command terminated.*/, '').trimEnd();
 
 export class Pods {
