@@ -43,7 +43,7 @@ export interface EtcdWatch {
   readonly responses: Channel<WatchResponse>;
 }
 
-/** Members that agree through Raft. They keep `Etcd.store` up to date, and call `Etcd.notify`. */
+/** Members that agree through Raft. They keep `Etcd.store` and `Etcd.leases` up to date, and call `Etcd.notify`. */
 export interface Replicas {
   send<R extends Request>(request: R): Promise<ResponseTo<R>>;
   preload(key: string, value: unknown): void;
@@ -58,7 +58,8 @@ interface Watcher {
 
 interface Lease {
   readonly ttlSeconds: number;
-  readonly expiry: Cancel;
+  /** Cancels the single member's timer. With Raft, the leader counts down instead. */
+  readonly expiry?: Cancel;
 }
 
 export class Etcd {

@@ -78,7 +78,7 @@ const sorted = <T>(items: Iterable<T>): T[] => [...items].sort((a, b) => (String
 export const etcdOf = ({ store, leases }: Tapped) => ({
   revision: store.revision,
   compacted: store.compactedRevision,
-  keys: store.range({ key: '/', rangeEnd: '0' }).kvs,
+  keys: store.range({ key: '', rangeEnd: '\uffff' }).kvs,
   leases: sorted([...leases].map(([id, { ttlSeconds }]) => `${id} ${ttlSeconds}`)),
 });
 

@@ -47,7 +47,7 @@ export class Members implements Replicas {
     this.#etcd = etcd;
     this.#committed = new StateMachine(etcd.store);
     for (const [lease, { ttlSeconds, expiry: cancelExpiry }] of etcd.leases) {
-      cancelExpiry();
+      cancelExpiry?.();
       this.#committed.leases.set(lease, ttlSeconds);
     }
     const tracer = (this.tracer = new Tracer(sim, trace));
@@ -151,6 +151,8 @@ export class Members implements Replicas {
   #commit(member: string, { id, write }: Command): void {
     const { revision } = this.#committed.store;
     if ('error' in this.#committed.apply(write)) return;
+    if (write.type === 'leaseGrant') this.#etcd.leases.set(write.lease, { ttlSeconds: write.ttlSeconds });
+    if (write.type === 'leaseRevoke') this.#etcd.leases.delete(write.lease);
     const changes = eventsAfter(this.#committed.store, revision);
     const origin: Origin = this.#writes.get(id) ?? { cause: undefined, step: undefined };
     const emit = this.#trace.emitter(member);
