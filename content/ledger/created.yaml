@@ -24,5 +24,5 @@ waived:
     - kubectl says pod/nginx created
     - The API server has stored
     - So created only means
-    - For your Pod, the scheduler is
+    - The first one to act on your Pod
     - A record

@@ -27,7 +27,7 @@ test("scores: the winner first, and the reader's plugin in its own color", async
   expect(html).toContain('<span class="own" style="--share:0.8389"');
   expect(html).toContain('class="key"><i class="own"></i>Favorite × weight 5</span>');
   // Plugins that give every node a 0 have no column, but they're named.
-  expect(textOf(html)).toMatch(/ImageLocality.* every node the same: 0/);
+  expect(textOf(html)).toMatch(/ImageLocality.* every node 0 points/);
   expect(textOf(html)).toContain('control-plane was ruled out by TaintToleration');
 });
 

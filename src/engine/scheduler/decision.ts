@@ -221,7 +221,7 @@ function reasonOf(
   if (!scored) return `${selected.node} is the only feasible node, so Score does not run.`;
   const equals = scored.totals.filter((total) => total === selected.score).length;
   if (equals === 1) return `${selected.node} has the highest total, ${selected.score}.`;
-  return `${equals} nodes have the highest total, ${selected.score}; ${selected.node} is the root of the heap of scores.`;
+  return `${equals} nodes have the highest total, ${selected.score}, and ${selected.node} wins the tie.`;
 }
 
 function lastCycle(events: readonly TraceEvent[], pod: string): TraceEvent[] {

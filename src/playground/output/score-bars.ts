@@ -115,7 +115,7 @@ function rest(
     ...out,
     ...(silent.length > 0
       ? [
-          `<li>${escapeHtml(silent.join(', '))} ${silent.length === 1 ? 'gives' : 'give'} every node the same: 0</li>`,
+          `<li>${escapeHtml(silent.join(', '))} ${silent.length === 1 ? 'gives' : 'give'} every node 0 points</li>`,
         ]
       : []),
   ];
