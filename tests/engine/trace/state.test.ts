@@ -36,6 +36,8 @@ const littleHappens = new Set([
   'client/believed.ts',
   'client/certificate.ts',
   'client/config-view.ts',
+  'client/impostor.ts',
+  'client/lost-answer.ts',
   'client/overrides.ts',
   'client/two-files.ts',
   'errors/connection-refused.ts',
