@@ -45,7 +45,7 @@ waived:
   direction:
     - Type vi nginx.yaml
     - Try it at the prompt
-    - The prompt next to this text
+    - Try it at this page
   said again:
     - But two of them matter later
     - When you run kubectl run nginx
