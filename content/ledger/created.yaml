@@ -20,7 +20,7 @@ claims:
     - { cell: gate/table.ts, holds: Nominated Node }
 waived:
   said again:
-    - On the map, it has already
+    - It heard about your Pod before
     - kubectl says pod/nginx created
     - The API server has stored
     - So created only means
