@@ -27,7 +27,7 @@ const scripts = [
   {
     name: 'run',
     priority: 1,
-    test: /src\/(?:player\/time-words|programs\/(?:error-kind|reader-code-place|received-message|run-state|seed)|playground\/(?:cell-run|current-run|known-types|page-run|page-runtimes|output\/(?:figure|folded|plugin-colors|score-bars|table|text-blocks)|render-output|swapped-words|sandbox\/(?:frame-document|sandbox)))\.ts$/,
+    test: /src\/(?:player\/time-words|programs\/(?:error-kind|reader-code-place|received-message|run-state|seed)|playground\/(?:cell-run|current-run|known-types|page-run|page-runtimes|output\/(?:figure|folded|plugin-colors|score-bars|table|text-blocks|render-output)|swapped-words|sandbox\/(?:frame-document|sandbox)))\.ts$/,
   },
 ];
 

@@ -7,7 +7,7 @@ import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { steps } from '../engine/trace/steps.ts';
 import { escapeHtml } from '../playground/html.ts';
-import { Kept } from './kept.ts';
+import { BuildCache } from './build-cache.ts';
 
 export interface Card {
   readonly title: string;
@@ -35,7 +35,7 @@ const faces = [
 /** As the file itself calls it. */
 const mono = 'Source Code Pro ExtraLight';
 
-const drawn = new Kept('cards');
+const drawn = new BuildCache('cards');
 let ready: Promise<Uint8Array[]> | undefined;
 
 export async function drawCard(card: Card): Promise<Uint8Array> {

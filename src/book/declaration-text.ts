@@ -1,7 +1,7 @@
 import ts from 'typescript';
-import { Kept } from './kept.ts';
+import { BuildCache } from './build-cache.ts';
 
-const kept = new Kept('declarations');
+const kept = new BuildCache('declarations');
 
 const compilerOptions = {
   target: ts.ScriptTarget.ESNext,

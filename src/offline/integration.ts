@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { AstroIntegration } from 'astro';
-import { Kept } from '../book/kept.ts';
+import { BuildCache } from '../book/build-cache.ts';
 
 const worker = join(import.meta.dirname, 'worker.js');
 
@@ -40,7 +40,7 @@ export function offline(): AstroIntegration {
   };
 }
 
-const sizes = new Kept('compressed-sizes');
+const sizes = new BuildCache('compressed-sizes');
 
 function compressedBytes(content: Buffer, hash: string): number {
   const known = sizes.read(hash);

@@ -2,8 +2,8 @@
 import type { TraceEvent } from '#engine';
 import { compareDecisions, decisionOf } from '../engine/scheduler/decision.ts';
 import type { DiffEntry } from '../engine/trace/diff.ts';
-import { renderView } from '../playground/every-output.ts';
 import { escapeHtml } from '../playground/html.ts';
+import { renderView } from '../playground/output/every-output.ts';
 import { lineDiff, toYaml } from '../programs/object-text.ts';
 import type { Comparison, Divergence } from './comparison.ts';
 import { PlayerRun } from './run.ts';

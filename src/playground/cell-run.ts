@@ -10,11 +10,12 @@ import { type CellElement, nameOf } from './cell-element.ts';
 import { currentRun, type StartOptions } from './current-run.ts';
 import { escapeHtml } from './html.ts';
 import { rememberTypesOf } from './known-types.ts';
+import { renderOutputs, warmViews } from './output/render-output.ts';
 import type { RanMessage } from './ran-message.ts';
-import { renderOutputs, warmViews } from './render-output.ts';
 import { swappedWords } from './swapped-words.ts';
 
-const nodeRuntime = (): Promise<typeof import('./node-runtime.ts')> => import('./node-runtime.ts');
+const nodeRuntime = (): Promise<typeof import('./webcontainer/node-runtime.ts')> =>
+  import('./webcontainer/node-runtime.ts');
 
 let last: CellElement | undefined;
 

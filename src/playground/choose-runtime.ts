@@ -38,7 +38,7 @@ export async function chooseRuntime(
   currentRun().end();
   currentRun().runtimes.kind = kind;
   if (kind === 'sandbox') return say({ kind, words: sandboxWords });
-  const { startChosen } = await import('./container-runtime.ts');
+  const { startChosen } = await import('./webcontainer/container-runtime.ts');
   startChosen(say, signal);
 }
 
@@ -53,6 +53,6 @@ function keep(kind: CellRuntime['kind']): void {
 
 /** If it doesn't start, its state says why. */
 export async function restartRuntime(): Promise<void> {
-  const { restart } = await import('./container-runtime.ts');
+  const { restart } = await import('./webcontainer/container-runtime.ts');
   await restart();
 }

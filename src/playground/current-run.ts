@@ -18,10 +18,10 @@ import { exitCodes, RUN_TIMEOUT_MS } from '../programs/protocol.ts';
 import type { Stretch, TypedCommand } from '../programs/typed-commands.ts';
 import { fetchAssets, type LoadAsset, prefetchEngine } from './assets.ts';
 import { idle } from './first-interaction.ts';
-import { forgetCluster, type KeptCluster, keepCluster, leftCluster } from './kept-cluster.ts';
 import { rememberTypes } from './known-types.ts';
 import { emptyProgram, nothingRan, type OnMessage, type PageRun, type RunningCell } from './page-run.ts';
 import { PageRuntimes } from './page-runtimes.ts';
+import { forgetCluster, type KeptCluster, keepCluster, leftCluster } from './prompt/kept-cluster.ts';
 import { swappedWords } from './swapped-words.ts';
 import type { UneditedRun, UneditedRuns } from './unedited-run.ts';
 

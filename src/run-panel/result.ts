@@ -5,10 +5,10 @@
 import type { Player } from '../player/player.ts';
 import type { PlayerElement } from '../player/player-element.ts';
 import type { CellElement } from '../playground/cell-element.ts';
-import { renderOutputs } from '../playground/every-output.ts';
 import { idle } from '../playground/first-interaction.ts';
 import { escapeHtml } from '../playground/html.ts';
-import { LongTableElement } from '../playground/long-table-element.ts';
+import { renderOutputs } from '../playground/output/every-output.ts';
+import { LongTableElement } from '../playground/output/long-table-element.ts';
 import type { RanMessage } from '../playground/ran-message.ts';
 import { exitCodes, type Output } from '../programs/protocol.ts';
 import { words as staleWords } from './card-output.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Kept } from '../../src/book/kept.ts';
+import { BuildCache } from '../../src/book/build-cache.ts';
 
 let root: string;
 beforeEach(() => {
@@ -17,11 +17,11 @@ afterEach(() => {
 });
 
 test('what was kept is found by its input, until a package changes', () => {
-  expect(new Kept('cards').read('a picture')).toBeUndefined();
-  expect(new Kept('cards').write('a picture', 'its bytes')).toBe('its bytes');
-  expect(new Kept('cards').read('a picture')?.toString()).toBe('its bytes');
-  expect(new Kept('cards').read('another picture')).toBeUndefined();
-  expect(new Kept('sizes').read('a picture')).toBeUndefined();
+  expect(new BuildCache('cards').read('a picture')).toBeUndefined();
+  expect(new BuildCache('cards').write('a picture', 'its bytes')).toBe('its bytes');
+  expect(new BuildCache('cards').read('a picture')?.toString()).toBe('its bytes');
+  expect(new BuildCache('cards').read('another picture')).toBeUndefined();
+  expect(new BuildCache('sizes').read('a picture')).toBeUndefined();
   writeFileSync(join(root, 'package-lock.json'), '{ "resvg": 2 }');
-  expect(new Kept('cards').read('a picture')).toBeUndefined();
+  expect(new BuildCache('cards').read('a picture')).toBeUndefined();
 });

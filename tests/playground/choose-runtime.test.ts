@@ -16,7 +16,7 @@ test.each(['sandbox', 'webcontainer'] as const)(
   async (last) => {
     const { chooseRuntime } = await import('../../src/playground/choose-runtime.ts');
     const { currentRun } = await import('../../src/playground/current-run.ts');
-    await import('../../src/playground/container-runtime.ts');
+    await import('../../src/playground/webcontainer/container-runtime.ts');
     let status: RuntimeStatus | undefined;
     const choices =
       last === 'sandbox'

@@ -20,7 +20,7 @@ beforeEach(async () => {
   vi.doMock('../../src/playground/notices.ts', () => ({
     showNotice: (_cell: CellElement, name: string, notice?: Notice) => notices.set(name, notice),
   }));
-  const { nodeOptions } = await import('../../src/playground/node-runtime.ts');
+  const { nodeOptions } = await import('../../src/playground/webcontainer/node-runtime.ts');
   notices.clear();
   status = '';
   runs = 0;

@@ -24,7 +24,7 @@ async function open(): Promise<{ textContent: string }> {
     return made[tag];
   };
   vi.stubGlobal('document', { createElement });
-  const { openNodeTerminal } = await import('../../src/playground/node-terminal.ts');
+  const { openNodeTerminal } = await import('../../src/playground/webcontainer/node-terminal.ts');
   const cell = {
     area: () => ({ replaceChildren() {} }),
     program: { files: { 'cell.ts': '' }, entry: 'cell.ts' },

@@ -1,6 +1,6 @@
 /** The page of the runtimes' tests: the smallest caller of a CellRuntime, driven from outside. */
 import { fetchAssets } from '../../src/playground/assets.ts';
-import { renderOutput } from '../../src/playground/every-output.ts';
+import { renderOutput } from '../../src/playground/output/every-output.ts';
 import { createSandbox } from '../../src/playground/sandbox/sandbox.ts';
 import {
   type ContainerOptions,

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export class Kept {
+export class BuildCache {
   readonly #folder: string;
   #packages: string | undefined;
 

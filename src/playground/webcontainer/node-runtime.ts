@@ -2,18 +2,18 @@
  * Programs that need Node.js run in the page's WebContainer, whatever the reader has chosen for the others. This module,
  * and all that it imports, only loads for them, and if all programs should run there.
  */
-import { outsideImports } from '../programs/needs-node.ts';
-import { NODE_RUN_TIMEOUT_MS, type Program } from '../programs/protocol.ts';
-import { abortable } from '../programs/run-state.ts';
-import type { LoadAsset } from './assets.ts';
-import type { CellElement } from './cell-element.ts';
+import { outsideImports } from '../../programs/needs-node.ts';
+import { NODE_RUN_TIMEOUT_MS, type Program } from '../../programs/protocol.ts';
+import { abortable } from '../../programs/run-state.ts';
+import type { LoadAsset } from '../assets.ts';
+import type { CellElement } from '../cell-element.ts';
+import type { StartOptions } from '../current-run.ts';
+import { showNotice } from '../notices.ts';
+import { webContainerKey } from '../webcontainer-key.ts';
+import { missingHeaders, whyImpossible } from './boot-words.ts';
 import { containerRuntime, waitForContainer } from './container-runtime.ts';
-import type { StartOptions } from './current-run.ts';
 import { installPackages } from './install-packages.ts';
-import { showNotice } from './notices.ts';
-import { missingHeaders, whyImpossible } from './webcontainer/boot-words.ts';
-import { followContainer, pageContainer, unlessLost } from './webcontainer/page-container.ts';
-import { webContainerKey } from './webcontainer-key.ts';
+import { followContainer, pageContainer, unlessLost } from './page-container.ts';
 
 const NOTICE = 'node';
 

@@ -4,7 +4,7 @@
  * shown holds the longest text of each column, so that widths do not jump.
  */
 import type { TableCell, TableColumn } from '#engine';
-import { tableRow } from './output/table.ts';
+import { tableRow } from './table.ts';
 
 export interface LongTable {
   readonly columns: readonly TableColumn[];

@@ -2,8 +2,8 @@
  * The prompt's cluster follows the reader to the next page of this tab, and survives a reload: the program that made it
  * and the commands are kept, and done again when the reader types the next one.
  */
-import type { Program } from '../programs/protocol.ts';
-import type { Stretch } from '../programs/typed-commands.ts';
+import type { Program } from '../../programs/protocol.ts';
+import type { Stretch } from '../../programs/typed-commands.ts';
 
 export interface KeptCluster {
   readonly program: Program;

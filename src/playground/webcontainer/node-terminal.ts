@@ -1,13 +1,13 @@
 /** A terminal next to a program that needs Node.js: the program runs there, and `kubectl` and `curl` reach its cluster. */
 import type { WebContainerProcess } from '@webcontainer/api';
-import { openShell } from '../lab/shell.ts';
-import { NODE_RUN_TIMEOUT_MS } from '../programs/protocol.ts';
-import type { LoadAsset } from './assets.ts';
-import type { CellElement } from './cell-element.ts';
-import { currentRun } from './current-run.ts';
-import { fileTree } from './webcontainer/file-tree.ts';
-import { unlessLost } from './webcontainer/page-container.ts';
-import { projectContainer } from './webcontainer/project.ts';
+import { openShell } from '../../lab/shell.ts';
+import { NODE_RUN_TIMEOUT_MS } from '../../programs/protocol.ts';
+import type { LoadAsset } from '../assets.ts';
+import type { CellElement } from '../cell-element.ts';
+import { currentRun } from '../current-run.ts';
+import { fileTree } from './file-tree.ts';
+import { unlessLost } from './page-container.ts';
+import { projectContainer } from './project.ts';
 
 const TRIES = 5;
 

@@ -4,15 +4,15 @@
  * `complete`, which loads the views that few programs have; every-output.ts has them from the beginning.
  */
 import type { View } from '#engine';
-import { complete, NotLoaded, onDemand } from '../engine/sim/on-demand.ts';
-import { errorKind, errorWords } from '../programs/error-kind.ts';
-import type { CellError, Output } from '../programs/protocol.ts';
-import { escapeHtml } from './html.ts';
-import { figure } from './output/figure.ts';
-import { isLong, LINES_SHOWN } from './output/folded.ts';
-import { renderScores } from './output/score-bars.ts';
-import { table, withoutZeros } from './output/table.ts';
-import { renderText } from './output/text-blocks.ts';
+import { complete, NotLoaded, onDemand } from '../../engine/sim/on-demand.ts';
+import { errorKind, errorWords } from '../../programs/error-kind.ts';
+import type { CellError, Output } from '../../programs/protocol.ts';
+import { escapeHtml } from '../html.ts';
+import { figure } from './figure.ts';
+import { isLong, LINES_SHOWN } from './folded.ts';
+import { renderScores } from './score-bars.ts';
+import { table, withoutZeros } from './table.ts';
+import { renderText } from './text-blocks.ts';
 
 /** Loads what a program showed when the book was built, while it runs: it will likely show the same. */
 export async function warmViews(output: HTMLElement): Promise<void> {
@@ -22,7 +22,7 @@ export async function warmViews(output: HTMLElement): Promise<void> {
   if (kinds.some((kind) => kind !== 'table')) await complete(() => void otherViews());
 }
 
-export const otherViews = onDemand(() => import('./output/other-views.ts'));
+export const otherViews = onDemand(() => import('./other-views.ts'));
 
 /** All that a program showed. What follows the first 20 lines is closed, except for errors. */
 export function renderOutputs(outputs: readonly Output[]): string {

@@ -2,15 +2,15 @@
  * The runtime of all programs that run in the page's WebContainer, and what their cards say about it. Only loads when a
  * program needs it.
  */
-import type { CellRuntime } from '../programs/protocol.ts';
-import type { LoadAsset } from './assets.ts';
-import type { CellElement } from './cell-element.ts';
-import { lastRun } from './cell-run.ts';
-import { currentChoice, type RuntimeStatus } from './choose-runtime.ts';
-import { currentRun, type StartOptions } from './current-run.ts';
-import { showNotice } from './notices.ts';
-import { type ContainerState, followContainer, restartContainer } from './webcontainer/page-container.ts';
-import { createWebContainer } from './webcontainer/webcontainer.ts';
+import type { CellRuntime } from '../../programs/protocol.ts';
+import type { LoadAsset } from '../assets.ts';
+import type { CellElement } from '../cell-element.ts';
+import { lastRun } from '../cell-run.ts';
+import { currentChoice, type RuntimeStatus } from '../choose-runtime.ts';
+import { currentRun, type StartOptions } from '../current-run.ts';
+import { showNotice } from '../notices.ts';
+import { type ContainerState, followContainer, restartContainer } from './page-container.ts';
+import { createWebContainer } from './webcontainer.ts';
 
 /** The same place as for a link's WebContainer (permalink/open-link.ts). */
 const NOTICE = 'runtime';

@@ -2,8 +2,8 @@
  * `<one-pod-prompt>`: a line for kubectl, against the cluster of the page's current run. This element is small: what
  * reads, completes and answers (prompt/prompt.ts) is loaded when the reader first touches the page.
  */
-import { firstInteraction } from './first-interaction.ts';
-import type { Prompt } from './prompt/prompt.ts';
+import { firstInteraction } from '../first-interaction.ts';
+import type { Prompt } from './prompt.ts';
 
 const PASTED_CHARS_MAX = 2_000_000;
 
@@ -109,7 +109,7 @@ export class PromptElement extends HTMLElement {
 
   /** One that could not be loaded is asked for again. */
   #open(): Promise<Prompt> {
-    this.#prompt ??= import('./prompt/prompt.ts').then(({ Prompt }) => {
+    this.#prompt ??= import('./prompt.ts').then(({ Prompt }) => {
       const prompt = new Prompt(this, this.#disconnect.signal);
       this.#isLoaded = true;
       return prompt;
