@@ -51,13 +51,13 @@ const parts: Readonly<Record<string, Omit<TimedPart, 'times'>>> = {
   'API server: binding': { words: 'The API server stores the scheduler’s choice', phase: 3, step: 15 },
   'kubelet: binding done to SyncLoop ADD': { words: 'The kubelet learns about the Pod', phase: 4, step: 16 },
   'kubelet: ADD to token request (volume manager)': {
-    words: 'The kubelet waits for its next check for new volumes',
+    words: 'The kubelet notices the new volume',
     phase: 4,
     waits: true,
     step: 16,
   },
   'kubelet: token request to RunPodSandbox (mount, wait for volumes)': {
-    words: 'The kubelet mounts the token, and notices at its next check that it’s mounted',
+    words: 'The kubelet mounts the token, and notices that the volume is mounted',
     phase: 4,
     waits: true,
     step: 16,
