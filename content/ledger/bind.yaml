@@ -26,7 +26,7 @@ claims:
 waived:
   said again:
     - So it had already counted the
-    - From the decision to the end
+    - Once the scheduler has picked
     - Storing that decision takes 4 ms
     - To find out, we created two
     - When the scheduler placed the second

@@ -61,7 +61,7 @@ waived:
   said again:
     - If one of your Pods says
     - So why does only
-    - Since the last step
+    - In the last step
     - So the kubelet on node-1 heard
     - For the first 341 ms
   direction:
