@@ -48,6 +48,7 @@ const confirmed = new Map<string, Set<string>>();
 /** Why a case differs, by topic and name. */
 const exceptions = new Map<string, string>();
 let excepted = 0;
+const unread: string[] = [];
 
 interface ExceptionsFile {
   readonly exceptions: readonly { readonly reason: string; readonly cases: readonly string[] }[];
@@ -67,7 +68,10 @@ for (const folder of folders) {
   for (const file of recordingFiles(folder)) {
     const content = parsed(file);
     const adapter = adapters.find((candidate: Adapter) => candidate.reads(content));
-    if (!adapter) continue;
+    if (!adapter) {
+      if (!hasExceptions(content)) unread.push(relative(folder, file));
+      continue;
+    }
     for (const golden of adapter.cases(content, file)) {
       if (options.topic && golden.topic !== options.topic) continue;
       if (options.case && golden.name !== options.case) continue;
@@ -94,6 +98,7 @@ if (outdated)
     `the stamp is not what these recordings confirm: npm run golden -- ${folders.join(' ')} --stamp`,
   );
 if (all === 0) console.error(`no recordings of a known form under ${folders.join(', ')}`);
+if (unread.length > 0) console.log(`files without cases in a known format: ${unread.join(', ')}`);
 if (excepted > 0) console.log(`${excepted} others differ for a reason (exceptions.json)`);
 console.log(`equal ${equal} of ${all}`);
 process.exit(all > 0 && equal === all && !outdated ? 0 : 1);
