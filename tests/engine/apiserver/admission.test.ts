@@ -503,7 +503,7 @@ describe('the record', () => {
     };
     const { trace } = await admitted(nginx, { mutating: [sidecar] });
     const again = admissionRecordOf(trace, 'nginx')?.links.filter(({ note }) =>
-      note?.startsWith('asked again'),
+      note?.startsWith('called again'),
     );
     expect(again?.map(({ phase, name }) => `${phase} ${name}`)).toEqual(['mutating ServiceAccount']);
   });

@@ -1,6 +1,6 @@
 /**
  * The kinds that every run writes, and those that the cluster's own components read. A first run downloads the names of
- * the latter; the rest of them loads when a request asks for one. All other kinds are in more-kinds.ts.
+ * the latter; the rest of them loads when a request asks for one. All other kinds are in built-in-kinds.ts.
  */
 
 import type { Resource } from '../resource.ts';
