@@ -18,7 +18,7 @@ const leftOut = [
   /^runtime\/(?:runner|thread|one-pod|kubectl)\.js$/,
   // on-demand.js has them, too (src/playground/assets.ts).
   /^runtime\/(?:engine-.*|parser|past)\.js$/,
-  /^source\/|^one-pod\.zip$/,
+  /^source\/|^from-file\/|^one-pod\.zip$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^\./,
   /^service-worker\./,
 ];

@@ -165,7 +165,7 @@ test('a terminal next to the program has kubectl and curl', async ({ page }) => 
   await type('kubectl get pod web --show-labels');
   await expect(screen).toContainText('team=web');
   await type('curl -s $KUBERNETES_MASTER/api/v1/namespaces/default/pods/web | head -c 60');
-  await expect(screen).toContainText('"kind":"Pod"');
+  await expect(screen).toContainText('"kind": "Pod"');
   // The next run needs the ports.
   await run(card);
   await expect(screen).toHaveCount(0);

@@ -47,7 +47,7 @@ for (const [name, driver, more] of [
   const { metadata, ...spec } = more;
   await create('PersistentVolume', name, {
     metadata,
-    body: { spec: { capacity: { storage: '1Gi' }, accessModes, claimRef: { namespace: 'default', name }, csi: { driver, volumeHandle: name }, ...spec } },
+    body: { spec: { capacity: { storage: '1Gi' }, accessModes, csi: { driver, volumeHandle: name }, ...spec } },
   });
   await create('PersistentVolumeClaim', name, {
     metadata: { annotations: { 'pv.kubernetes.io/bind-completed': 'yes' } },

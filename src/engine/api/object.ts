@@ -79,7 +79,8 @@ export type DeepReadonly<T> = T extends (infer E)[]
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);
-  for (const item of Array.isArray(value) ? value : Object.values(value)) deepFreeze(item);
+  if (Array.isArray(value)) value.forEach(deepFreeze);
+  else for (const key in value) deepFreeze(value[key]);
   return value;
 }
 
