@@ -23,7 +23,7 @@ const messages = new Map(
     ACK: 'kubectl confirms, and the connection is open. Nothing is encrypted yet.',
     ClientHello: 'kubectl lists the kinds of encryption it supports, and sends its half of the key exchange.',
     ServerHello:
-      'The server picks from kubectl’s list and sends its half of the key exchange. Now both can work out the keys.',
+      'The server picks from kubectl’s list and sends its half of the key exchange. Now both can compute the keys.',
     ChangeCipherSpec: 'TLS 1.3 ignores this message. It’s sent because some old firewalls expect it.',
     EncryptedExtensions: 'The server sends the rest of its choices, such as the version of HTTP.',
     CertificateRequest: 'The server asks for your certificate, and says which CA it trusts.',
@@ -34,7 +34,7 @@ const messages = new Map(
     CertificateVerify:
       'The sender signs the handshake so far, to prove that it has the certificate’s private key.',
     Finished:
-      'This is a checksum of the handshake so far. If anyone changed a message on the way, it won’t match.',
+      'This is a checksum of the handshake so far. If anyone changed a message in transit, it won’t match.',
     preface: 'kubectl starts HTTP/2 with a fixed greeting, and says how much data it can take.',
     SETTINGS: 'Each side announces its limits, and confirms the other side’s with an ACK.',
     WINDOW_UPDATE: 'The sender of this frame has room for more data.',
@@ -61,9 +61,9 @@ const messages = new Map(
 const fields = new Map(
   Object.entries({
     'IP header':
-      'Routers use it to deliver the packet. It isn’t encrypted, so anyone on the way can see who’s talking.',
+      'Routers use it to deliver the packet. It isn’t encrypted, so anyone along the way can see who’s talking.',
     'time to live': 'Each router subtracts one, and drops the packet at zero.',
-    checksum: 'It catches accidental damage. It doesn’t stop an attacker, who can just work out a new one.',
+    checksum: 'It catches accidental damage. It doesn’t stop an attacker, who can just compute a new one.',
     'TCP header': 'TCP uses it to put the bytes in order and to notice if some are missing.',
     'source port': 'Which program sent the packet. kubectl gets a new port for each connection.',
     'destination port': 'Which program the packet is for.',
@@ -77,18 +77,18 @@ const fields = new Map(
     'maximum segment size': 'The most data that the sender can take in one packet.',
     'SACK permitted': 'If a packet is lost, the receiver may say which later ones did arrive.',
     timestamps:
-      'The sender’s clock, and the last time it got from the other side. They’re used to measure the delay.',
+      'The sender’s clock, and the latest timestamp from the other side. They’re used to measure the delay.',
     'window scale': 'From now on, the window is multiplied by two to the power of this number.',
     'TLS bytes': 'A packet can carry several TLS records, and a long record can take several packets.',
 
     'record header': 'TLS sends everything in records. Their first five bytes are never encrypted.',
     'record type': 'Every encrypted record says application_data here. Its real type is hidden inside.',
     'legacy version':
-      'TLS 1.3 poses as an older version to get past old firewalls. The real one is in supported_versions.',
-    length: 'How many bytes the next part has.',
+      'TLS 1.3 poses as an older version to get past old firewalls. The real version is in supported_versions.',
+    length: 'The length of the next part, in bytes.',
     'encrypted data': 'Without the key, all you can learn from these bytes is how many there are.',
     'authentication tag':
-      'A checksum that you can only work out with the key. If one bit changes, the record is rejected.',
+      'A checksum that you can only compute with the key. If one bit changes, the record is rejected.',
     'message type': 'Each kind of handshake message has a number.',
     random: 'These bytes make each handshake different, so an old one can’t be replayed.',
     'session ID': 'Left over from TLS 1.2. kubectl sends random bytes, and the server repeats them.',
@@ -98,7 +98,7 @@ const fields = new Map(
       'TLS 1.3 doesn’t allow compression, because the size of compressed data can give away secrets.',
     extensions: 'Options that were added to TLS over the years. Each has a type, a length and a value.',
     server_name:
-      'The name of the server that kubectl wants. Anyone on the way can read it in the ClientHello.',
+      'The name of the server that kubectl wants. Anyone along the way can read it in the ClientHello.',
     ec_point_formats: 'How public keys are written. It only matters for TLS 1.2.',
     renegotiation_info: 'It prevents an attack on TLS 1.2, and doesn’t matter for TLS 1.3.',
     extended_master_secret: 'It prevents an attack on TLS 1.2, and doesn’t matter for TLS 1.3.',
@@ -121,11 +121,11 @@ const fields = new Map(
     subjectPublicKeyInfo: 'The owner’s public key. It’s used to check the signature in CertificateVerify.',
     extKeyUsage: 'Whether the certificate is for a server or a client.',
     subjectAltName: 'The server’s names and addresses. The one in your kubeconfig has to be among them.',
-    comment: 'Anyone can work out the keys of this run from its seed, so don’t use them anywhere else.',
+    comment: 'Anyone can compute the keys for this run from its seed, so don’t use them anywhere else.',
     signatureValue: 'The CA’s signature. It no longer matches if anything in the certificate changes.',
     'handshake signature': 'It covers both sides’ random bytes, so it’s useless for any other connection.',
     'verify data':
-      'The other side works out the same bytes from its keys and the messages it saw, and compares them.',
+      'The other side computes the same bytes from its keys and the messages it saw, and compares them.',
 
     'frame length':
       'HTTP/2 sends everything in frames. This is how many bytes follow the frame’s nine-byte header.',
@@ -156,10 +156,10 @@ const fields = new Map(
     'accept-encoding': 'The server may compress its response. It only does that for large ones.',
     authorization: 'Your credentials. Anyone who can read this header can pose as you.',
     'content-type': 'The format of the body.',
-    'content-length': 'How many bytes the body has.',
+    'content-length': 'The size of the body, in bytes.',
     'user-agent': 'The program that sent the request, and its version.',
     'kubectl-command': 'The command that you typed, without its arguments.',
-    'kubectl-session': 'A random ID that’s the same for all requests of one command.',
+    'kubectl-session': 'A random ID that’s the same for all requests from one command.',
     'audit-id': 'You can use this ID to find the request in the audit log.',
     'x-kubernetes-pf-flowschema-uid': 'The rule that decided how important the request is.',
     'x-kubernetes-pf-prioritylevel-uid':

@@ -2,7 +2,7 @@
 import { UsageError } from './user-error.ts';
 
 export function oneFile([file, ...others]: readonly string[]): string {
-  if (file === undefined) throw new UsageError('Name the file with your program.');
+  if (file === undefined) throw new UsageError('Specify the file that contains your program.');
   if (others.length > 0) throw new UsageError(`Name only one file. You also named ${others.join(', ')}.`);
   return file;
 }

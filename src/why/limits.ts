@@ -1,6 +1,6 @@
 /** What no export can show. The page and the terminal both say so. */
 export const limits: readonly string[] = [
-  'Your scheduler may have other rules. The answers use the defaults of Kubernetes 1.36, unless you add your KubeSchedulerConfiguration.',
+  'Your scheduler may have other rules. The answers use the Kubernetes 1.36 defaults, unless you add your KubeSchedulerConfiguration.',
   'Scheduler extenders and custom plugins may rule out more nodes.',
   'An autoscaler may be about to add a node.',
   'Your cluster may have changed since the export, and other pending Pods may get to the free space first.',

@@ -175,7 +175,7 @@ function failedStage(
     );
     const texts: Record<string, string> = {
       ErrImageNeverPull: `The node doesn't have ${image}, and \`imagePullPolicy: Never\` stops it from pulling the image.`,
-      InvalidImageName: `${image} isn't a valid name for an image.`,
+      InvalidImageName: `${image} isn't a valid image name.`,
     };
     const text =
       texts[reason] ??

@@ -17,8 +17,8 @@ import { code, count, kubectl, named, podNames, someNode } from './words.ts';
 
 /** The events of Cluster Autoscaler and Karpenter. */
 const autoscalerEvents: ReadonlyMap<string, string> = new Map([
-  ['TriggeredScaleUp', 'An autoscaler is adding a node for this Pod, so you may only have to wait.'],
-  ['Nominated', 'An autoscaler has picked a node for this Pod, so you may only have to wait.'],
+  ['TriggeredScaleUp', 'An autoscaler is adding a node for this Pod, so you may just need to wait.'],
+  ['Nominated', 'An autoscaler has picked a node for this Pod, so you may just need to wait.'],
   ['NotTriggerScaleUp', "Your autoscaler won't add a node for this Pod."],
   ['FailedScaleUp', 'Your autoscaler tried to add a node, but failed.'],
 ]);
@@ -160,7 +160,7 @@ async function preemptionNotes(run: DryRun, pod: ReadonlyPod): Promise<Note[]> {
     const victims = `${podNames(eviction.victims, pod)} from ${code(eviction.node)}`;
     return [
       {
-        text: `You may only have to wait. The scheduler can make room by evicting Pods with a lower priority, such as ${victims}.`,
+        text: `You may just need to wait. The scheduler can make room by evicting Pods with a lower priority, such as ${victims}.`,
       },
     ];
   }

@@ -24,7 +24,7 @@ test('a write with a slow disk', async () => {
   ).toMatchInlineSnapshot(`
     "etcd-1 is the leader, and 2 of 3 members are enough for writes
     … is on its way to etcd
-    … is waiting for the slow disk of etcd-3
+    … is waiting for the slow disk on etcd-3
     … is on 2 of 3 disks and is waiting for the leader to commit it
     … is committed and is waiting for the answer from etcd-1
     … is done after 501 ms

@@ -8,7 +8,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const [first, ...later] = new Map(versions.map((pod) => [pod.metadata.uid, pod])).values();
   const newest = later.at(-1);
   const failed = (words: string) => [{ passed: false, words }];
-  if (!first || !newest) return failed('shop keeps restarting. Find out why its container ends.');
+  if (!first || !newest) return failed('shop keeps restarting. Find out why its container exits.');
   const [container] = newest.spec.containers;
   const [status] = newest.status.containerStatuses ?? [];
   if (newest.metadata.generateName === first.metadata.generateName)

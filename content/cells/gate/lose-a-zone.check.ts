@@ -1,7 +1,7 @@
 import type { TraceEvent } from '#engine';
 import type { CheckResult } from '../../../src/programs/checks.ts';
 
-/** Each member has been down during a command, and every command has worked. */
+/** Each member has been down during a command, and every command worked. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const isRunning = new Map<string, boolean>();
   const tested = new Set<string>();
@@ -25,7 +25,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: !left,
       words: left
         ? `A command failed with ${left.length} of ${size} members running. A write needs ${Math.floor(size / 2) + 1}.`
-        : 'Every command has worked.',
+        : 'Every command worked.',
     },
   ];
 }

@@ -18,7 +18,9 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     { passed: isStored, words: isStored ? 'web is stored.' : problem },
     {
       passed: isGone,
-      words: isGone ? 'etcd-4 is still off.' : 'The machine of etcd-4 is gone, so leave that member off.',
+      words: isGone
+        ? 'etcd-4 is still off.'
+        : 'The machine that ran etcd-4 is gone, so leave that member off.',
     },
   ];
 }

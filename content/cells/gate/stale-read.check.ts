@@ -28,7 +28,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: isAnswered && !serializable,
       words: !isAnswered
-        ? 'The read has timed out. Ask a member that can reach a majority.'
+        ? 'The read timed out. Ask a member that can reach a majority.'
         : serializable
           ? `${member} answered from its own copy, ${risk}.`
           : `${member} made sure that its copy was up to date before it answered.`,

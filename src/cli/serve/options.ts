@@ -23,7 +23,7 @@ Options:
   --nodes COUNT           The number of worker nodes in a new cluster, up to ${NODES_MAX}.
                           By default, you get the same nodes as in the book.
   --without LIST          Leave out any of these: ${COMPONENTS.join(', ')}.
-  --token-auth-file FILE  Users with static tokens, as for kube-apiserver.
+  --token-auth-file FILE  Users with static tokens, in kube-apiserver format.
   --disable-admission-plugins LIST
                           Turn off admission plugins, such as ServiceAccount.`;
 

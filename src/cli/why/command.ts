@@ -76,7 +76,9 @@ async function readCluster(question: Question): Promise<ClusterExport> {
   if (process.stderr.isTTY) console.error('Reading your cluster with kubectl…\n');
   const { cluster, forbidden } = await askKubectl(question);
   if (forbidden.length > 0)
-    console.error(`You aren't allowed to list all ${series(forbidden)}, so the answer uses the rest.\n`);
+    console.error(
+      `You aren't allowed to list all ${series(forbidden)}, so the answer uses only what you can see.\n`,
+    );
   return cluster;
 }
 

@@ -37,7 +37,7 @@ function callWords(scene: Scene, before: OwnCall | undefined): string | undefine
 
 function subjectOf({ type, path }: OwnCall): string {
   if (type === 'txn' && path) return `Your write (${objectIn(path)})`;
-  return { range: 'Your read', moveLeader: 'The change of leader' }[type as string] ?? 'Your request';
+  return { range: 'Your read', moveLeader: 'The leader change' }[type as string] ?? 'Your request';
 }
 
 function waitingWords(
@@ -66,7 +66,7 @@ function waitingWords(
   const reachable = voters.filter((name) => canTalk(scene, leader.name, name));
   const slow = reachable.filter((name) => scene.slowDisks[name] && !disks.includes(name));
   if (reachable.length - slow.length < needed)
-    return `is waiting for the slow disk of ${listed(slow, 'disjunction')}`;
+    return `is waiting for the slow disk on ${listed(slow, 'disjunction')}`;
   if (voters.length === 1) return "is waiting for the member's disk";
   return `is waiting for ${needed} of ${voters.length} members to save it${copies > 0 ? ` (${copies} so far)` : ''}`;
 }

@@ -65,7 +65,7 @@ function createVolume({ pod }: Obstacle, { name, claim: existing }: PodClaim): F
   };
   const forClaim = lost
     ? `restore the PersistentVolume ${code(lost)}`
-    : `create a PersistentVolume of ${storage} for the claim ${code(name)}`;
+    : `create a PersistentVolume with ${storage} for the claim ${code(name)}`;
   return {
     kind: 'volume',
     text: existing ? forClaim : `create the claim ${code(name)}`,
