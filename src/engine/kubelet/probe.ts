@@ -4,9 +4,10 @@
  */
 import type { Container, HTTPGetAction, Probe } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
+import { goQuote } from '../api/go-quote.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { ConnectionError, type Listener } from '../linux/network.ts';
-import { type Micros, seconds } from '../sim/time.ts';
+import { formatDuration, type Micros, seconds } from '../sim/time.ts';
 import { within } from './within.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -59,7 +60,9 @@ async function execProbe(
   } catch (error) {
     if (!(error instanceof CriError)) throw error;
     if (error.code === 'DeadlineExceeded')
-      return failure(`command timed out: "${command.join(' ')}" timed out after ${timeout}s`);
+      return failure(
+        `command timed out: ${goQuote(command.join(' '))} timed out after ${formatDuration(limit)}`,
+      );
     return { result: 'unknown', output: String(error) };
   }
 }
@@ -121,7 +124,7 @@ async function grpcProbe(
   if (listener instanceof ConnectionError) {
     // The client tries to connect until its time is up.
     await context.sim.sleep(limit);
-    const span = `${limit / 1_000_000}s`;
+    const span = formatDuration(limit);
     return failure(
       `timeout: failed to connect service "${address}" within ${span}: context deadline exceeded`,
     );

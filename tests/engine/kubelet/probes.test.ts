@@ -106,9 +106,9 @@ test.each([
     /probe failed: Get "http:\/\/10[.\d]+:81\/": dial tcp 10[.\d]+:81: connect: connection refused/,
   ],
   [
-    { exec: { command: ['sleep', '5'] } },
+    { exec: { command: ['sh', '-c', 'sleep "5"'] } },
     false,
-    /probe failed: command timed out: "sleep 5" timed out after 1s/,
+    /probe failed: command timed out: "sh -c sleep \\"5\\"" timed out after 1s/,
   ],
   [{ exec: { command: ['sh', '-c', 'echo no; exit 1'] } }, false, /probe failed: no\n$/],
   [
