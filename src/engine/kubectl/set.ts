@@ -149,8 +149,7 @@ export async function setServiceAccount(session: Session): Promise<void> {
   await changeEach(session, await infosOf(session, words.slice(0, -1)), {
     operation: 'serviceaccount updated',
     failure: 'failed to patch ServiceAccountName ',
-    change: (info) =>
-      withPodSpec(info, (spec) => ({ ...spec, serviceAccountName: name })),
+    change: (info) => withPodSpec(info, (spec) => ({ ...spec, serviceAccountName: name })),
   });
 }
 
