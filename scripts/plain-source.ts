@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
+import { escapeHtml } from '../src/playground/html.ts';
 
 const engine = resolve(import.meta.dirname, '../src/engine');
 
@@ -30,7 +31,7 @@ export function withPlainSource(files: ReadonlyMap<string, Buffer>): Map<string,
       if (entry.isDirectory()) replace(path);
       if (entry.isDirectory() || files.get(page)?.includes('<one-pod-cell')) return [];
       plain.set(page, Buffer.from(redirect(`../index.html#${entry.name}`)));
-      const code = readFileSync(join(engine, path), 'utf8').replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+      const code = escapeHtml(readFileSync(join(engine, path), 'utf8'));
       return `<section id="${entry.name}"><h2>${path}</h2><pre>${code}</pre></section>`;
     });
     const links = entries.map(({ name }) => `<li><a href="${name}/index.html">${name}</a>`);
