@@ -2,14 +2,18 @@
  * The engine's way to an API server that is somewhere else: the same requests and watches that its components send,
  * over HTTP. It belongs to a simulation that follows a wall clock, whose processes wait for the answers.
  */
-import { Agent, type IncomingMessage, request } from 'node:http';
+import { Agent, IncomingMessage, request } from 'node:http';
+import type { Duplex } from 'node:stream';
 import type { ApiRequest, ApiResponse, Transport, Watch } from '../engine/api/client.ts';
 import { statusError } from '../engine/api/client.ts';
 import type { KubeObject, WatchEvent } from '../engine/api/object.ts';
+import type { OutputPiece, OutputStream, PortForwarder } from '../engine/api/pod-streams.ts';
+import { requestTarget } from '../engine/api/request-text.ts';
 import { CommandError } from '../engine/kubectl/errors.ts';
 import { refused } from '../engine/kubectl/unexpected-answers.ts';
 import { Channel } from '../engine/sim/channel.ts';
 import type { Simulation } from '../engine/sim/simulation.ts';
+import { openWebSocket, remotePort, remoteProcess } from './streams/client.ts';
 
 export class HttpTransport implements Transport {
   readonly #sim: Simulation;
@@ -26,15 +30,52 @@ export class HttpTransport implements Transport {
     const url = URL.parse(server.includes('://') ? server : `http://${server}`);
     if (!url || url.protocol !== (secureAgent ? 'https:' : 'http:'))
       throw new CommandError(
-        `${server} is no address that this kubectl can speak to: it knows http://HOST:PORT only`,
+        `this kubectl can't connect to ${server}. Use an address like http://HOST:PORT.`,
       );
     this.#server = url;
   }
 
   /** Rejects with a CommandError when the server does not answer. */
   async roundTrip(request: ApiRequest): Promise<ApiResponse> {
+    if (request.headers?.['upgrade'] === 'websocket') return this.#upgrade(request);
     const incoming = await this.#send(request);
+    if (incoming.statusCode !== 200 || request.query?.['follow'] !== 'true') return this.#read(incoming);
+    return { ...responseOf(incoming, ''), body: this.#followed(incoming) };
+  }
+
+  #read(incoming: IncomingMessage): Promise<ApiResponse> {
     return this.#settled('the rest of the answer', async () => responseOf(incoming, await textOf(incoming)));
+  }
+
+  #followed(incoming: IncomingMessage): OutputStream {
+    const output = new Channel<OutputPiece>(this.#sim, 'a log');
+    incoming.setEncoding('utf8').on('data', (text: string) => output.send({ stream: 'stdout', text }));
+    incoming.on('error', () => output.close()).once('close', () => output.close());
+    return { output, close: () => incoming.destroy() };
+  }
+
+  /** The body is a ProcessStream, or a PortForwarder that opens another WebSocket for each connection. */
+  async #upgrade(request: ApiRequest): Promise<ApiResponse> {
+    const headers = Object.fromEntries(
+      Object.entries(request.headers ?? {}).filter(([name]) => !name.startsWith('sec-websocket-')),
+    );
+    const open = (sent: ApiRequest) =>
+      openWebSocket(new URL(this.#targetOf(sent), this.#server), headers, this.#agent).catch((error: Error) =>
+        Promise.reject(unreachable(error, this.#server)),
+      );
+    const socket = await this.#settled(`an upgrade of ${request.path}`, () => open(request));
+    if (socket instanceof IncomingMessage) return this.#read(socket);
+    if (!request.path.endsWith('/portforward'))
+      return { status: 200, headers: {}, body: remoteProcess(this.#sim, socket) };
+    socket.terminate();
+    const ports: PortForwarder<Duplex> = {
+      async connect(port) {
+        const opened = await open({ ...request, query: { ports: String(port) } });
+        if (opened instanceof IncomingMessage) return { error: await textOf(opened) };
+        return { listener: remotePort(opened) };
+      },
+    };
+    return { status: 200, headers: {}, body: ports };
   }
 
   async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
@@ -53,12 +94,12 @@ export class HttpTransport implements Transport {
     this.#agent.destroy();
   }
 
+  #targetOf(request: ApiRequest): string {
+    return this.#server.pathname.replace(/\/$/, '') + requestTarget(request);
+  }
+
   #send(sent: ApiRequest): Promise<IncomingMessage> {
-    const { method, path, query = {}, repeatedQuery = {}, headers, body, bodyText } = sent;
-    const repeated = Object.entries(repeatedQuery).flatMap(([name, values]) =>
-      values.map((value): [string, string] => [name, value]),
-    );
-    const search = new URLSearchParams([...Object.entries(query), ...repeated]).toString();
+    const { method, path, headers, body, bodyText } = sent;
     const text = bodyText ?? (body === undefined ? undefined : JSON.stringify(body));
     const { 'accept-encoding': _, ...plain } = headers ?? {};
     const framed = {
@@ -67,12 +108,11 @@ export class HttpTransport implements Transport {
       ...(text !== undefined && { 'content-length': String(Buffer.byteLength(text)) }),
     };
     return this.#settled(`the answer to ${method} ${path}`, () => {
-      const base = this.#server.pathname.replace(/\/$/, '');
       const options = {
         agent: this.#agent,
         method,
         headers: framed,
-        path: `${base}${path}${search && `?${search}`}`,
+        path: this.#targetOf(sent),
       };
       return new Promise<IncomingMessage>((answered, failed) => {
         request(this.#server, options, answered)

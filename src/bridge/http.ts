@@ -2,9 +2,11 @@
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import type { Duplex } from 'node:stream';
 import type { Cluster, Injection } from '#engine';
 import { answer } from './answer.ts';
 import { type IdentifyCaller, loopbackAdministrator } from './caller.ts';
+import { upgrade } from './streams/upgrade.ts';
 import { wallClock } from './wall-clock.ts';
 
 /** Where a kubectl without a kubeconfig looks. Source: k8s.io/client-go/tools/clientcmd, `getDefaultServer`. */
@@ -47,6 +49,14 @@ export async function listen(
         response.destroy();
       });
   });
+  const upgraded = new Set<Duplex>();
+  server.on('upgrade', (request, socket, head) => {
+    upgraded.add(socket.once('close', () => upgraded.delete(socket)));
+    socket.on('error', () => socket.destroy());
+    clients
+      .then((opened) => upgrade(request, socket, head, { clients: opened, identify }))
+      .catch(() => socket.destroy());
+  });
   const clients = new Promise<void>((listening, failed) => {
     server.once('error', failed);
     server.listen(port, host, listening);
@@ -64,6 +74,7 @@ export async function listen(
       await new Promise<void>((closed) => {
         server.close(() => closed());
         server.closeAllConnections();
+        for (const socket of upgraded) socket.destroy();
       });
     },
   };

@@ -1,12 +1,13 @@
 /** kubectl as a process of its own, against the API server over HTTP. */
-import { execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
+import { freePort } from '../../scripts/free-port.ts';
 import { type ListeningServer, listen } from '../../src/bridge/http.ts';
 import { serveListener } from '../standin/servers.ts';
 
@@ -102,6 +103,92 @@ describe('kubectl over HTTP', () => {
     await line('delete pod before watched --now');
   });
 
+  describe('with a running Pod', () => {
+    const started: ChildProcess[] = [];
+    /** `typed` makes stdin look like a terminal. */
+    function start(words: string, typed = false) {
+      const asTerminal = 'data:text/javascript,Object.assign(process.stdin,{isTTY:true,setRawMode(){}})';
+      const child = spawn(
+        process.execPath,
+        [...(typed ? ['--import', asTerminal] : []), command, ...words.split(' ')],
+        { env: { ...process.env, KUBERNETES_MASTER: server.url } },
+      );
+      started.push(child);
+      let screen = '';
+      for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (screen += part));
+      const shows = async (pattern: RegExp) => {
+        await expect.poll(() => screen, { timeout: 15_000 }).toMatch(pattern);
+        return pattern.exec(screen)?.[1];
+      };
+      return { stdin: child.stdin, shows, exitCode: once(child, 'close').then(([code]) => code) };
+    }
+    beforeAll(async () => {
+      await line('run web --image nginx');
+      await line('wait --for=condition=Ready pod/web');
+    }, 30_000);
+    afterAll(() => {
+      for (const child of started) child.kill();
+    });
+
+    test('exec keeps the streams apart, and ends with the exit code', async () => {
+      expect(await kubectl(['exec', 'web', '--', 'sh', '-c', 'hostname; echo no >&2; exit 3'])).toEqual({
+        stdout: 'web\n',
+        stderr: 'no\ncommand terminated with exit code 3\n',
+        exitCode: 3,
+      });
+    });
+
+    test('exec -it is a shell that answers each line', async () => {
+      const { stdin, shows, exitCode } = start('exec -it web -- sh', true);
+      stdin.write('echo $((6 * 7))\r');
+      await shows(/\r\n42\r\n/);
+      stdin.write('exit\r');
+      expect(await exitCode).toBe(0);
+    });
+
+    test('run -i --rm attaches, passes a pipe on, and deletes the Pod', async () => {
+      const { stdin, shows, exitCode } = start('run once -i --rm --restart=Never --image busybox -- rev');
+      stdin.end('abc\n');
+      await shows(/cba\npod "once" deleted/);
+      expect(await exitCode).toBe(0);
+    });
+
+    test('cp copies a folder there and back', async () => {
+      const folder = mkdtempSync(join(tmpdir(), 'one-pod-kubectl-'));
+      mkdirSync(join(folder, 'site/de'), { recursive: true });
+      writeFileSync(join(folder, 'site/de/index.html'), 'Grüße\n');
+      expect(await line(`cp ${folder}/site web:/tmp/site`)).toMatchObject({ exitCode: 0 });
+      expect(await line(`cp web:/tmp/site ${folder}/back`)).toMatchObject({ exitCode: 0 });
+      expect(readFileSync(join(folder, 'back/de/index.html'), 'utf8')).toBe('Grüße\n');
+      rmSync(folder, { recursive: true });
+    });
+
+    test('port-forward leads to nginx, and logs -f shows the request', async () => {
+      const log = start('logs -f web');
+      const port = await freePort('127.0.0.1');
+      await start(`port-forward web ${port}:80`).shows(/Forwarding from 127.0.0.1/);
+      const page = () => fetch(`http://127.0.0.1:${port}/`).then((response) => response.text());
+      await expect.poll(page).toContain('Welcome to nginx!');
+      await log.shows(/"GET \/ HTTP\/1.1" 200/);
+    });
+
+    test('port-forward ends if nothing listens in the Pod', async () => {
+      const port = await freePort('127.0.0.1');
+      const { shows, exitCode } = start(`port-forward web ${port}:81`);
+      await shows(/Forwarding from/);
+      await expect(fetch(`http://127.0.0.1:${port}/`)).rejects.toThrow();
+      await shows(/connection refused.*\nerror: lost connection to pod/);
+      expect(await exitCode).toBe(1);
+    });
+
+    test('proxy serves the API', async () => {
+      const port = await freePort('127.0.0.1');
+      await start(`proxy --port ${port}`).shows(/Starting to serve/);
+      const pod = () => fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods/web`);
+      await expect.poll(async () => (await pod()).json()).toMatchObject({ metadata: { name: 'web' } });
+    });
+  });
+
   test('-f reads a file, and - is stdin', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'one-pod-kubectl-'));
     const file = join(folder, 'colors.yaml');
@@ -164,7 +251,7 @@ describe('kubectl over HTTP', () => {
     const { exitCode, stderr } = await line(`get pods --server ${address}`);
     expect(exitCode).toBe(1);
     expect(stderr).toBe(
-      `error: ${address} is no address that this kubectl can speak to: it knows http://HOST:PORT only\n`,
+      `error: this kubectl can't connect to ${address}. Use an address like http://HOST:PORT.\n`,
     );
   });
 });

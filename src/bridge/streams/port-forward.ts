@@ -8,6 +8,7 @@ import { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 import type { PortCall, PortReply } from '../../engine/wire/outside-streams.ts';
 import { readBody, requestOf } from '../request.ts';
+import { messageOn } from './channels.ts';
 import type { Session } from './session.ts';
 import { acceptSpdy } from './spdy.ts';
 
@@ -35,9 +36,8 @@ export function forwardOverSpdy(socket: Duplex, session: Session): void {
 /** The way of the JavaScript and Python clients: one connection for each port, with a data and an error channel. */
 export function forwardOverWebSocket(socket: WebSocket, session: Session): void {
   const call = callsOn(session);
-  const send = (channel: number, bytes: Buffer): void =>
-    socket.send(Buffer.concat([Buffer.of(channel), bytes]));
-  const ports = (session.query['ports'] ?? '').split(',', 127).map(Number);
+  const send = (channel: number, bytes: Buffer): void => socket.send(messageOn(channel, bytes));
+  const ports = session.query['ports']?.split(',', 127).map(Number) ?? [];
   const streams: Duplex[] = ports.map((port, index) => {
     for (const channel of [2 * index, 2 * index + 1]) send(channel, Buffer.of(port & 255, port >> 8));
     const stream = new Duplex({

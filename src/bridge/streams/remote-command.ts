@@ -2,12 +2,10 @@
 import type { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
+import { channels, messageOn } from './channels.ts';
 import { lineEditor } from './line-editor.ts';
 import type { Session } from './session.ts';
 import { acceptSpdy } from './spdy.ts';
-
-/** The first byte of a WebSocket message. Version 5 of the protocol adds `close`. */
-const channels = { stdin: 0, stdout: 1, stderr: 2, error: 3, close: 255 };
 
 interface Client {
   send(stream: 'stdout' | 'stderr' | 'error', text: string): void;
@@ -15,8 +13,7 @@ interface Client {
 }
 
 export function commandOverWebSocket(socket: WebSocket, session: Session, isAttach: boolean): void {
-  const send: Client['send'] = (stream, text) =>
-    socket.send(Buffer.concat([Buffer.of(channels[stream]), Buffer.from(text)]));
+  const send: Client['send'] = (stream, text) => socket.send(messageOn(channels[stream], text));
   // An empty message tells the client that the streams are ready.
   send((['stdout', 'stderr'] as const).find((stream) => session.has(stream)) ?? 'error', '');
   const stdin = connect(session, { send, close: () => socket.close(1000) }, isAttach);

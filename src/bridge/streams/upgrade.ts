@@ -5,13 +5,13 @@ import { createWebSocketStream, WebSocketServer } from 'ws';
 import type { ApiResponse } from '#engine';
 import { type Backend, bodyOf, failure, UNREAD_BYTES_MAX } from '../answer.ts';
 import { messageOf, requestOf } from '../request.ts';
+import { V4, V5 } from './channels.ts';
 import { forwardOverSpdy, forwardOverWebSocket } from './port-forward.ts';
 import { commandOverSpdy, commandOverWebSocket } from './remote-command.ts';
 import { Session } from './session.ts';
 
 /** kubectl port-forward speaks SPDY inside a WebSocket. */
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
-const [V4, V5] = ['v4.channel.k8s.io', 'v5.channel.k8s.io'];
 const MESSAGE_BYTES_MAX = 4 << 20;
 /** How long a client has to read the rest of the output. */
 const LINGER_MS = 30_000;

@@ -54,7 +54,8 @@ export async function portForward(session: Session): Promise<void> {
     });
     for (const host of hosts) session.stdout += `Forwarding from ${host}:${port} -> ${remote}\n`;
   }
-  session.stderr += "The port stays open, so you don't need a second terminal.\n";
+  if (!session.environment.isProcess)
+    session.stderr += "The port stays open, so you don't need a second terminal.\n";
 }
 
 function hostsOf(flags: Flags): string[] {

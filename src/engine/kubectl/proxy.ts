@@ -61,7 +61,8 @@ export async function proxy(session: Session): Promise<void> {
   };
   const port = listen(environment.sim, asked, async () => ({ http }));
   session.stdout += `Starting to serve on ${flags.get('address')}:${port}\n`;
-  session.stderr += "The proxy keeps running, so you don't need a second terminal.\n";
+  if (!environment.isProcess)
+    session.stderr += "The proxy keeps running, so you don't need a second terminal.\n";
 }
 
 function filterOf(flags: Flags): (request: TextRequest) => boolean {

@@ -20,6 +20,8 @@ export interface KubectlEnvironment extends CommandOptions {
   readonly addresses?: readonly string[];
   /** Another machine than the one that `kubeconfig` and `addresses` describe. */
   readonly machine?: Machine;
+  /** kubectl is a real process, as in the Lab. It shows output right away, and stays for as long as its ports are open. */
+  readonly isProcess?: boolean;
   /** Runs a line that only a shell understands, such as one with a pipe. */
   shell(line: string): Promise<CommandResult>;
   /** Why an object is not what `wait` waits for, in the cluster's words; stands behind kubectl's own line. */

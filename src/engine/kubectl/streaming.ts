@@ -1,6 +1,7 @@
 /** Output that comes piece by piece, from a log or a program in a container. */
 import type { OutputStream } from '../api/pod-streams.ts';
 import { CommandError } from './errors.ts';
+import { ask } from './pacing.ts';
 import type { Session } from './session.ts';
 import { PATIENCE_MICROS } from './still-waiting.ts';
 
@@ -22,7 +23,7 @@ export async function showStream(
   stream: OutputStream,
   show: (text: string, stream: 'stdout' | 'stderr') => void,
 ): Promise<void> {
-  const { sim, terminal, interruptAfter } = session.environment;
+  const { sim, terminal, interruptAfter, isProcess } = session.environment;
   let late = false;
   const cancel =
     terminal || interruptAfter !== undefined
@@ -33,8 +34,15 @@ export async function showStream(
         });
   onInterrupt(session, () => stream.close());
   try {
-    for (let piece = await stream.output.receive(); piece; piece = await stream.output.receive())
+    while (true) {
+      if (isProcess) {
+        session.streams = true;
+        await ask(session);
+      }
+      const piece = await stream.output.receive();
+      if (!piece) break;
       show(piece.text, piece.stream);
+    }
   } finally {
     cancel?.();
   }

@@ -164,7 +164,7 @@ export class Prompt {
     const pace = (progress: CommandProgress): Promise<Verdict> => {
       clearTimeout(busy);
       if (progress.opens) return this.#edit(running, progress.opens.text);
-      answer.append(progress.stdout + progress.stderr);
+      answer.append(progress.stderr + progress.stdout);
       return progress.reads ? this.#read(running, answer.element) : this.#pace(running, progress);
     };
     const moment = await this.#moment.settled();
