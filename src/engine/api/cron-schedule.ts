@@ -2,6 +2,8 @@
  * Schedules of CronJobs: `minute hour day month weekday`, or a name such as `@daily`. The faults are in the words of the
  * library that Kubernetes uses. Source: github.com/robfig/cron/v3 `ParseStandard`.
  */
+import { civilDate } from '../sim/civil-date.ts';
+import { type TimeZone, timeZoneNamed, utc, weekdayOf } from './time-zones.ts';
 
 /** The values that each field allows. */
 export interface CronSchedule {
@@ -14,7 +16,11 @@ export interface CronSchedule {
   readonly anyDay: boolean;
   /** `@every 1h`: so many seconds after the last time. The other fields say nothing then. */
   readonly everySeconds?: number;
+  /** Default UTC. */
+  readonly zone?: TimeZone;
 }
+
+const DAYS_MAX = 5 * 366;
 
 const monthNames = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const weekdayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
@@ -44,10 +50,16 @@ const descriptors: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
 };
 
-/** Throws an Error that says what's wrong. A time zone in front, such as `TZ=UTC`, isn't looked at. */
+/** Throws an Error that says what's wrong. The text may start with a time zone, such as `TZ=Asia/Tokyo`. */
 export function parseCronSchedule(text: string): CronSchedule {
   if (text === '') throw new Error('empty spec string');
-  const schedule = text.replace(/^(CRON_)?TZ=\S*\s*/, '');
+  const [prefix = '', name = ''] = /^(?:CRON_)?TZ=(\S*)\s*/.exec(text) ?? [];
+  const zone = name === '' || name === 'Local' ? utc : timeZoneNamed(name);
+  if (!zone) throw new Error(`provided bad location ${name}: unknown time zone ${name}`);
+  return { ...parseTimes(text.slice(prefix.length)), zone };
+}
+
+function parseTimes(schedule: string): CronSchedule {
   if (!schedule.startsWith('@')) return parseFields(schedule);
   const known = descriptors[schedule];
   if (known) return parseFields(known);
@@ -122,14 +134,29 @@ function integer(text: string): number {
   return value;
 }
 
-/** The first time after `seconds` (since 1970, UTC) that the schedule names; undefined if there's none in five years. */
+/**
+ * The first time after `seconds` (since 1970, UTC) that the schedule names; undefined if there's none in five years. A
+ * time that the zone's clocks skip never comes, and one that they repeat comes twice.
+ */
 export function nextTime(schedule: CronSchedule, seconds: number): number | undefined {
-  if (schedule.everySeconds !== undefined) return Math.floor(seconds) + schedule.everySeconds;
+  const { everySeconds, zone = utc } = schedule;
+  if (everySeconds !== undefined) return Math.floor(seconds) + everySeconds;
+  for (let after = Math.floor(seconds); after < seconds + DAYS_MAX * 86_400; ) {
+    const { offset, until } = zone(after + 1);
+    const local = nextLocalTime(schedule, after + offset);
+    if (local === undefined) break;
+    if (local - offset < until) return local - offset;
+    after = until - 1;
+  }
+  return undefined;
+}
+
+function nextLocalTime(schedule: CronSchedule, seconds: number): number | undefined {
   const { minutes, hours, days, months, weekdays, anyDay } = schedule;
   const start = Math.floor(seconds / 60) * 60 + 60;
-  for (let day = Math.floor(start / 86_400); day < start / 86_400 + 5 * 366; day++) {
-    const { month, date } = civilOf(day);
-    const [onDate, onWeekday] = [days.has(date), weekdays.has((day + 4) % 7)];
+  for (let day = Math.floor(start / 86_400); day < start / 86_400 + DAYS_MAX; day++) {
+    const { month, day: date } = civilDate(day);
+    const [onDate, onWeekday] = [days.has(date), weekdays.has(weekdayOf(day))];
     if (!months.has(month) || !(anyDay ? onDate && onWeekday : onDate || onWeekday)) continue;
     for (let minute = 0; minute < 1_440; minute++) {
       const at = day * 86_400 + minute * 60;
@@ -137,17 +164,4 @@ export function nextTime(schedule: CronSchedule, seconds: number): number | unde
     }
   }
   return undefined;
-}
-
-/** Month and day of the month of a day since 1970. Source: Howard Hinnant, chrono-compatible low-level date algorithms. */
-function civilOf(day: number): { month: number; date: number } {
-  const shifted = day + 719_468;
-  const ofEra = shifted - Math.floor(shifted / 146_097) * 146_097;
-  const year = Math.floor(
-    (ofEra - Math.floor(ofEra / 1_460) + Math.floor(ofEra / 36_524) - Math.floor(ofEra / 146_096)) / 365,
-  );
-  const ofYear = ofEra - (365 * year + Math.floor(year / 4) - Math.floor(year / 100));
-  const march = Math.floor((5 * ofYear + 2) / 153);
-  const date = ofYear - Math.floor((153 * march + 2) / 5) + 1;
-  return { month: march < 10 ? march + 3 : march - 9, date };
 }

@@ -2,6 +2,8 @@
  * When a CronJob is due. Times are in seconds since 1970. Source: pkg/controller/cronjob/utils.go, 1.36.4.
  */
 import { type CronSchedule, nextTime } from '../api/cron-schedule.ts';
+import { utc } from '../api/time-zones.ts';
+import { EPOCH_SECONDS, rfc3339, seconds } from '../sim/time.ts';
 
 /** More missed times than that look like a clock that's wrong. */
 const MISSED_MAX = 100;
@@ -26,10 +28,12 @@ export function lastDue(schedule: CronSchedule, since: number, now: number): Due
   return { ...(time !== undefined && { time }), tooMany: missed > MISSED_MAX };
 }
 
-/** How many seconds a time zone is ahead of UTC, if the name says so. There's no time zone database here. */
-export function zoneOffset(name = 'UTC'): number | undefined {
-  if (/^(Etc\/)?(UTC|UCT|GMT|GMT0|Greenwich|Universal|Zulu)$/.test(name)) return 0;
-  const [, sign, hours] = /^Etc\/GMT([+-])(\d\d?)$/.exec(name) ?? [];
-  // The sign in these names is the opposite of what one would expect.
-  return sign === undefined ? undefined : (sign === '-' ? 1 : -1) * Number(hours) * 3_600;
+/** RFC 3339 in the schedule's time zone: `2026-11-24T06:25:00+09:00`. */
+export function zonedTime({ zone = utc }: CronSchedule, time: number): string {
+  const { offset } = zone(time);
+  const local = rfc3339(seconds(time + offset - EPOCH_SECONDS));
+  if (offset === 0) return local;
+  const minutes = Math.abs(offset) / 60;
+  const digits = [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0'));
+  return local.replace('Z', `${offset < 0 ? '-' : '+'}${digits.join(':')}`);
 }

@@ -6,7 +6,7 @@ import { StatusError } from '../api/status.ts';
 import { EPOCH_SECONDS, type Micros, millis, rfc3339, seconds } from '../sim/time.ts';
 import type { ControllerContext } from './controller-context.ts';
 import { controllerOf, controllerRef, isControlledBy, referredTo } from './controller-ref.ts';
-import { lastDue, zoneOffset } from './cron-times.ts';
+import { lastDue, zonedTime } from './cron-times.ts';
 import { objectReference } from './event-recorder.ts';
 import { conditionOf, isFinished } from './job-sync.ts';
 import { isNamespaceTerminating } from './pod-control.ts';
@@ -109,22 +109,14 @@ export function startCronJobController({ sim, client, events, watch, queue }: Co
   async function schedule(cronJob: CronJob, status: CronJobStatus): Promise<Micros | undefined> {
     const { spec, metadata } = cronJob;
     if (!spec || spec.suspend) return undefined;
-    const offset = zoneOffset(spec.timeZone);
-    if (offset === undefined) {
-      const message = `invalid timeZone: "${spec.timeZone}": unknown time zone ${spec.timeZone}`;
-      events.event(cronJob, 'Warning', 'UnknownTimeZone', message);
-      return undefined;
-    }
-    const times = parseCronSchedule(spec.schedule);
-    const now = EPOCH_SECONDS + sim.now / 1_000_000 + offset;
+    const times = parseCronSchedule(spec.timeZone ? `TZ=${spec.timeZone} ${spec.schedule}` : spec.schedule);
+    const now = EPOCH_SECONDS + sim.now / 1_000_000;
     if (nextTime(times, now) === undefined) {
       const message = `invalid schedule: ${spec.schedule} : time difference between two schedules is less than 1 second`;
       events.event(cronJob, 'Warning', 'InvalidSchedule', message);
       return undefined;
     }
-    const local = (time: string | null | undefined): number =>
-      EPOCH_SECONDS + timeOf(time) / 1_000_000 + offset;
-    const since = local(status.lastScheduleTime ?? metadata.creationTimestamp);
+    const since = EPOCH_SECONDS + timeOf(status.lastScheduleTime ?? metadata.creationTimestamp) / 1_000_000;
     const { startingDeadlineSeconds = Number.POSITIVE_INFINITY } = spec;
     const { time, tooMany } = lastDue(times, Math.max(since, now - startingDeadlineSeconds), now);
     if (tooMany) {
@@ -133,10 +125,9 @@ export function startCronJobController({ sim, client, events, watch, queue }: Co
       events.event(cronJob, 'Warning', 'TooManyMissedTimes', message);
     }
     if (time === undefined) return untilNext(times, since, now);
-    const scheduledAt = seconds(time - offset - EPOCH_SECONDS);
-    const name = `${metadata.name}-${Math.floor((time - offset) / 60)}`;
+    const name = `${metadata.name}-${Math.floor(time / 60)}`;
     const isKnown = status.active?.some((active) => active.name === name) || since === time;
-    if (!isKnown && (await mayStart(cronJob, status))) await startJob(cronJob, status, name, scheduledAt);
+    if (!isKnown && (await mayStart(cronJob, status))) await startJob(cronJob, status, name, times, time);
     return untilNext(times, time, now);
   }
 
@@ -157,7 +148,13 @@ export function startCronJobController({ sim, client, events, watch, queue }: Co
     return true;
   }
 
-  async function startJob(cronJob: CronJob, status: CronJobStatus, name: string, at: Micros): Promise<void> {
+  async function startJob(
+    cronJob: CronJob,
+    status: CronJobStatus,
+    name: string,
+    times: CronSchedule,
+    time: number,
+  ): Promise<void> {
     const { namespace } = cronJob.metadata;
     const { metadata: { labels, annotations } = {}, spec } = cronJob.spec?.jobTemplate ?? {};
     const path = `/apis/batch/v1/namespaces/${namespace}/jobs`;
@@ -170,7 +167,7 @@ export function startCronJobController({ sim, client, events, watch, queue }: Co
           name,
           namespace,
           ...(labels && { labels }),
-          annotations: { ...annotations, [SCHEDULED]: rfc3339(at) },
+          annotations: { ...annotations, [SCHEDULED]: zonedTime(times, time) },
           ownerReferences: [controllerRef(cronJob)],
         },
         spec,
@@ -186,7 +183,7 @@ export function startCronJobController({ sim, client, events, watch, queue }: Co
       if (!isControlledBy(job, cronJob)) return;
     }
     status.active = [...(status.active ?? []), objectReference(job)];
-    status.lastScheduleTime = rfc3339(at);
+    status.lastScheduleTime = rfc3339(seconds(time - EPOCH_SECONDS));
   }
 }
 

@@ -219,3 +219,14 @@ test('a CronJob keeps as many old Jobs as it wants', async () => {
   await cluster.sleep('4m');
   expect(await jobs(cluster)).toHaveLength(1);
 });
+
+test("a CronJob's schedule is read in its time zone", async () => {
+  // 21:25 UTC is 02:55 in India.
+  const cluster = await applied(cronJob('  timeZone: Asia/Kolkata').replace('* * * * *', '55 2 * * tue'));
+  await cluster.sleep('40s');
+  expect((await jobs(cluster)).map(({ metadata }) => metadata.annotations)).toEqual([
+    { 'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-11-24T02:55:00+05:30' },
+  ]);
+  const { stderr } = await cluster.kubectl(`patch cronjob hello -p '{"spec":{"timeZone":"Asia/Mumbai"}}'`);
+  expect(stderr).toContain('spec.timeZone: Invalid value: "Asia/Mumbai": unknown time zone Asia/Mumbai');
+});

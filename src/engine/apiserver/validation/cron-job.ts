@@ -4,6 +4,7 @@ import { parseCronSchedule } from '../../api/cron-schedule.ts';
 import { Faults } from '../../api/faults.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
+import { timeZoneNamed } from '../../api/time-zones.ts';
 import { nameWarnings } from './job.ts';
 import { validateJobFields } from './job-spec.ts';
 import { validateMetadata } from './metadata.ts';
@@ -73,14 +74,12 @@ function validateSchedule(
     faults.invalid('spec.schedule', schedule, 'cannot use both timeZone field and TZ or CRON_TZ in schedule');
 }
 
-/** The form of the name. There's no list of time zones here, so one that doesn't exist is accepted. */
 function validateTimeZone(timeZone: string, faults: Faults): void {
   const refuse = (why: string): void => faults.invalid('spec.timeZone', timeZone, why);
   if (timeZone === '') return refuse('timeZone must be nil or non-empty string');
-  const isPart = (part: string): boolean => /^(?!-|\.\.?$)[A-Za-z.\-_0-9+]{1,14}$/.test(part);
-  if (!timeZone.split('/').every(isPart)) return refuse(`unknown time zone ${timeZone}`);
   if (timeZone.toLowerCase() === 'local')
     refuse('timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones');
+  if (timeZone !== 'Local' && !timeZoneNamed(timeZone)) refuse(`unknown time zone ${timeZone}`);
 }
 
 export const warnings = ({ metadata, spec }: DeepReadonly<CronJob>): readonly string[] => [
