@@ -254,7 +254,7 @@ function printTables(
   }
   const withKind = flags.on('show-kind') || new Set(groups.map(({ type }) => type)).size > 1;
   const texts = groups.map(({ type, table, rows }) =>
-    printTable({ ...table, rows: sortedRows(rows, sort) }, tableOptions(session, type, withKind)),
+    printTable({ ...table, rows: sortedRows(session, rows, sort) }, tableOptions(session, type, withKind)),
   );
   const text = texts.filter((part) => part !== '').join(flags.on('no-headers') ? '' : '\n');
   session.stdout += text;
@@ -263,13 +263,15 @@ function printTables(
   if (text === '' && !flags.on('ignore-not-found')) sayNothingFound(session, targets);
 }
 
-/** If a table can't be sorted, the real kubectl drops it and says that it found nothing. */
-function sortedRows(rows: readonly TableRow[], sort: Sorter): readonly TableRow[] {
+/** If a table can't be sorted, the real kubectl drops it and says that it found nothing. It never sorts a single row. */
+function sortedRows(session: Session, rows: readonly TableRow[], sort: Sorter): readonly TableRow[] {
   try {
-    return rows.length < 2 ? rows : sort(rows, (row) => row.object);
+    return rows.length === 0 ? rows : sort(rows, (row) => row.object);
   } catch (error) {
-    if (error instanceof CommandError) return [];
-    throw error;
+    if (!(error instanceof CommandError)) throw error;
+    if (session.environment.explain)
+      session.stderr += `Note: ${error.message}. The real kubectl doesn't tell you this when it prints a table.\n`;
+    return rows.length === 1 ? rows : [];
   }
 }
 

@@ -24,7 +24,10 @@ export interface KubectlEnvironment extends CommandOptions {
   readonly isProcess?: boolean;
   /** Runs a line that only a shell understands, such as one with a pipe. */
   shell(line: string): Promise<CommandResult>;
-  /** Why an object is not what `wait` waits for, in the cluster's words; stands behind kubectl's own line. */
+  /**
+   * Says why an object isn't what `wait` is waiting for. Only the book's own cluster has this. With it, kubectl also adds
+   * a note where the real one hides an error.
+   */
   explain?(plural: string, namespace: string, name: string): Promise<string | undefined>;
 }
 
