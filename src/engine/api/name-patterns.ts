@@ -4,5 +4,7 @@ export const subdomain = `${label}(\\.${label})*`;
 export const qualified = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
 export const labelValue = `(${qualified})?`;
 
+const compiled: Record<string, RegExp> = {};
+
 export const matches = (pattern: string, value: string): boolean =>
-  new RegExp(`^(?:${pattern})$`).test(value);
+  (compiled[pattern] ??= new RegExp(`^(?:${pattern})$`)).test(value);

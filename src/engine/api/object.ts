@@ -79,7 +79,7 @@ export type DeepReadonly<T> = T extends (infer E)[]
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);
-  if (Array.isArray(value)) value.forEach(deepFreeze);
+  if (Array.isArray(value)) for (const item of value) deepFreeze(item);
   else for (const key in value) deepFreeze(value[key]);
   return value;
 }
@@ -88,8 +88,8 @@ export function deepFreeze<T>(value: T): T {
 export function deepCopy<T>(value: DeepReadonly<T> | T): T {
   if (typeof value !== 'object' || value === null) return value as T;
   if (Array.isArray(value)) return value.map((item) => deepCopy(item)) as T;
-  const copy: Record<string, unknown> = {};
-  for (const key in value) copy[key] = deepCopy((value as Record<string, unknown>)[key]);
+  const copy = { ...value } as Record<string, unknown>;
+  for (const key in copy) if (typeof copy[key] === 'object') copy[key] = deepCopy(copy[key]);
   return copy as T;
 }
 
@@ -97,7 +97,9 @@ export function deepCopy<T>(value: DeepReadonly<T> | T): T {
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  if (Array.isArray(a))
+    return Array.isArray(b) && a.length === b.length && a.every((item, index) => deepEqual(item, b[index]));
+  if (Array.isArray(b)) return false;
   const keys = Object.keys(a);
   if (keys.length !== Object.keys(b).length) return false;
   for (const key of keys) {

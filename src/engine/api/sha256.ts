@@ -2,25 +2,28 @@
 
 /** The bytes of the digest. */
 export function sha256(message: readonly number[]): number[] {
-  const hash = [...INITIAL];
-  const padded = [...message, 0x80];
-  while (padded.length % 64 !== 56) padded.push(0);
-  const bits = message.length * 8;
-  for (let byte = 7; byte >= 0; byte--) padded.push(byte > 3 ? 0 : (bits >>> (8 * byte)) & 255);
-  const words = new Array<number>(64).fill(0);
-  for (let block = 0; block < padded.length; block += 64) {
-    for (let i = 0; i < 64; i++) words[i] = i < 16 ? wordAt(padded, block + 4 * i) : extended(words, i);
-    round(hash, words);
+  const { length } = message;
+  // The message is padded with one bit, zeros, and its length in bits.
+  const end = (length + 72) & ~63;
+  const byteAt = (at: number): number => (at < length ? (message[at] as number) : at === length ? 0x80 : 0);
+  hash.set(INITIAL);
+  for (let at = 0; at < end; ) {
+    for (let i = 0; i < 16; i++)
+      words[i] = (byteAt(at++) << 24) | (byteAt(at++) << 16) | (byteAt(at++) << 8) | byteAt(at++);
+    if (at === end) words[15] = length * 8;
+    compress();
   }
-  return hash.flatMap((word) => [word >>> 24, (word >>> 16) & 255, (word >>> 8) & 255, word & 255]);
+  const digest: number[] = [];
+  for (const word of hash) digest.push(word >>> 24, (word >>> 16) & 255, (word >>> 8) & 255, word & 255);
+  return digest;
 }
 
 /** HMAC (RFC 2104) with SHA-256. */
 export function hmacSha256(key: readonly number[], message: readonly number[]): number[] {
   const block = [...(key.length > 64 ? sha256(key) : key)];
   while (block.length < 64) block.push(0);
-  const inner = sha256([...block.map((byte) => byte ^ 0x36), ...message]);
-  return sha256([...block.map((byte) => byte ^ 0x5c), ...inner]);
+  const inner = sha256(block.map((byte) => byte ^ 0x36).concat(message));
+  return sha256(block.map((byte) => byte ^ 0x5c).concat(inner));
 }
 
 export const hexadecimal = (bytes: readonly number[]): string =>
@@ -41,24 +44,25 @@ const primes: number[] = [];
 for (let next = 2; primes.length < 64; next++)
   if (primes.every((prime) => next % prime !== 0)) primes.push(next);
 const INITIAL = primes.slice(0, 8).map((prime) => rootBits(prime, 2));
-const CONSTANTS = primes.map((prime) => rootBits(prime, 3));
+const CONSTANTS = Int32Array.from(primes, (prime) => rootBits(prime, 3));
+
+/** Room to work in, which all calls share. */
+const hash = new Int32Array(8);
+const words = new Int32Array(64);
 
 const rotated = (word: number, by: number): number => (word >>> by) | (word << (32 - by));
 
-const wordAt = (bytes: readonly number[], at: number): number =>
-  ((bytes[at] as number) << 24) |
-  ((bytes[at + 1] as number) << 16) |
-  ((bytes[at + 2] as number) << 8) |
-  (bytes[at + 3] as number);
-
-function extended(words: readonly number[], i: number): number {
-  const [a, b] = [words[i - 15] as number, words[i - 2] as number];
+function extended(i: number): number {
+  const a = words[i - 15] as number;
+  const b = words[i - 2] as number;
   const small = rotated(a, 7) ^ rotated(a, 18) ^ (a >>> 3);
   const large = rotated(b, 17) ^ rotated(b, 19) ^ (b >>> 10);
   return ((words[i - 16] as number) + small + (words[i - 7] as number) + large) | 0;
 }
 
-function round(hash: number[], words: readonly number[]): void {
+/** Mixes the block in `words` into `hash`. */
+function compress(): void {
+  for (let i = 16; i < 64; i++) words[i] = extended(i);
   let [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = hash;
   for (let i = 0; i < 64; i++) {
     const sum = rotated(e, 6) ^ rotated(e, 11) ^ rotated(e, 25);

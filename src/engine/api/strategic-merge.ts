@@ -34,13 +34,13 @@ function mergeMap(original: JsonMap, patch: JsonMap, schema: PatchSchema): JsonM
     throw new PatchError(`unknown patch type: ${go(directive)} in map: ${go(patch)}`);
   const merged = retainKeys(original, patch);
   const rest: JsonMap = { ...patch };
-  delete rest.$retainKeys;
-  for (const [key, order] of Object.entries(patch)) {
+  for (const key in patch) {
     if (key.startsWith(SET_ELEMENT_ORDER))
-      mergeOrdered(merged, rest, key.slice(SET_ELEMENT_ORDER.length), order, schema);
+      mergeOrdered(merged, rest, key.slice(SET_ELEMENT_ORDER.length), patch[key], schema);
   }
-  for (const [key, value] of Object.entries(rest)) {
-    if (key.startsWith(SET_ELEMENT_ORDER)) continue;
+  for (const key in rest) {
+    if (key === '$retainKeys' || key.startsWith(SET_ELEMENT_ORDER)) continue;
+    const value = rest[key];
     if (key.startsWith(DELETE_FROM_PRIMITIVES)) {
       const field = key.slice(DELETE_FROM_PRIMITIVES.length);
       if (Array.isArray(merged[field]) && Array.isArray(value)) {
@@ -197,7 +197,8 @@ function withoutDirectives(value: unknown): unknown {
   }
   if (!isMap(value)) return value;
   const plain: JsonMap = {};
-  for (const [key, item] of Object.entries(value)) {
+  for (const key in value) {
+    const item = value[key];
     const directive =
       key === '$patch' ||
       key === '$retainKeys' ||

@@ -14,8 +14,9 @@ export function createStatusPatch(before: unknown, after: unknown): Json {
 
 function difference(before: Json, after: Json): Json {
   const patch: Json = {};
-  for (const key of [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()) {
-    const [old, wanted] = [before[key], after[key]];
+  for (const key in { ...before, ...after }) {
+    const old = before[key];
+    const wanted = after[key];
     const mergeKey = statusMergeKeys[key];
     if (wanted === undefined) patch[key] = null;
     else if (deepEqual(old, wanted)) continue;
@@ -24,7 +25,7 @@ function difference(before: Json, after: Json): Json {
     else if (isObject(old) && isObject(wanted)) patch[key] = difference(old, wanted);
     else patch[key] = wanted;
   }
-  return Object.fromEntries(Object.entries(patch).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return sorted(patch);
 }
 
 /** Changed and new items in the order wanted, then the deleted ones; `$setElementOrder` names the whole order. */
@@ -42,8 +43,11 @@ function patchList(patch: Json, key: string, mergeKey: string, before: Json[], a
   if (items.length + deleted.length > 0) patch[key] = [...items, ...deleted];
 }
 
-const sorted = (object: Json): Json =>
-  Object.fromEntries(Object.entries(object).sort(([a], [b]) => (a < b ? -1 : 1)));
+function sorted(object: Json): Json {
+  const copy: Json = {};
+  for (const key of Object.keys(object).sort()) copy[key] = object[key];
+  return copy;
+}
 
 const isObject = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -107,16 +107,19 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
     codec: typedCodec,
     warnings: [],
     step: 5,
-    emit(kind, ...said) {
-      const data = said.pop() as object;
-      server.emit(kind, (said[0] as Step) ?? context.step, { request: id, ...data } as never);
+    emit(kind, first: unknown, second?: object) {
+      const step = second ? (first as Step) : context.step;
+      server.emit(kind, step, { request: id, ...(second ?? (first as object)) } as never);
     },
   };
   return context;
 }
 
 async function pass(context: RequestContext): Promise<void> {
-  for (const link of handlerChain) await link(context);
+  for (const link of handlerChain) {
+    const done = link(context);
+    if (done) await done;
+  }
   await context.server.sim.sleep(CHAIN_MICROS);
 }
 

@@ -4,7 +4,10 @@ import type { ObjectMeta } from '../api/object.ts';
 /** Keys in the order of the Go struct, so that what is printed reads as the real one does; empty ones are left out. */
 export function metadataInOrder(metadata: ObjectMeta): ObjectMeta {
   const ordered: ObjectMeta = {};
+  // Most keys are absent, and an object is slow to look up a key that it doesn't have.
+  const present = Object.keys(metadata);
   for (const key of keys) {
+    if (!present.includes(key)) continue;
     const value = metadata[key];
     if (value === undefined || value === null || value === '') continue;
     // An empty list of these is no list: it resets them.

@@ -34,27 +34,14 @@ const verbs: Readonly<Record<string, string>> = {
 const namespaceSubresources = ['status', 'finalize'];
 
 export function requestInfo({ method, path, query = {} }: ApiRequest): RequestInfo {
-  const parts = path
-    .replace(/^\/+|\/+$/g, '')
-    .split('/')
-    .map(unescaped);
-  const plain: RequestInfo = {
-    isResourceRequest: false,
-    path,
-    verb: method.toLowerCase(),
-    apiPrefix: '',
-    group: '',
-    version: '',
-    namespace: '',
-    resource: '',
-    subresource: '',
-    name: '',
-    fieldSelector: '',
-  };
+  const parts = path.split('/').map(unescaped);
+  while (parts[0] === '') parts.shift();
+  while (parts.at(-1) === '') parts.pop();
   const [apiPrefix = ''] = parts;
   const grouped = apiPrefix === 'apis';
-  if (parts.length < (grouped ? 4 : 3) || (!grouped && apiPrefix !== 'api')) return plain;
-  const [group = '', version = ''] = grouped ? [parts[1], parts[2]] : ['', parts[1]];
+  if (parts.length < (grouped ? 4 : 3) || (!grouped && apiPrefix !== 'api')) return nonResource(method, path);
+  const group = grouped ? (parts[1] as string) : '';
+  const version = parts[grouped ? 2 : 1] as string;
   let rest = parts.slice(grouped ? 3 : 2);
   let verb = verbs[method] ?? '';
   if (rest[0] === 'watch') {
@@ -91,6 +78,20 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
     fieldSelector: ['list', 'watch', 'deletecollection'].includes(verb) ? (query.fieldSelector ?? '') : '',
   };
 }
+
+const nonResource = (method: string, path: string): RequestInfo => ({
+  isResourceRequest: false,
+  path,
+  verb: method.toLowerCase(),
+  apiPrefix: '',
+  group: '',
+  version: '',
+  namespace: '',
+  resource: '',
+  subresource: '',
+  name: '',
+  fieldSelector: '',
+});
 
 /** `a b` for `a%20b`; what cannot be read so stays as it is. */
 function unescaped(part: string): string {

@@ -264,10 +264,17 @@ function withoutResourceVersion(object: KubeObject): KubeObject {
 export const storedResource = (resource: StoredResource): StoredResource =>
   resource.storedAs?.resource ?? resource;
 
-export const storagePrefix = (resource: StoredResource): string => {
-  const stored = storedResource(resource);
-  return `/registry/${stored.storagePrefix ?? stored.resource}/`;
-};
+/** A Map finds a string much faster if it has seen the very same one before. */
+const prefixes = new WeakMap<StoredResource, string>();
+
+export function storagePrefix(resource: StoredResource): string {
+  let prefix = prefixes.get(resource);
+  if (!prefix) {
+    const stored = storedResource(resource);
+    prefixes.set(resource, (prefix = `/registry/${stored.storagePrefix ?? stored.resource}/`));
+  }
+  return prefix;
+}
 
 /** `/registry/pods/default/nginx`; without a name the prefix of the namespace, without both that of all. */
 export function storageKey(resource: StoredResource, namespace: string, name: string): string {

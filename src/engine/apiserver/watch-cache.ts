@@ -118,8 +118,11 @@ export class WatchCache {
   /** The cached states of the keys with a prefix, in the order in which they were made. */
   list(prefix: string, trigger?: string): KubeObject[] {
     const objects = trigger === undefined ? this.#objects : this.#indexOf(trigger);
-    if (prefix === this.prefix) return [...objects.values()];
-    return [...objects].filter(([key]) => key.startsWith(prefix)).map(([, object]) => object);
+    const found: KubeObject[] = [];
+    objects.forEach((object, key) => {
+      if (key.startsWith(prefix)) found.push(object);
+    });
+    return found;
   }
 
   /** What existed before time began, without a change that a watcher could see. */

@@ -188,8 +188,9 @@ export class Etcd {
   notify(events: readonly StoreEvent[], revision: number): void {
     const { step } = this.#sim;
     for (const { range, responses, after } of this.#watchers) {
-      const seen = events.filter((event) => inRange(event.kv.key, range));
-      if (seen.length > 0 && revision > after) responses.send({ revision, events: seen, step });
+      let seen: StoreEvent[] | undefined;
+      for (const event of events) if (inRange(event.kv.key, range)) (seen ??= []).push(event);
+      if (seen && revision > after) responses.send({ revision, events: seen, step });
     }
   }
 }

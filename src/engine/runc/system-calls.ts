@@ -54,12 +54,14 @@ function calls(
   process: SystemCall['process'],
   ...texts: (string | false | undefined | [call: string, result: string])[]
 ): SystemCall[] {
-  return texts.flatMap((text) => {
-    if (!text) return [];
-    return typeof text === 'string'
-      ? [{ process, call: text }]
-      : [{ process, call: text[0], result: text[1] }];
-  });
+  const made: SystemCall[] = [];
+  for (const text of texts) {
+    if (!text) continue;
+    made.push(
+      typeof text === 'string' ? { process, call: text } : { process, call: text[0], result: text[1] },
+    );
+  }
+  return made;
 }
 
 /** Everything up to the wait in open() of the exec FIFO. */

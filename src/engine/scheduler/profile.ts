@@ -211,8 +211,10 @@ function orderAt(
   ];
 }
 
+const hooks = new Map(points.map(([name, , hook]) => [name, hook]));
+
 const has = (plugin: AnyPlugin, point: ExtensionPoint): boolean =>
-  points.some(([name, , hook]) => name === point && plugin[hook] !== undefined);
+  plugin[hooks.get(point) as keyof AnyPlugin] !== undefined;
 
 function checkQueueSort(made: readonly Profile[], profiles: readonly CompleteProfile[]): void {
   const argsOf = (index: number, name: string): string =>

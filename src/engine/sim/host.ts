@@ -6,19 +6,20 @@
  */
 import type { HttpAnswer, HttpRequest } from './http.ts';
 
-/** Both are the platform's; neither Node's nor the DOM's types are visible in here. */
+/** These are the platform's; neither Node's nor the DOM's types are visible in here. */
 declare const MessageChannel: new () => {
   port1: { onmessage: (() => void) | null; close(): void };
   port2: { postMessage(message: null): void };
 };
+declare const setImmediate: ((callback: () => void) => void) | undefined;
 declare const console: { log(text: string): void };
 
 /**
- * A message to oneself is the platform's shortest macrotask that no engine clamps. Closing the port afterwards lets
- * Node end.
+ * Node has a call for this. In a browser, a message to yourself is the shortest macrotask that isn't delayed.
  */
 function nextMacrotask(): Promise<void> {
   return new Promise((resolve) => {
+    if (typeof setImmediate === 'function') return setImmediate(resolve);
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {
       port1.close();

@@ -10,7 +10,7 @@ export class RandomStream {
     let hash = 0x811c9dc5;
     for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
     let mix = (seed ^ hash) >>> 0;
-    this.#state = Uint32Array.from({ length: 4 }, () => {
+    this.#state = new Uint32Array(4).map(() => {
       mix = (mix + 0x9e3779b9) >>> 0;
       let z = Math.imul(mix ^ (mix >>> 16), 0x85ebca6b);
       z = Math.imul(z ^ (z >>> 13), 0xc2b2ae35);

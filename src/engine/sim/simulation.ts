@@ -50,6 +50,12 @@ export interface SimulationOptions {
 /** How many times processes may be resumed at one instant before the run is stopped: nothing real needs that many. */
 const RESUMES_PER_INSTANT_MAX = 1_000_000;
 
+/** What a process waits for: in words, or a length of time. */
+type WaitsFor = string | Micros;
+
+const inWords = (waitsFor: WaitsFor): string =>
+  typeof waitsFor === 'string' ? waitsFor : `${formatDuration(waitsFor)} to pass`;
+
 export class Process {
   readonly name: string;
   /** Id of the trace event that this process acts upon; events it emits are caused by it. */
@@ -57,8 +63,7 @@ export class Process {
   /** The step of the story that this process is in, if it says so. */
   step: Step | undefined;
   state: 'running' | 'blocked' | 'ended' | 'stopped' = 'blocked';
-  /** What the process waits for, in words. */
-  waitsFor = 'its start';
+  waitsFor: WaitsFor = 'its start';
   /** Set while the process waits for a promise of reader code; rejects it. */
   abandon: ((error: Error) => void) | undefined;
   #whenEnded: (() => void)[] = [];
@@ -106,6 +111,8 @@ interface Timer {
   readonly seq: number;
   fire: (() => void) | undefined;
 }
+
+const resolved = Promise.resolve();
 
 /** A handle that takes a timer back. */
 export type Cancel = () => void;
@@ -219,10 +226,10 @@ export class Simulation {
 
   /** Waits for a span of virtual time. */
   sleep(span: Duration): Promise<void> {
-    const at = micros(this.#now + Math.max(0, parseDuration(span)));
-    return this.block<void>(`${formatDuration(parseDuration(span))} to pass`, (wake) => {
-      this.#push(at, false, () => wake(undefined));
-    });
+    const length = parseDuration(span);
+    return this.block<void>(length, (wake) =>
+      this.#push(micros(this.#now + Math.max(0, length)), false, wake),
+    );
   }
 
   /** Waits until everything that is due at this instant is done, as what comes from the outside does. */
@@ -244,19 +251,19 @@ export class Simulation {
    * The one primitive on which a process blocks. `register` gets the function that makes it ready again; only its
    * first call counts. `waitsFor` completes the sentence "process P waits for …".
    */
-  block<T>(waitsFor: string, register: (wake: (value: T) => void) => void): Promise<T> {
+  block<T>(waitsFor: WaitsFor, register: (wake: (value: T) => void) => void): Promise<T> {
     const process = this.#current;
     if (!process) {
       return Promise.reject(
         new Error(
-          `only a process can wait for ${waitsFor}; a program waits by the Cluster's methods, such as cluster.sleep('2s')`,
+          `only a process can wait for ${inWords(waitsFor)}; a program waits by the Cluster's methods, such as cluster.sleep('2s')`,
         ),
       );
     }
     if (process.state !== 'running') {
       const error = new ProcessError(
         process.name,
-        `process "${process.name}" waits for two things at once: ${process.waitsFor} and ${waitsFor}; await the first, or spawn a process for each and join them`,
+        `process "${process.name}" waits for two things at once: ${inWords(process.waitsFor)} and ${inWords(waitsFor)}; await the first, or spawn a process for each and join them`,
       );
       return Promise.reject(error);
     }
@@ -270,7 +277,7 @@ export class Simulation {
         this.#ready.push({ process, resume: () => resolve(value) });
         this.#drive();
       });
-      void Promise.resolve().then(() => this.#release(process));
+      void resolved.then(() => this.#release(process));
     });
   }
 

@@ -62,25 +62,25 @@ export class Trace implements Iterable<TraceEvent> {
    * @param source the file that calls it, if it isn't part of the engine
    */
   emitter(actor: Actor, source?: string): Emit {
-    return (kind, ...said) => {
+    return (kind, first: unknown, second?: unknown, third?: unknown) => {
       if (this.#paused || this.#sim.cause === UNTRACED) return 0;
-      const step = typeof said[0] === 'number' ? (said.shift() as Step) : stepOfKind.get(kind);
-      const [data, options] = said as [EventData[typeof kind], EmitOptions?];
+      const hasStep = typeof first === 'number';
+      const data = (hasStep ? second : first) as EventData[typeof kind];
+      const options = (hasStep ? third : second) as EmitOptions | undefined;
       if (this.omits?.(actor, kind, data)) return 0;
       const id = this.#events.length + 1;
       const cause = options?.cause ?? this.#sim.cause;
-      // A spread in the middle of a literal would make every field after it slow.
-      const fields: Record<string, unknown> = {
-        id,
-        at: this.#sim.now,
-        actor,
-        kind,
-        step: this.#sim.step ?? step,
-      };
-      if (cause !== undefined) fields.cause = cause;
-      fields.data = Object.freeze(data);
-      fields.basis = source === undefined && isRecorded(kind) ? 'recorded' : 'modelled';
-      Object.assign(fields, source === undefined ? emitSource() : { source });
+      const at = this.#sim.now;
+      const step = this.#sim.step ?? (hasStep ? first : stepOfKind.get(kind));
+      const basis = source === undefined && isRecorded(kind) ? 'recorded' : 'modelled';
+      const { source: file, call } = source === undefined ? emitSource() : { source };
+      Object.freeze(data);
+      // Whole literals, because spreads and added fields are slow.
+      const fields: Record<string, unknown> =
+        cause === undefined
+          ? { id, at, actor, kind, step, data, basis, source: file }
+          : { id, at, actor, kind, step, cause, data, basis, source: file };
+      if (call) fields.call = call;
       const event = Object.freeze(fields) as unknown as TraceEvent;
       this.#events.push(event);
       if (!options?.aside) this.#sim.cause = id;

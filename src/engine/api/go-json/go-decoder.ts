@@ -36,7 +36,7 @@ class Decoder {
   readonly strictErrors = new Set<string>();
   /** The struct whose field is being read, and the way to it. */
   #struct = '';
-  #fields: string[] = [];
+  readonly #fields: GoField[] = [];
   #path = '';
 
   /** The decoded value; undefined for null, which leaves a zero value as it is. */
@@ -103,7 +103,8 @@ class Decoder {
   }
 
   #structure(object: object, fields: ReadonlyMap<string, GoField>, name: string): Record<string, unknown> {
-    const [path, struct, way] = [this.#path, this.#struct, this.#fields];
+    const path = this.#path;
+    const struct = this.#struct;
     const out: Record<string, unknown> = {};
     const seen = new Set<string>();
     for (const [key, item] of entriesOf(object)) {
@@ -114,9 +115,10 @@ class Decoder {
         continue;
       }
       if (seen.has(key)) this.#strict('duplicate', this.#path);
-      this.#struct = name.slice(name.indexOf('.') + 1);
-      this.#fields = [...way, ...field.embedded, key];
+      this.#struct = name;
+      this.#fields.push(field);
       const value = this.value(item, field.type);
+      this.#fields.pop();
       if (isObject(value) && isObject(out[key]) && seen.has(key)) Object.assign(out[key] as object, value);
       // Protobuf, which etcd has, does not tell an empty list from none.
       else if (
@@ -127,7 +129,8 @@ class Decoder {
       else if (value !== undefined) delete out[key];
       seen.add(key);
     }
-    [this.#path, this.#struct, this.#fields] = [path, struct, way];
+    this.#path = path;
+    this.#struct = struct;
     return out;
   }
 
@@ -172,8 +175,9 @@ class Decoder {
   }
 
   #wrong(type: string, what: string): DecodeFault {
-    const where =
-      this.#fields.length > 0 ? `struct field ${this.#struct}.${this.#fields.join('.')}` : 'value';
+    const struct = this.#struct.slice(this.#struct.indexOf('.') + 1);
+    const way = this.#fields.flatMap(({ embedded, name }) => [...embedded, name]).join('.');
+    const where = way ? `struct field ${struct}.${way}` : 'value';
     return new DecodeFault(`json: cannot unmarshal ${what} into Go ${where} of type ${type}`);
   }
 }

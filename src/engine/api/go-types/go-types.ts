@@ -103,7 +103,8 @@ export function goType(name: string): GoType {
 
 function madeType(name: string): GoType {
   if (name.startsWith('[]')) {
-    const item = (): GoType => goType(name.slice(2).replace('*', ''));
+    const itemName = name.slice(2).replace('*', '');
+    const item = (): GoType => goType(itemName);
     return {
       kind: 'list',
       get name() {
@@ -134,19 +135,22 @@ function madeType(name: string): GoType {
   const alias = line.indexOf('=') === own.length ? line.slice(own.length + 1) : undefined;
   if (alias !== undefined) return { ...goType(inPackage(from, alias)), name: goName };
   const fields = new Map<string, GoField>();
-  for (const { typeName, ...field } of fieldsOf(from, line)) {
-    fields.set(field.name, {
-      ...field,
-      get type() {
-        return goType(typeName);
-      },
-    });
-  }
+  for (const field of fieldsOf(from, line)) fields.set(field.name, Object.assign(new LazyField(), field));
   return { kind: 'struct', name: goName, fields, atomic: line[own.length] === '%' };
 }
 
 interface FieldLine extends Omit<GoField, 'type'> {
   readonly typeName: string;
+}
+
+/** A getter of its own would make each field a slow object, so they share this one. */
+class LazyField {
+  declare readonly typeName: string;
+  #type: GoType | undefined;
+
+  get type(): GoType {
+    return (this.#type ??= goType(this.typeName));
+  }
 }
 
 /** The fields of a struct's line, with those of the structs in it. */

@@ -6,11 +6,20 @@ export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8; escaping=
 /** In the text format of Prometheus. */
 export function metrics(totals: RequestTotals): string {
   const name = 'apiserver_request_total';
-  const lines = [...totals].map(([labels, count]) => `${name}{${labels}} ${count}`).sort();
+  const lines = [...totals].map(([key, count]) => `${name}{${labelsOf(key)}} ${count}`).sort();
   return [
     `# HELP ${name} [STABLE] Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, component, and HTTP response code.`,
     `# TYPE ${name} counter`,
     ...lines,
     '',
   ].join('\n');
+}
+
+const methods: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT' };
+
+function labelsOf(key: string): string {
+  const [code, group, resource, scope, subresource, verb = '', version] = key.split('\n');
+  const of = `group="${group}",resource="${resource}",scope="${scope}",subresource="${subresource}"`;
+  const shown = methods[verb] ?? verb.toUpperCase();
+  return `code="${code}",component="apiserver",dry_run="",${of},verb="${shown}",version="${version}"`;
 }

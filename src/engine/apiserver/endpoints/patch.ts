@@ -62,10 +62,16 @@ async function shownToPatch(
   resource: Resource,
   body: unknown,
 ): Promise<(current: KubeObject, ownership: Ownership | undefined) => KubeObject> {
-  if (request.typed && !JSON.stringify(body).includes('managedFields')) return (current) => current;
+  if (request.typed && !namesManagedFields(body)) return (current) => current;
   const { withManagedFields } = await server.sim.load(() => import('../managed-fields/view.ts'));
   return (current, ownership) => withManagedFields(resource, current, ownership);
 }
+
+/** A JSON patch is a list, which has the name in a path. */
+const namesManagedFields = (body: unknown): boolean =>
+  JSON.stringify(Array.isArray(body) ? body : ((body as KubeObject).metadata ?? '')).includes(
+    'managedFields',
+  );
 
 async function patchTypeOf({ request: { headers }, server: { sim } }: RequestContext): Promise<PatchType> {
   const type = (headers?.['content-type'] ?? '').split(';')[0]?.trim();

@@ -55,9 +55,12 @@ function pluralOf(singular: string): string {
   return singular.endsWith('y') ? `${singular.slice(0, -1)}ies` : `${singular}s`;
 }
 
+const byPlural = new Map<string, Resource[]>();
+for (const known of resources) byPlural.set(known.resource, [...(byPlural.get(known.resource) ?? []), known]);
+
 /** By API group and plural. */
 export const findResource = (group: string, resource: string): Resource | undefined =>
-  resources.find((known) => known.resource === resource && known.group === group);
+  byPlural.get(resource)?.find((known) => known.group === group);
 
 /** By apiVersion and kind. */
 export const findKind = (apiVersion: string, kind: string): Resource | undefined =>
