@@ -15,7 +15,7 @@ import { formatDuration, type Micros, seconds } from '../sim/time.ts';
 import { runEverything, runProgram, runPrograms, runToEnd, surroundings } from './container-processes.ts';
 import { lookPath } from './missing-program.ts';
 import { bundleOf } from './oci-spec.ts';
-import { CONNECT_MICROS, checkCable, portsOf } from './pod-network.ts';
+import { CONNECT_MICROS, checkCable, listenerAt } from './pod-network.ts';
 import { stackOf } from './routing.ts';
 import type { Node, Sandbox, Task } from './task.ts';
 
@@ -94,7 +94,7 @@ export function portForward(node: Node, sandbox: Sandbox): CriResponse<'PortForw
     runPrograms(node, sandbox);
     // A program that starts now has listened for as long as its container has run.
     await node.sim.settled();
-    const listener = portsOf(stackOf(node, sandbox)).get(port);
+    const listener = listenerAt(stackOf(node, sandbox), port);
     if (!listener) throw new ConnectionError('refused');
     return listener;
   });

@@ -5,6 +5,7 @@ import { superuser } from '../linux/credentials.ts';
 import { errnoOf } from '../linux/errno.ts';
 import type { MountNamespace } from '../linux/mounts.ts';
 import {
+  ANY_PORT,
   type Connection,
   ConnectionError,
   DNS_SERVER,
@@ -26,8 +27,11 @@ export type Wake = (node: Node, sandbox: Sandbox) => void;
 
 const ports = new WeakMap<NetworkStack, Map<number, Listener>>();
 
+export const listenerAt = (stack: NetworkStack, port: number): Listener | undefined =>
+  portsOf(stack).get(port) ?? portsOf(stack).get(ANY_PORT);
+
 /** What listens in a network namespace, by port. */
-export function portsOf(stack: NetworkStack): Map<number, Listener> {
+function portsOf(stack: NetworkStack): Map<number, Listener> {
   let found = ports.get(stack);
   if (!found) ports.set(stack, (found = new Map()));
   return found;
@@ -88,7 +92,7 @@ export function podNetwork(
       if (stackOf(other, sandbox) === stack) wake(other, sandbox);
     // A program that starts now has listened for as long as its container has run.
     await sim.settled();
-    const listener = portsOf(stack).get(port);
+    const listener = listenerAt(stack, port);
     if (!listener) throw new ConnectionError('refused');
     return listener;
   };

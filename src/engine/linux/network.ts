@@ -31,6 +31,9 @@ export interface Listener {
   readonly grpcHealth?: () => 'SERVING' | 'NOT_SERVING';
 }
 
+/** A listener on this port gets the connections to all ports that no other program has. */
+export const ANY_PORT = 0;
+
 /** Who wants to reach whom. */
 export interface Connection {
   readonly from: string;

@@ -23,13 +23,8 @@ import { databaseClients } from './servers/database-clients.ts';
 import { databaseOf, redisCli, redisServer } from './servers/databases.ts';
 import { httpd, python } from './servers/file-servers.ts';
 import { dockerEntrypoint, nginx } from './servers/nginx.ts';
+import { unknownServer } from './servers/unknown-server.ts';
 import { test } from './test-expression.ts';
-
-/** A program that does nothing that shows outside, and stops when it's told to. */
-const server: Program = (process) =>
-  process.wait<number>('a signal', (wake) => {
-    for (const signal of [1, 2, 3, 15, 28]) process.handlers.set(signal, () => wake(0));
-  });
 
 const programs: Readonly<Record<string, Program>> = {
   ...textPrograms,
@@ -103,7 +98,7 @@ async function which(process: LinuxProcess, names: readonly string[]): Promise<n
 export async function execute(process: LinuxProcess): Promise<number> {
   const [name = '', ...args] = process.argv;
   // An image that the engine knows nothing about.
-  if (name === '') return attempt(process, appOf(process) ?? server, args);
+  if (name === '') return attempt(process, appOf(process) ?? unknownServer, args);
   const path = locate(process, name);
   if (path === undefined) throw new NotExecutable('ENOENT');
   const { node, path: real } = process.group.files.find(path);
@@ -116,7 +111,7 @@ export async function execute(process: LinuxProcess): Promise<number> {
   if (program) return attempt(process, program, args);
   const { main } = process.group;
   const isMain = process === main || (main !== undefined && process.parent === main);
-  return isMain ? attempt(process, appOf(process) ?? server, args) : notModeled(process, name);
+  return isMain ? attempt(process, appOf(process) ?? unknownServer, args) : notModeled(process, name);
 }
 
 async function attempt(process: LinuxProcess, program: Program, args: readonly string[]): Promise<number> {

@@ -178,3 +178,17 @@ test('a container gets other resources without a restart, and its program sees t
     /node didn't have enough allocatable resources: cpu, requested: 64000/,
   );
 });
+
+test("an image that the book doesn't know passes its probes, and pause doesn't", async () => {
+  const probes = {
+    startupProbe: { grpc: { port: 9000 } },
+    readinessProbe: { httpGet: { path: '/healthz', port: 3000 } },
+    livenessProbe: { tcpSocket: { port: 3000 } },
+  };
+  const own = await created(pod({ image: 'example.com/shop:1.2', ...probes }));
+  await own.sleep('1m');
+  expect(status(own)).toMatchObject({ ready: true, restartCount: 0 });
+  const pause = await created(pod({ image: 'registry.k8s.io/pause:3.10', ...probes }));
+  await pause.sleep('20s');
+  expect(status(pause)).toMatchObject({ ready: false, started: false });
+});

@@ -1,7 +1,7 @@
 /** Programs that connect to others. Source: busybox 1.37, curl 8.14. */
 
 import { errnoOf } from '../../linux/errno.ts';
-import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
+import { ANY_PORT, ConnectionError, type HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, openClientSocket, openPingSocket } from '../../linux/sockets.ts';
 import type { Wait } from '../../linux/streams.ts';
@@ -346,9 +346,9 @@ const ping: Program = async (process, args) => {
 };
 
 const netstat: Program = async (process) => {
-  const rows = [...process.group.network.ports.keys()].map(
-    (port) => `tcp        0      0 ${`0.0.0.0:${port}`.padEnd(23)} 0.0.0.0:*               LISTEN`,
-  );
+  const rows = [...process.group.network.ports.keys()]
+    .filter((port) => port !== ANY_PORT)
+    .map((port) => `tcp        0      0 ${`0.0.0.0:${port}`.padEnd(23)} 0.0.0.0:*               LISTEN`);
   await process.print(
     `Active Internet connections (only servers)\nProto Recv-Q Send-Q Local Address           Foreign Address         State\n${rows.map((row) => `${row}\n`).join('')}`,
   );
