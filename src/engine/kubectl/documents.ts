@@ -22,12 +22,18 @@ export function* valuesOf(source: string, text: string): Generator<unknown> {
 function decoded(text: string): string {
   if (!/^(?:\ufffd\ufffd|\xff\xfe|\xfe\xff)/.test(text) || !text.includes('\0'))
     return text.replace(/^\ufeff/, '');
-  const bare = text.slice(2).replaceAll('\0', '');
-  if (bare.includes('\ufffd'))
+  const rest = text.slice(2);
+  if (rest.includes('\ufffd'))
     throw new SyntaxFault(
       'the file is in UTF-16, and not all of its characters could be read. Save it as UTF-8',
     );
-  return bare;
+  const bytes = text.startsWith('\ufffd') ? utf8(rest) : Array.from(rest, (byte) => byte.charCodeAt(0));
+  // A manifest starts with an ASCII character, whose high byte is zero.
+  const [high, low] = bytes[0] === 0 ? [0, 1] : [1, 0];
+  let characters = '';
+  for (let at = 0; at + 1 < bytes.length; at += 2)
+    characters += String.fromCharCode((bytes[at + high] as number) * 256 + (bytes[at + low] as number));
+  return characters;
 }
 
 function* values(text: string): Generator<unknown> {

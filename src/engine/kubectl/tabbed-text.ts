@@ -37,7 +37,8 @@ const PADDING = 2;
 /** The last cell of a line belongs to no column. */
 function layOut(lines: readonly (readonly string[])[]): string {
   const widths: number[][] = lines.map(() => []);
-  const fill = (from: number, to: number, column: number): void => {
+  const blocks = [{ from: 0, to: lines.length, column: 0 }];
+  for (const { from, to, column } of blocks) {
     for (let at = from; at < to; ) {
       if ((lines[at]?.length ?? 0) - 1 <= column) {
         at++;
@@ -48,11 +49,10 @@ function layOut(lines: readonly (readonly string[])[]): string {
       for (; end < to && (lines[end]?.length ?? 0) - 1 > column; end++)
         width = Math.max(width, Array.from(lines[end]?.[column] ?? '').length + PADDING);
       for (let line = at; line < end; line++) (widths[line] as number[])[column] = width;
-      fill(at, end, column + 1);
+      blocks.push({ from: at, to: end, column: column + 1 });
       at = end;
     }
-  };
-  fill(0, lines.length, 0);
+  }
   return lines
     .map((cells, index) => {
       const last = cells.length - 1;

@@ -45,6 +45,19 @@ test.each([
   expect(await said(file)).toBe(both);
 });
 
+test('a file in UTF-16 keeps its characters, in both byte orders', async () => {
+  const bytes = Buffer.from(`\ufeff${map('one', 'a: łЖ中')}`, 'utf16le');
+  const line = 'create -f a.yaml -o jsonpath={.data.a}';
+  for (const file of [bytes.toString(), bytes.toString('latin1'), bytes.swap16().toString()])
+    expect(await said(file, line)).toBe('łЖ中');
+});
+
+test('describe prints a line with 100,000 tabs', async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('create -f -', { stdin: map('one', `a: x${'\t'.repeat(100_000)}y`) });
+  expect((await cluster.kubectl('describe configmap one')).stdout).toContain(`x${' '.repeat(200_000)}y`);
+});
+
 test.each<[file: string, said: string]>([
   ['', 'error: no objects passed to apply\n'],
   [
