@@ -46,6 +46,9 @@ interface Prompted {
   until(state: { readonly time: Micros }): Promise<void>;
 }
 
+const NO_METRICS =
+  'This cluster installs metrics-server with its first autoscaler. Run kubectl autoscale deployment NAME --max 3, then sleep 30s, and try again.';
+
 /** Waits for the end of the current command; `pace` is asked while it runs. */
 export async function answerPrompt(
   request: PromptRequest,
@@ -88,7 +91,10 @@ export async function answerPrompt(
           ...options,
           terminal: { pace: asked, edits: true, types: true },
         });
-  const notes = (request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : [])
+  const notes = [
+    ...(request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : []),
+    ...(result.stderr.includes('error: Metrics API not available') ? [NO_METRICS] : []),
+  ]
     .map((note) => `${note}\n`)
     .join('');
   return {

@@ -131,3 +131,12 @@ test('of each kind that can be created and stored, it is known what acts on it',
   });
   expect(unknown.map(({ key }) => key)).toEqual([]);
 });
+
+test('top says how to get metrics, and that works', async () => {
+  const cluster = new Cluster();
+  await type(cluster, 'create deployment web --image nginx');
+  expect(await type(cluster, 'top pods')).toContain('Run kubectl autoscale deployment NAME --max 3');
+  await type(cluster, 'autoscale deployment web --max 3');
+  await cluster.sleep('30s');
+  expect(await type(cluster, 'top pods --no-headers')).toMatch(/^web-\S+ +\d+m +\d+Mi/);
+});
