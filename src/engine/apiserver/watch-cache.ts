@@ -16,6 +16,8 @@ const WINDOW_EVENTS_MAX = 102_400;
 /** Changes of so long are to be kept. */
 const FRESH = seconds(75);
 const BOOKMARK_PERIOD = seconds(60);
+/** With more watchers than this, the trace only keeps what the cluster's own components get. */
+const TRACED_WATCHERS_MAX = 100;
 
 /** A change of an object; both sides carry the resourceVersion of the change's revision. */
 interface Change {
@@ -281,7 +283,8 @@ export class WatchCache {
 
   #send(watcher: WatcherOptions, event: WatchEvent): void {
     const { type, object } = event;
-    this.#emit('watch.sent', { watch: watcher.id, watcher: watcher.name, type, object });
+    if (this.#untriggered.size <= TRACED_WATCHERS_MAX || watcher.name.startsWith('system:'))
+      this.#emit('watch.sent', { watch: watcher.id, watcher: watcher.name, type, object });
     watcher.events.send(event);
   }
 

@@ -12,6 +12,16 @@ import { formatAt } from '../trace/text.ts';
 /** An event, and when it arrived on the cluster's clock. */
 export type ReceivedEvent = WatchEvent & { readonly at: Micros };
 
+const latest = new WeakMap<WatchEvent, ReceivedEvent>();
+
+/** Watchers that get an event at the same time share one record of it. */
+function received(event: WatchEvent, at: Micros): ReceivedEvent {
+  const known = latest.get(event);
+  const record = known?.at === at ? known : Object.freeze({ ...event, at });
+  latest.set(event, record);
+  return record;
+}
+
 /** A watch and the events it has received so far. `display` shows them as a table. */
 export class WatchLog implements Displayable {
   /** The path and the query: `/api/v1/pods?watch=true`. */
@@ -28,7 +38,7 @@ export class WatchLog implements Displayable {
     this.#watch = watch;
     sim.spawn(`watch ${uri}`, async () => {
       for (let event = await watch.events.receive(); event; event = await watch.events.receive())
-        this.events.push({ ...event, at: sim.now });
+        this.events.push(received(event, sim.now));
       this.#ended = true;
     });
   }

@@ -1,5 +1,6 @@
 /** How far back a watch may begin, and what many watchers get: k8s.io/apiserver/pkg/storage/cacher. */
 import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { millis } from '../../../src/engine/sim/time.ts';
 import { admin, received, type TestServer, testServer } from './server.ts';
@@ -78,3 +79,16 @@ test('watchers who ask for the same form share the events of a change', () =>
     expect(sameRows).toBe(rows);
     expect(sameObject).toBe(object);
   }));
+
+test('many watchers share their events, and the trace only keeps those of the components', async () => {
+  const cluster = new Cluster();
+  const logs = [];
+  for (let count = 0; count < 120; count++) logs.push(await cluster.watch('/api/v1/pods'));
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.until({ pod: 'nginx', phase: 'Running' });
+  expect(new Set(logs.map(({ events }) => events[0])).size).toBe(1);
+  expect(logs[0]?.events[0]?.type).toBe('ADDED');
+  expect(new Set(cluster.trace.ofKind('watch.sent').map(({ data }) => data.watcher))).toEqual(
+    new Set(['system:kube-scheduler', 'system:node:node-1']),
+  );
+});
