@@ -6,27 +6,28 @@
  */
 import type { HttpAnswer, HttpRequest } from './http.ts';
 
-/** These are the platform's; neither Node's nor the DOM's types are visible in here. */
+/** Both are the platform's; neither Node's nor the DOM's types are visible in here. */
 declare const MessageChannel: new () => {
-  port1: { onmessage: (() => void) | null; close(): void };
+  port1: { onmessage: (() => void) | null };
   port2: { postMessage(message: null): void };
 };
-declare const setImmediate: ((callback: () => void) => void) | undefined;
 declare const console: { log(text: string): void };
 
+let channel: InstanceType<typeof MessageChannel> | undefined;
+const waiting: (() => void)[] = [];
+
 /**
- * Node has a call for this. In a browser, a message to yourself is the shortest macrotask that isn't delayed.
+ * A message to yourself is the shortest macrotask that no browser delays. The port only has a listener while
+ * something is waiting, so that Node can exit.
  */
 function nextMacrotask(): Promise<void> {
-  return new Promise((resolve) => {
-    if (typeof setImmediate === 'function') return setImmediate(resolve);
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve();
-    };
-    port2.postMessage(null);
-  });
+  const { port1, port2 } = (channel ??= new MessageChannel());
+  port1.onmessage ??= () => {
+    waiting.shift()?.();
+    if (waiting.length === 0) port1.onmessage = null;
+  };
+  port2.postMessage(null);
+  return new Promise((resolve) => waiting.push(resolve));
 }
 
 /** The host of this program. cluster/host.ts describes its members; the kernel only passes views and clusters on. */
