@@ -51,7 +51,7 @@ export interface SchedulerOptions extends ReaderPlugins {
   readonly client: ApiClient;
   /** A KubeSchedulerConfiguration: YAML or JSON text, or an object. A wrong one is refused by an Error with the real message. */
   readonly config?: string | SchedulerConfiguration;
-  /** The machine it runs on, as its Events say. The recorded one ran on a machine called node-1. */
+  /** The machine it runs on, as its Events say. By default, that's `control-plane`. */
   readonly hostname?: string;
 }
 
@@ -133,7 +133,7 @@ export class Scheduler {
       namespaceLabels: (namespace) => this.#namespaceLabels(namespace),
       emit: this.#emit,
     });
-    const hostname = options.hostname ?? 'node-1';
+    const hostname = options.hostname ?? 'control-plane';
     // The search for nodes goes on where the last one of any profile ended.
     const shared = { nextStartNodeIndex: 0 };
     for (const { schedulerName, percentageOfNodesToScore } of profiles) {

@@ -1,19 +1,22 @@
 /** What of a recording kubectl printed. */
 import type { Comparison } from '../../adapter.ts';
+import { wasInterrupted } from './commands.ts';
 import { compareLanes, type Happened } from './lanes.ts';
 import type { Played } from './playback.ts';
 import { steadyOutput } from './steady-output.ts';
 
 /** What each command printed and how it ended, without the lines of its log. */
 export function commands({ results }: Played): Comparison {
-  const shown = (stdout: string, stderr: string, exitCode: number) => ({
+  const shown = (stdout: string, stderr: string, exitCode: number | null) => ({
     stdout: steadyOutput(stdout),
     stderr: steadyOutput(stderr.replace(/^[IWE]\d{4} .*\n(?:(?![a-z]|Error|The ).*\n)*/gm, '')),
     exitCode,
   });
   return {
     expected: results.map(({ command: { stdout, stderr, exit } }) => shown(stdout, stderr, exit)),
-    actual: results.map(({ result: { stdout, stderr, exitCode } }) => shown(stdout, stderr, exitCode)),
+    actual: results.map(({ command, result: { stdout, stderr, exitCode } }) =>
+      shown(stdout, stderr, wasInterrupted(command) ? command.exit : exitCode),
+    ),
     confirms: results.length > 0 ? ['command.finished'] : [],
   };
 }

@@ -1,11 +1,12 @@
 /** Plays a recording again: a cluster like the recorded one, with its commands and its operator's actions at their times. */
 import { Cluster } from '#engine';
-import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { NodeOptions } from '../../../../src/engine/cluster/node-options.ts';
 import { PAUSE_IMAGE } from '../../../../src/engine/containerd/containerd.ts';
 import type { CommandResult } from '../../../../src/engine/kubectl/terminal.ts';
 import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import { act } from './actions.ts';
+import { run } from './commands.ts';
+import { withEngineNames, withEngineValues } from './engine-names.ts';
 import { endOf, entriesOf, type Json, type RecordedCommand, type Recording } from './recording.ts';
 
 export interface Played {
@@ -20,6 +21,8 @@ export interface Played {
 /** The cluster has run for a while, so its loops are at any point of their rounds. */
 const LEAD_MS = 1_000;
 const LEAD_SPREAD_MS = 10_000;
+/** Recorded times are rounded. */
+const OVERLAP_MS_MIN = 5;
 
 /** Rejects if the recording has something that the engine can't do. */
 export async function play(original: Recording, seed = 1): Promise<Played> {
@@ -46,15 +49,23 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
     return [command, printed] as const;
   });
   const ended = Promise.allSettled(watches);
-  const results: Played['results'][number][] = [];
+  const results: Promise<Played['results'][number]>[] = [];
+  const steps = recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action');
   try {
-    for (const entry of recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action')) {
+    for (const [index, entry] of steps.entries()) {
       await sleepUntil(cluster, entry.at);
-      const command = withEngineNames(entry as RecordedCommand, recording, cluster);
-      if (entry.kind === 'action') await act(cluster, String(entry['action']));
-      else results.push({ command, result: await run(cluster, command) });
+      if (entry.kind === 'action') {
+        await act(cluster, String(entry['action']), withEngineNames(recording, recording, cluster));
+        continue;
+      }
+      const command = withEngineValues(entry as RecordedCommand, recording, cluster);
+      results.push(run(cluster, command).then((result) => ({ command, result })));
+      // A command such as `logs -f` ran in another terminal if the next one began before its end.
+      const overlap = command.at + (command.ms ?? 0) - (steps[index + 1]?.at ?? Number.POSITIVE_INFINITY);
+      if (overlap < OVERLAP_MS_MIN) await results.at(-1);
     }
     await sleepUntil(cluster, endOf(recording));
+    await Promise.all(results);
   } finally {
     isOver = true;
     await ended;
@@ -62,26 +73,9 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
   return {
     recording: withEngineNames(recording, recording, cluster),
     cluster,
-    results,
+    results: await Promise.all(results),
     watched: new Map(await Promise.all(watches)),
   };
-}
-
-/** Pods with generated names are matched in the order in which they were created. */
-function withEngineNames<T>(part: T, recording: Recording, { trace }: Cluster): T {
-  const generated = (objects: readonly unknown[]): string[] => [
-    ...new Set(
-      (objects as (KubeObject | undefined)[]).flatMap((object) =>
-        object?.kind === 'Pod' && object.metadata.generateName ? (object.metadata.name ?? []) : [],
-      ),
-    ),
-  ];
-  const own = generated(trace.ofKind('etcd.put').map(({ data }) => data.value));
-  const recorded = generated(entriesOf(recording, 'watch-event').map(({ object }) => object));
-  if (recorded.length === 0) return part;
-  return JSON.parse(
-    recorded.reduce((text, name, index) => text.replaceAll(name, own[index] ?? name), JSON.stringify(part)),
-  );
 }
 
 const delayed = (recording: Recording, ms: number): Recording => ({
@@ -91,17 +85,6 @@ const delayed = (recording: Recording, ms: number): Recording => ({
   kubectlWatch: (recording.kubectlWatch ?? []).filter(({ at }) => at <= endOf(recording)),
   timeline: recording.timeline.map((entry) => ({ ...entry, at: entry.at + ms })),
 });
-
-function run(
-  cluster: Cluster,
-  { argv: [program, ...words], stdin }: RecordedCommand,
-): Promise<CommandResult> {
-  if (program !== 'kubectl') throw new Error(`can't play the command ${program}`);
-  const line = words.filter((word) => !/^-v=\d+$/.test(word)).map(quoted);
-  return cluster.kubectl(line.join(' '), { ...(stdin && { stdin }), interruptAfter: '10m' });
-}
-
-const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
 async function sleepUntil(cluster: Cluster, atMs: number): Promise<void> {
   const left = Math.round(atMs * 1_000) - cluster.now;

@@ -12,7 +12,9 @@ export interface Entry {
 
 export interface RecordedCommand extends Entry {
   readonly argv: readonly string[];
-  readonly exit: number;
+  /** Null or negative if a signal ended it. */
+  readonly exit: number | null;
+  readonly ms?: number;
   readonly stdin?: string;
   readonly stdout: string;
   readonly stderr: string;

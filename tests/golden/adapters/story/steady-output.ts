@@ -15,6 +15,7 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   // What the API server adds to a `generateName`.
   [/-[bcdfghj-np-tv-xz24-9]{5}\b/g, '-(suffix)'],
   // The recorded machine, and what had happened to it before.
+  [/default-scheduler-(node-1|control-plane)/g, 'default-scheduler-(host)'],
   [/^( +(Machine ID|System UUID|Boot ID|Kernel Version):).*/gm, '$1'],
   [/^Capacity:\n( .*\n)+|\+unknown$|^.* RegisteredNode .*\n/gm, ''],
   // The recorded images were stand-ins. Their nginx has a home page with nothing but the heading.
