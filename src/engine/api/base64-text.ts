@@ -21,3 +21,12 @@ export const fromUtf8 = (bytes: string): string =>
   decodeURIComponent(
     bytes.replace(/[\s\S]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`),
   );
+
+/** The same, but bytes that aren't UTF-8 stay as they are. */
+export function textOrBytes(bytes: string): string {
+  try {
+    return fromUtf8(bytes);
+  } catch {
+    return bytes;
+  }
+}

@@ -78,6 +78,7 @@ export interface Mount {
   containerPath: string;
   hostPath: string;
   readonly?: boolean;
+  recursiveReadOnly?: boolean;
   propagation?: 'PROPAGATION_HOST_TO_CONTAINER' | 'PROPAGATION_BIDIRECTIONAL';
 }
 
@@ -111,6 +112,8 @@ export interface ContainerConfig {
       supplementalGroups?: string[];
       readonlyRootfs?: boolean;
       noNewPrivs?: boolean;
+      apparmor?: { profileType: string; localhostRef?: string };
+      selinuxOptions?: { user?: string; role?: string; type?: string; level?: string };
     };
   };
 }

@@ -2,8 +2,7 @@
  * The plugins and their configuration as files on the node, which can be changed or deleted.
  * Source: containerd 2.1, internal/cri/server/cni_conf_syncer.go; containernetworking/plugins 1.9.1.
  */
-import { errnoOf } from '../linux/errno.ts';
-import { type Directory, file, find, liveDirectory, place } from '../linux/files.ts';
+import { type Directory, executable, file, find, liveDirectory, nodeAt, place } from '../linux/files.ts';
 import { addressValue, rangeSize, withoutPrefix } from '../linux/network-stack.ts';
 import { addPlugins, type Cni, type NetworkList } from './cni.ts';
 import { networkOf, subnetOf } from './node-network.ts';
@@ -16,7 +15,7 @@ const PROGRAMS = '/opt/cni/bin';
 export function installCni(cni: Cni, disk: Directory): void {
   const { leases } = cni;
   place(disk, `${CONFIGURATION}/10-kindnet.conflist`, file(`${JSON.stringify(cni.list(), null, 2)}\n`));
-  for (const type of Object.keys(addPlugins)) place(disk, `${PROGRAMS}/${type}`, file('', 0o755));
+  for (const type of Object.keys(addPlugins)) place(disk, `${PROGRAMS}/${type}`, executable());
   place(
     disk,
     '/run/cni-ipam-state/kindnet',
@@ -37,7 +36,7 @@ export function installCni(cni: Cni, disk: Directory): void {
     return list;
   };
   cni.verify = (type, config) => {
-    if (!Object.hasOwn(addPlugins, type) || errnoOf(() => find(disk, `${PROGRAMS}/${type}`)))
+    if (!Object.hasOwn(addPlugins, type) || !nodeAt(disk, `${PROGRAMS}/${type}`))
       throw new Error(`failed to find plugin "${type}" in path [${PROGRAMS}]`);
     if (type === 'host-local') verifyRanges(config);
     if (type === 'ptp' && config.ipam?.type === 'ptp')

@@ -134,6 +134,7 @@ export function surroundings({
     capabilities: uid === 0 ? (process.capabilities.effective ?? []) : [],
     bounding: process.capabilities.bounding ?? [],
     noNewPrivileges: process.noNewPrivileges === true,
+    hasAllDevices: linux.resources.devices?.some(({ allow }) => allow) === true,
     ...(linux.seccomp && { seccomp: linux.seccomp }),
     ...(linux.uidMappings?.[0] && { hostId: linux.uidMappings[0].hostID }),
   };
@@ -165,5 +166,6 @@ function processGroup(node: Node, owner: Sandbox | Task, files: MountNamespace):
     namespaces: namespacesOf(node, owner),
     oomScoreAdj: spec.process.oomScoreAdj,
     kernelLog: kernel.kernelLog,
+    nodeName: kernel.nodeName,
   });
 }

@@ -3,75 +3,42 @@
  * Source: the official images of Debian, busybox and nginx.
  */
 
+import { PASSWD, systemLayer } from '../linux/distributions.ts';
 import { errnoOf } from '../linux/errno.ts';
 import {
   absolutePath,
   baseName,
   type Directory,
   directory,
+  executable,
   type FileNode,
   file,
   find,
-  link,
-  makeDirectories,
   place,
 } from '../linux/files.ts';
 import { overlay, upperLayer } from '../linux/overlay.ts';
-import { type ImagePrograms, mayHave, programsOf } from './image-programs.ts';
+import { mayHave, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
 import type { RegistryImage } from './registry.ts';
 import type { Task } from './task.ts';
 
-/** Folders for data, and clients, which people start by `kubectl exec`. */
-const inDatabases: Readonly<Record<string, string>> = {
+/** Where databases keep their files. */
+const dataFolders: Readonly<Record<string, string>> = {
   'library/redis': '/data',
-  'library/mongo': '/data/db /usr/bin/mongosh /usr/bin/mongodump',
-  'library/mysql': '/var/lib/mysql /usr/bin/mysql /usr/bin/mysqldump /usr/bin/mysqladmin',
-  'library/mariadb': '/var/lib/mysql /usr/bin/mariadb /usr/bin/mariadb-dump /usr/bin/mariadb-admin',
-  'library/postgres': '/var/lib/postgresql/data /usr/bin/psql /usr/bin/pg_dump /usr/bin/pg_isready',
+  'library/mongo': '/data/db',
+  'library/mysql': '/var/lib/mysql',
+  'library/mariadb': '/var/lib/mysql',
+  'library/postgres': '/var/lib/postgresql/data',
 };
 
 /** What an image that isn't known has besides is anyone's guess. These are what people look for. */
 const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
 
-const PASSWD = `root:x:0:0:root:/root:/bin/sh
-bin:x:1:1:bin:/bin:/sbin/nologin
-daemon:x:2:2:daemon:/sbin:/sbin/nologin
-www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
-nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
-`;
-
-const releases = {
-  busybox: 'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.22.2\n',
-  debian: 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\nID=debian\n',
-};
-
-const executable = (): FileNode => file('', 0o755);
-
-/** The first layer of most images: a Linux system without a kernel. */
-export function systemLayer(system: ImagePrograms['system'], programs: readonly string[]): Directory {
-  const root = directory();
-  place(
-    root,
-    system === 'busybox' ? '/bin' : '/usr/bin',
-    directory(['sh', ...programs].map((name) => [name, executable()])),
-  );
-  if (system === 'debian') place(root, '/bin', link('usr/bin'));
-  for (const name of 'home lib media mnt opt run srv usr/local/bin var/cache var/log'.split(' '))
-    makeDirectories(root, name);
-  place(root, '/var/run', link('../run'));
-  place(root, '/root', directory([], 0o700));
-  place(root, '/tmp', directory([], 0o1777));
-  place(root, '/etc/passwd', file(PASSWD));
-  place(root, '/etc/group', file('root:x:0:\nbin:x:1:\ndaemon:x:2:\nwww-data:x:33:\nnogroup:x:65534:\n'));
-  place(root, '/etc/os-release', file(releases[system]));
-  return root;
-}
-
 /** New trees, one for each layer, the base first. The image's own programs are in the largest layer above the base. */
 export function layersOf(image: RegistryImage): Directory[] {
   const { repository, tag } = image.reference;
-  if (repository === 'pause') return [directory([['pause', executable()]])];
+  const only = onlyProgram(image);
+  if (only) return [directory([[only, executable()]])];
   const { system, programs, own, open } = programsOf(image);
   const layers = image.layers.map((_, index) => (index === 0 ? systemLayer(system, programs) : directory()));
   const sizes = image.layers.map(({ size }, index) => (index === 0 ? 0 : size));
@@ -82,8 +49,8 @@ export function layersOf(image: RegistryImage): Directory[] {
     if (!programs.includes(name) && first !== `/${name}`)
       add(`/usr/${name.startsWith('nginx') ? 'sbin' : 'bin'}/${name}`, executable());
   if (open) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
-  for (const path of inDatabases[repository]?.split(' ') ?? [])
-    add(path, path.includes('/bin/') ? executable() : directory());
+  const data = dataFolders[repository];
+  if (data) add(data, directory());
   if (own.includes('nginx')) {
     addNginx(add);
     add('/etc/passwd', file(`${PASSWD}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`));

@@ -1,16 +1,9 @@
-/**
- * The programs in an image, as far as the engine knows them: the small images of the catalog have a complete list, and
- * any other image has every program. Source: `busybox --list`, and the files of Debian's essential packages.
- */
+/** The programs in an image, as far as the engine knows them. Source: the Dockerfiles of the official images. */
+import { type Distribution, systemPrograms } from '../linux/distributions.ts';
+import { baseName } from '../linux/files.ts';
 import type { RegistryImage } from './registry.ts';
 
-const busybox =
-  '[ [[ acpid add-shell addgroup adduser adjtimex ar arch arp arping ascii ash awk base32 base64 basename bc beep blkdiscard blkid blockdev bootchartd brctl bunzip2 busybox bzcat bzip2 cal cat chat chattr chgrp chmod chown chpasswd chpst chroot chrt chvt cksum clear cmp comm conspy cp cpio crc32 crond crontab cryptpw cttyhack cut date dc dd deallocvt delgroup deluser depmod devmem df dhcprelay diff dirname dmesg dnsd dnsdomainname dos2unix dpkg dpkg-deb du dumpkmap dumpleases echo ed egrep eject env envdir envuidgid ether-wake expand expr factor fakeidentd fallocate false fatattr fbset fbsplash fdflush fdformat fdisk fgconsole fgrep find findfs flock fold free freeramdisk fsck fsck.minix fsfreeze fstrim fsync ftpd ftpget ftpput fuser getfattr getopt getty grep groups gunzip gzip halt hd hdparm head hexdump hexedit hostid hostname httpd hush hwclock i2cdetect i2cdump i2cget i2cset i2ctransfer id ifconfig ifdown ifenslave ifplugd ifup inetd init insmod install ionice iostat ip ipaddr ipcalc ipcrm ipcs iplink ipneigh iproute iprule iptunnel kbd_mode kill killall killall5 klogd last less link linux32 linux64 linuxrc ln loadfont loadkmap logger login logname logread losetup lpd lpq lpr ls lsattr lsmod lsof lspci lsscsi lsusb lzcat lzma lzop makedevs makemime man md5sum mdev mesg microcom mim mkdir mkdosfs mke2fs mkfifo mkfs.ext2 mkfs.minix mkfs.vfat mknod mkpasswd mkswap mktemp modinfo modprobe more mount mountpoint mpstat mt mv nameif nanddump nandwrite nbd-client nc netstat nice nl nmeter nohup nologin nproc nsenter nslookup ntpd nuke od openvt partprobe passwd paste patch pgrep pidof ping ping6 pipe_progress pivot_root pkill pmap popmaildir poweroff powertop printenv printf ps pscan pstree pwd pwdx raidautorun rdate rdev readahead readlink readprofile realpath reboot reformime remove-shell renice reset resize resume rev rm rmdir rmmod route rpm rpm2cpio rtcwake run-init run-parts runlevel runsv runsvdir rx script scriptreplay sed seedrng sendmail seq setarch setconsole setfattr setfont setkeycodes setlogcons setpriv setserial setsid setuidgid sh sha1sum sha256sum sha3sum sha512sum showkey shred shuf slattach sleep smemcap softlimit sort split ssl_client start-stop-daemon stat strings stty su sulogin sum sv svc svlogd svok swapoff swapon switch_root sync sysctl syslogd tac tail tar taskset tc tcpsvd tee telnet telnetd test tftp tftpd time timeout top touch tr traceroute traceroute6 tree true truncate ts tsort tty ttysize tunctl ubiattach ubidetach ubimkvol ubirename ubirmvol ubirsvol ubiupdatevol udhcpc udhcpc6 udhcpd udpsvd uevent umount uname uncompress unexpand uniq unix2dos unlink unlzma unshare unxz unzip uptime users usleep uudecode uuencode vconfig vi vlock volname w wall watch watchdog wc wget which who whoami whois xargs xxd xz xzcat yes zcat zcip';
-
-const debian =
-  '[ add-shell addpart agetty apt apt-cache apt-cdrom apt-config apt-get apt-key apt-mark arch awk b2sum base32 base64 basename basenc bash bashbug blkdiscard blkid blkzone blockdev captoinfo cat chage chcon chcpu chfn chgpasswd chgrp chmem chmod choom chown chpasswd chroot chrt chsh cksum clear clear_console cmp comm cp cpgr cppw csplit ctrlaltdel cut dash date dd delpart df diff diff3 dir dircolors dirname dmesg dnsdomainname domainname dpkg dpkg-deb dpkg-divert dpkg-fsys-usrunmess dpkg-maintscript-helper dpkg-query dpkg-split dpkg-statoverride dpkg-trigger du echo egrep env expand expiry expr factor faillog fallocate false fgrep find findfs findmnt flock fmt fold fsck fsck.cramfs fsck.minix fsfreeze fstab-decode fstrim getconf getent getopt getty gpasswd grep groupadd groupdel groupmems groupmod groups grpck grpconv grpunconv gunzip gzexe gzip hardlink head hostid hostname i386 iconv iconvconfig id infocmp infotocap install installkernel ionice ipcmk ipcrm ipcs ischroot isosize join killall5 last lastb lastlog ld.so ldattach ldconfig ldd link linux32 linux64 ln locale localedef logger login logname losetup ls lsblk lscpu lsipc lslocks lslogins lsmem lsns mawk mcookie md5sum md5sum.textutils mesg mkdir mkfifo mkfs mkfs.bfs mkfs.cramfs mkfs.minix mknod mkswap mktemp more mount mountpoint mv namei nawk newgrp newusers nice nisdomainname nl nohup nologin nproc nsenter numfmt od pager partx passwd paste pathchk perl perl5.36.0 pidof pinky pivot_root pldd pr printenv printf prlimit ptx pwck pwconv pwd pwunconv rbash readlink readprofile realpath remove-shell rename.ul renice reset resizepart rev rgrep rm rmdir rmt-tar rtcwake run-parts runcon runuser savelog script scriptlive scriptreplay sdiff sed seq setarch setpriv setsid setterm sg sh sha1sum sha224sum sha256sum sha384sum sha512sum shadowconfig shred shuf sleep sort split start-stop-daemon stat stdbuf stty su sulogin sum swaplabel swapoff swapon switch_root sync tabs tac tail tar tarcat taskset tee tempfile test tic timeout toe touch tput tr true truncate tset tsort tty tzselect uclampset umount uname uncompress unexpand uniq unlink unshare update-alternatives update-passwd update-shells useradd userdel usermod users utmpdump vdir vigr vipw wall wc wdctl whereis which which.debianutils who whoami wipefs x86_64 xargs yes ypdomainname zcat zcmp zdiff zdump zegrep zfgrep zforce zgrep zic zless zmore znew zramctl';
-
-/** What an image has beside its system's programs. */
+/** The images whose programs are all known, with those that they add to their system's. */
 const added: Readonly<Record<string, string>> = {
   busybox: '',
   alpine: 'apk',
@@ -23,12 +16,25 @@ const added: Readonly<Record<string, string>> = {
   caddy: 'caddy',
   traefik: 'traefik',
 };
+/** The images that have too many programs to list, with those that people start. */
+const bestKnown: Readonly<Record<string, string>> = {
+  golang: 'go gofmt',
+  mariadb: 'mariadbd mariadb mariadb-dump mariadb-admin',
+  mongo: 'mongosh mongodump',
+  mysql: 'mysql mysqldump mysqladmin',
+  node: 'npm npx yarn',
+  postgres: 'psql pg_dump pg_isready',
+  python: 'python pip pip3',
+};
+/** The images without a system. */
+const single: Readonly<Record<string, string>> = { pause: 'pause', 'library/hello-world': 'hello' };
+const everyday = ['bash', 'curl', 'echo', 'nginx', 'printenv', 'python', 'sleep', 'tail', 'wget'];
 const onAlpine = ['busybox', 'alpine', 'caddy', 'traefik'];
 /** Where `$PATH` leads. */
 const inPath = /^\/(?:usr\/(?:local\/)?)?s?bin\/([^/]+)$/;
 
 export interface ImagePrograms {
-  readonly system: 'busybox' | 'debian';
+  readonly system: Distribution;
   readonly programs: readonly string[];
   /** Those that the image is for. */
   readonly own: readonly string[];
@@ -47,16 +53,37 @@ export function programsOf({ reference, settings }: RegistryImage): ImageProgram
   return {
     system,
     programs: systemPrograms(system),
-    own: [...new Set([...main, ...(more ?? '').split(' ').filter(Boolean)])],
+    own: [...new Set([...main, ...(more ?? bestKnown[name] ?? '').split(' ').filter(Boolean)])],
     open: more === undefined,
   };
 }
 
-export const systemPrograms = (system: ImagePrograms['system']): string[] =>
-  (system === 'busybox' ? busybox : debian).split(' ');
+/** The name of the only file in an image that has nothing else. */
+export const onlyProgram = ({ reference }: RegistryImage): string | undefined => single[reference.repository];
 
 /** Whether the real image may have a program that our layers don't have at this path. */
 export function mayHave(image: RegistryImage, program: string): boolean {
+  if (onlyProgram(image)) return false;
   const { programs, own, open } = programsOf(image);
-  return open || [...programs, ...own].includes(inPath.exec(program)?.[1] ?? '');
+  const known = [...programs, ...own];
+  if (!open) return known.includes(inPath.exec(program)?.[1] ?? '');
+  // A whole command line or a flag isn't the name of a file in any image.
+  if (/\s|^-/.test(program)) return false;
+  if (program.includes('/') && !inPath.test(program)) return true;
+  const name = baseName(program);
+  const meant = [...own, ...everyday];
+  return [...known, ...everyday].includes(name) || !meant.some((each) => typosOf(each).includes(name));
+}
+
+/** The name with one letter left out, doubled, or swapped with the next. Short names are too close to each other. */
+function typosOf(name: string): string[] {
+  if (name.length < 4) return [];
+  return [...name].flatMap((letter, index) => {
+    const [before, after] = [name.slice(0, index), name.slice(index + 1)];
+    return [
+      before + after,
+      before + letter + letter + after,
+      before + after.slice(0, 1) + letter + after.slice(1),
+    ];
+  });
 }

@@ -10,6 +10,7 @@ export interface Kernel {
   readonly pids: PidNamespace<LinuxProcess>;
   readonly uts: { hostname: string };
   readonly kernelLog: string[];
+  readonly nodeName: string;
 }
 
 const kernels = new WeakMap<Node, Kernel>();
@@ -21,6 +22,7 @@ export function kernelOf(node: Node): Kernel {
     pids: new PidNamespace(undefined, node.runc),
     uts: { hostname: nodeNameOf(node) },
     kernelLog: [],
+    nodeName: nodeNameOf(node),
   };
   kernels.set(node, kernel);
   return kernel;

@@ -1,11 +1,8 @@
-/** A node's own files: its programs, the CNI plugins, containerd's snapshots and bundles, and the cgroups. */
+/** A node's own files: the CNI plugins, containerd's snapshots and bundles, and the cgroups. */
 import { installCni } from '../cni/installation.ts';
-import { devices } from '../linux/devices.ts';
 import { type Directory, directory, file, liveDirectory, place } from '../linux/files.ts';
-import { diskOf } from '../linux/machine.ts';
-import { overlay } from '../linux/overlay.ts';
-import { layersOf, systemLayer, writtenBy } from './image-layers.ts';
-import { systemPrograms } from './image-programs.ts';
+import { systemDisk } from '../linux/node-system.ts';
+import { layersOf, writtenBy } from './image-layers.ts';
 import { cgroupTree, runningOn } from './kernel.ts';
 import { completeSpec } from './made-containers.ts';
 import { bundleOf } from './oci-spec.ts';
@@ -13,21 +10,15 @@ import { type Node, nodeNameOf } from './task.ts';
 
 export const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 
-const tools =
-  'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl systemctl uptime wget'.split(' ');
-
 const installed = new WeakSet<Node>();
 
-/** The node's disk. Until something can see more than a Pod's own folders, it only has those. */
+/** The node's disk, with the files of containerd and the CNI plugins. */
 export function nodeFiles(node: Node): Directory {
   const name = nodeNameOf(node);
-  const disk = diskOf(node.sim, name);
+  const disk = systemDisk(node.sim, name);
   if (installed.has(node)) return disk;
   installed.add(node);
-  overlay(disk, systemLayer('debian', [...systemPrograms('debian'), ...tools]));
-  place(disk, '/etc/hostname', file(`${name}\n`));
   place(disk, '/etc/hosts', file(`127.0.0.1\tlocalhost\n${node.cni.nodeAddress}\t${name}\n`));
-  place(disk, '/dev', devices(node.sim));
   place(
     disk,
     '/sys/fs/cgroup',

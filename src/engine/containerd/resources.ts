@@ -11,10 +11,12 @@ export function linuxResources({
   memoryLimitInBytes,
   unified = {},
 }: DeepReadonly<LinuxContainerResources>): OciSpec['linux']['resources'] {
+  const limit = Number(memoryLimitInBytes ?? 0);
   return {
     devices,
     unified,
-    memory: memoryLimitInBytes === undefined ? {} : { limit: Number(memoryLimitInBytes) },
+    // `swap` counts memory and swap together.
+    memory: limit > 0 ? { limit, swap: limit } : {},
     cpu: {
       shares: Number(cpuShares ?? 2),
       ...(cpuPeriod !== undefined && { period: Number(cpuPeriod) }),

@@ -5,9 +5,9 @@ import {
   directory,
   type FileNode,
   file,
-  find,
   liveDirectory,
   makeDirectories,
+  nodeAt,
   place,
 } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
@@ -33,10 +33,17 @@ export function rootFilesystem(node: Node, task: Task): MountNamespace {
     const error = errnoOf(calls);
     if (error) throw new MountError(`${what}: ${error.message.toLowerCase()}`);
   };
+  // A privileged container can mount the node's disk.
+  if (linux.devices) nodeFiles(node);
   for (const mount of mounts) {
     const { source, destination, options } = mount;
     attempt(`error mounting "${source}" to rootfs at "${destination}"`, () =>
-      files.mount(destination, contentOf(node, task, mount), options.includes('ro'), typeOf(mount)),
+      files.mount(
+        destination,
+        contentOf(node, task, mount),
+        options.some((option) => /^r?ro$/.test(option)),
+        typeOf(mount),
+      ),
     );
   }
   for (const path of linux.readonlyPaths ?? []) files.protect(path);
@@ -50,7 +57,7 @@ function typeOf({ type, source }: OciMount): string {
 }
 
 function contentOf(node: Node, task: Task, { type, source }: OciMount): FileNode {
-  const { maskedPaths, namespaces } = task.spec.linux;
+  const { maskedPaths, namespaces, devices: listed } = task.spec.linux;
   switch (type) {
     case 'bind':
       return sandboxFiles(node, task.sandbox).get(source) ?? onDisk(node, source);
@@ -64,7 +71,7 @@ function contentOf(node: Node, task: Task, { type, source }: OciMount): FileNode
           : cgroupTree(node).entries,
       );
     default:
-      return type === 'tmpfs' ? devices(node.sim) : directory();
+      return type === 'tmpfs' ? devices(node.sim, nodeNameOf(node), listed) : directory();
   }
 }
 
@@ -97,7 +104,8 @@ function sandboxFiles(node: Node, sandbox: Sandbox): ReadonlyMap<string, FileNod
 function onDisk(node: Node, path: string): FileNode {
   const ofKubelet = path.startsWith('/var/lib/kubelet/pods/');
   const disk = ofKubelet ? diskOf(node.sim, nodeNameOf(node)) : nodeFiles(node);
-  if (!errnoOf(() => find(disk, path))) return find(disk, path).node;
+  const found = nodeAt(disk, path);
+  if (found) return found;
   // The kubelet only fills in its two files when they're needed.
   if (ofKubelet && path.endsWith('/etc-hosts')) return place(disk, path, file(''));
   return place(disk, path, ofKubelet && path.includes('/containers/') ? file('', 0o666) : directory());

@@ -40,6 +40,9 @@ export function securedSandboxSpec(
   return {
     ...rest,
     ...(!network && { hostname }),
+    mounts: spec.mounts.map((mount) =>
+      ipc && mount.destination === '/dev/shm' ? { ...mount, source: '/dev/shm' } : mount,
+    ),
     process: {
       ...spec.process,
       user: userOf(asked.securityContext, user.uid, runAsUser ? {} : { [user.uid]: user.gid }),

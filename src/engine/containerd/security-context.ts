@@ -9,6 +9,7 @@ import type { LinuxContainerSecurityContext } from '../api/cri-v1.ts';
 import { CriError, type NamespaceOptions } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { everyCapability, type SeccompProfile } from '../linux/credentials.ts';
+import { nodeDevices } from '../linux/devices.ts';
 import { diskOf } from '../linux/machine.ts';
 import type { OciMount, OciNamespace, OciSpec } from '../runc/oci-spec.ts';
 import type { ImageSettings } from './registry.ts';
@@ -24,6 +25,12 @@ type Asked = DeepReadonly<LinuxContainerSecurityContext>;
 export function securedSpec(node: Node, task: Task): OciSpec {
   const { spec, config, image } = task;
   const asked = config.linux.securityContext;
+  checkLevel(asked.selinuxOptions, `failed to generate container "${task.id}" spec`);
+  if (asked.apparmor && asked.apparmor.profileType !== 'Unconfined')
+    throw new CriError(
+      'Unknown',
+      'failed to get container spec opts: failed to generate apparmor spec opts: apparmor is not supported',
+    );
   const {
     process,
     linux: { maskedPaths = [], readonlyPaths = [], ...linux },
@@ -57,10 +64,17 @@ export function securedSpec(node: Node, task: Task): OciSpec {
       ...(rootfsPropagation && { rootfsPropagation }),
       ...(seccomp && { seccomp }),
       ...(asked.privileged
-        ? { resources: { ...resources, devices: [{ allow: true, access: 'rwm' }] } }
+        ? { devices: nodeDevices, resources: { ...resources, devices: [{ allow: true, access: 'rwm' }] } }
         : maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
     },
   };
+}
+
+/** SELinux is off, so a container gets no label. containerd still checks the level. Source: server/helpers_linux.go. */
+export function checkLevel(options: Asked['selinuxOptions'], doing: string): void {
+  const level = options?.level;
+  if (level && !/^s\d(-s\d)?(:c\d{1,4}(\.c\d{1,4})?(,c\d{1,4}(\.c\d{1,4})?)*)?$/.test(level))
+    throw new CriError('Unknown', `${doing}: the format of 'level' "${level}" is not correct`);
 }
 
 export function userOf(
@@ -146,8 +160,10 @@ function mountsOf({ spec, config }: Task): OciMount[] {
     if (asked)
       return {
         ...(asked.propagation ? replacing('rprivate', propagations[asked.propagation]) : mount),
+        ...(asked.recursiveReadOnly && replacing('ro', 'rro')),
         ...idMappings(namespaceOptions),
       };
+    if (destination === '/dev/shm' && namespaceOptions.ipc) return { ...mount, source: destination };
     if (type !== 'bind') return privileged ? replacing('ro', 'rw') : mount;
     return readonlyRootfs && destination.startsWith('/etc/') ? replacing('rw', 'ro') : mount;
   });

@@ -10,6 +10,8 @@ import { StatusError } from '../api/status.ts';
 import { matchesNodeSelector } from '../plugin-api/scheduling/node-affinity.ts';
 import { tolerates } from '../plugin-api/scheduling/taints.ts';
 import { isTerminal } from './full-status.ts';
+import { containersOf } from './restart-rules.ts';
+import { unsafeSysctl } from './sysctls.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 interface Objection {
@@ -49,6 +51,8 @@ function check(context: WorkerContext, pod: DeepReadonly<Pod>): Objection | unde
     !isCritical(pod)
   )
     return { reason: 'Evicted', message: 'The node had condition: [MemoryPressure]. ' };
+  const sysctl = unsafeSysctl(pod);
+  if (sysctl) return { reason: 'SysctlForbidden', message: `forbidden sysctl: "${sysctl}" not allowlisted` };
   const tooBig = shortage(context, pod);
   if (tooBig) return tooBig;
   const failed = (reason: string, why: string): Objection => ({
@@ -72,8 +76,15 @@ function check(context: WorkerContext, pod: DeepReadonly<Pod>): Objection | unde
     return failed('NodePorts', "didn't have free ports for the requested pod ports");
   if (node.spec.taints?.some((taint) => taint.effect === 'NoExecute' && minds(taint)))
     return failed('TaintToleration', "had taints that the pod didn't tolerate");
+  if (needsAppArmor(pod))
+    return { reason: 'AppArmor', message: 'Cannot enforce AppArmor: AppArmor is not enabled on the host' };
   return undefined;
 }
+
+const needsAppArmor = (pod: DeepReadonly<Pod>): boolean =>
+  [pod.spec, ...containersOf(pod)].some(
+    ({ securityContext }) => (securityContext?.appArmorProfile?.type ?? 'Unconfined') !== 'Unconfined',
+  );
 
 const hostPorts = ({ spec }: DeepReadonly<Pod>) =>
   spec.containers.flatMap(({ ports = [] }) =>

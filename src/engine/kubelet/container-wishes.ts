@@ -4,9 +4,8 @@
  */
 
 import type { Container, EphemeralContainer, Pod, Service } from '../api/core-v1.ts';
-import type { Mount } from '../api/cri-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
-import { apiEnvironment, type ContainerConfigInput, volumePath } from './container-config.ts';
+import { apiEnvironment, type ContainerConfigInput } from './container-config.ts';
 import { expanded } from './expansion.ts';
 import { resourcesOf } from './linux-resources.ts';
 import { ownEnvironment } from './own-environment.ts';
@@ -15,6 +14,7 @@ import { namespaceOptions } from './sandbox-wishes.ts';
 import { securityContextOf } from './security-context.ts';
 import { serviceEnvironment } from './service-environment.ts';
 import { containersNamed, readySandbox } from './status.ts';
+import { volumeMountsOf } from './volume-mounts.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export type Wishes = Pick<
@@ -48,7 +48,8 @@ export async function wishesOf(
       ...(container.command && { command: container.command.map((word) => expanded(word, known)) }),
       ...(container.args && { args: container.args.map((word) => expanded(word, known)) }),
       ...(container.workingDir && { workingDir: container.workingDir }),
-      ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce, tty: container.tty }),
+      ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce }),
+      ...(container.tty && { tty: true }),
     },
     resources: resourcesOf(pod, container, context.node),
     securityContext: {
@@ -58,17 +59,7 @@ export async function wishesOf(
         ...(target && { pid: 'TARGET', targetId: target.id }),
       },
     },
-    volumeMounts: (container.volumeMounts ?? []).map((mount, index): Mount => {
-      const part = mount.subPath ?? expanded(mount.subPathExpr ?? '', known);
-      const whole = volumePath(pod, mount.name);
-      return {
-        containerPath: mount.mountPath,
-        hostPath: part ? `${whole}/${part}` : whole,
-        ...(mount.readOnly && { readonly: true }),
-        ...(mount.mountPropagation === 'HostToContainer' && { propagation: 'PROPAGATION_HOST_TO_CONTAINER' }),
-        ...(mount.mountPropagation === 'Bidirectional' && { propagation: 'PROPAGATION_BIDIRECTIONAL' }),
-      };
-    }),
+    volumeMounts: volumeMountsOf(context, pod, container, known),
   };
 }
 

@@ -7,13 +7,12 @@ import type { ContainerStats } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { wholePodTotals } from '../api/pod-totals.ts';
 import { quantityValue } from '../api/quantities.ts';
-import type { FileNode } from '../linux/files.ts';
+import { type FileNode, nodeAt } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { seconds } from '../sim/time.ts';
 import { isCritical } from './admission.ts';
 import { volumePath } from './container-config.ts';
 import { containersOf } from './restart-rules.ts';
-import { nodeAt } from './volume-plugins.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
 const THRESHOLD = '100Mi';

@@ -85,6 +85,9 @@ function withHistory(container: Spec, { pod, runtime, reasons, previous }: Statu
   const before = statusOf(previous, container.name);
   const old = before && deepCopy<ContainerStatus>(before);
   const status = containerStatus(container, runtime);
+  for (const [index, mount] of status.volumeMounts?.entries() ?? [])
+    if (/Enabled|IfPossible/.test(container.volumeMounts?.[index]?.recursiveReadOnly ?? ''))
+      mount.recursiveReadOnly = 'Enabled';
   status.lastState = old?.lastState ?? {};
   if (newest) {
     if (newest.state !== 'CONTAINER_RUNNING') status.state = stateOf(newest);

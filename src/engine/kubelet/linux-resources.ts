@@ -2,6 +2,7 @@
 import type { Container, Node, Pod } from '../api/core-v1.ts';
 import type { LinuxContainerResources } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { podTotals, type ResourceList, wholePodTotals } from '../api/pod-totals.ts';
 import { quantityMillis, quantityValue } from '../api/quantities.ts';
 import { unified } from './container-config.ts';
 
@@ -10,33 +11,50 @@ export function cgroupOf(pod: DeepReadonly<Pod>): string {
   return `/kubepods${qosClass === 'Guaranteed' ? '' : `/${qosClass.toLowerCase()}`}/pod${pod.metadata.uid}`;
 }
 
-/** Shares follow the CPU request (1024 a core, at least 2), the quota its limit; without a container: the pod's sum. */
+/** Shares follow the CPU request (1024 a core, at least 2), and the quota follows its limit. Without a container, it's the pod's. */
 export function resourcesOf(
   pod: DeepReadonly<Pod>,
   container: DeepReadonly<Container> | undefined,
   node?: DeepReadonly<Node>,
 ): LinuxContainerResources {
-  const containers = container ? [container] : pod.spec.containers;
-  const sum = (kind: 'requests' | 'limits', resource: string, value = quantityMillis): number =>
-    containers.reduce((total, { resources }) => total + value(resources?.[kind]?.[resource] ?? 0), 0);
-  const cpuLimit = sum('limits', 'cpu');
-  const memory = sum('limits', 'memory', quantityValue);
-  const thousandths = Math.floor(
-    (1_000 * sum('requests', 'memory', quantityValue)) / quantityValue(node?.status.capacity?.memory ?? '1P'),
-  );
+  const { spec } = pod;
+  const requests = container ? container.resources?.requests : wholePodTotals(spec, 'requests');
+  const limits = container
+    ? { ...spec.resources?.limits, ...container.resources?.limits }
+    : wholePodTotals(spec, 'limits');
+  const cpuLimit = quantityMillis(limits['cpu'] ?? 0);
+  const cpuRequest = quantityMillis(requests?.['cpu'] ?? limits['cpu'] ?? 0);
+  const memory = quantityValue(limits['memory'] ?? 0);
   return {
     cpuPeriod: '100000',
-    cpuShares: String(Math.max(2, Math.floor((sum('requests', 'cpu') * 1_024) / 1_000))),
+    cpuShares: String(clamp(Math.floor((cpuRequest * 1_024) / 1_000), 2, 262_144)),
     ...(cpuLimit > 0 && { cpuQuota: String(Math.max(1_000, cpuLimit * 100)) }),
     ...(memory > 0 && { memoryLimitInBytes: String(memory) }),
-    ...(container && {
-      // The more of the node's memory a container requests, the later the kernel kills it. Source: pkg/kubelet/qos.
-      oomScoreAdj: String(
-        { Guaranteed: -997, Burstable: Math.min(999, Math.max(3, 1_000 - thousandths)) }[
-          pod.status.qosClass as string
-        ] ?? 1_000,
-      ),
-      unified,
-    }),
+    ...(container && { oomScoreAdj: String(oomScoreAdj(pod, container, node)), unified }),
   };
 }
+
+/** The more of the node's memory a container requests, the later the kernel kills it. Source: pkg/kubelet/qos. */
+function oomScoreAdj(
+  { spec, status }: DeepReadonly<Pod>,
+  container: DeepReadonly<Container>,
+  node: DeepReadonly<Node> | undefined,
+): number {
+  if (status.qosClass === 'Guaranteed' || spec.priorityClassName === 'system-node-critical') return -997;
+  if (status.qosClass !== 'Burstable') return 1_000;
+  const bytes = (requests?: Readonly<ResourceList>): number => quantityValue(requests?.['memory'] ?? 0);
+  const requested = ({ resources }: DeepReadonly<Container>): number => bytes(resources?.requests);
+  // A sidecar outlasts the container that requests the least.
+  const least =
+    container.restartPolicy === 'Always' && !spec.containers.includes(container)
+      ? Math.min(...spec.containers.map(requested))
+      : 0;
+  // What only the pod as a whole requests is shared equally.
+  const rest = bytes(wholePodTotals(spec, 'requests')) - bytes(podTotals(spec, 'requests'));
+  const share = rest / (spec.containers.length + (spec.initContainers?.length ?? 0));
+  const counted = Math.max(requested(container), least) + share;
+  const capacity = quantityValue(node?.status.capacity?.memory ?? '1P');
+  return clamp(1_000 - Math.floor((1_000 * counted) / capacity), 3, 999);
+}
+
+const clamp = (value: number, low: number, high: number): number => Math.min(high, Math.max(low, value));

@@ -3,14 +3,14 @@
  * key, keeps the container from being made. Source: pkg/kubelet/kubelet_pods.go (`makeEnvironmentVariables`), 1.36.4.
  * `fileKeyRef` isn't modeled: such a variable is empty.
  */
-import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
-import type { ConfigMap, Container, Node, Pod, Secret } from '../api/core-v1.ts';
+import type { Container, Node, Pod } from '../api/core-v1.ts';
 import type { ContainerConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { apiEnvironment } from './container-config.ts';
 import { expanded } from './expansion.ts';
 import { type Addresses, fieldValue, resourceValue } from './field-references.ts';
+import { dataOf } from './object-data.ts';
 import { StartError } from './start-error.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -34,23 +34,11 @@ export async function ownEnvironment(
       ...[...apiEnvironment, ...ofServices].map(({ key, value }) => [key, value] as const),
       ...values,
     ]);
-  /** The data of an object, or undefined when it is missing and may be. */
-  async function read(
-    kind: Kind,
-    { name = '', optional }: Source,
-  ): Promise<Record<string, string> | undefined> {
-    const path = `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
+  async function read(kind: Kind, source: Source): Promise<Record<string, string>> {
     try {
-      if (kind === 'ConfigMap') return (await client.get<ConfigMap>(path)).data ?? {};
-      const { data = {} } = await client.get<Secret>(path);
-      return Object.fromEntries(
-        Object.entries(data).map(([key, value]) => [key, fromUtf8(fromBase64(value))]),
-      );
+      return (await dataOf({ client }, kind, namespace, source)).data;
     } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      if (optional && error.status.code === 404) return undefined;
-      // The kubelet's own cache says it this way.
-      throw refused(error.message.replace(/^(configmap|secret)s (".*" not found)$/, '$1 $2'));
+      throw error instanceof StatusError ? refused(error.message) : error;
     }
   }
   for (const { prefix = '', configMapRef, secretRef } of envFrom) {
@@ -71,7 +59,7 @@ export async function ownEnvironment(
       values.set(name, resourceValue(container, resourceFieldRef, node));
     } else if (!source) values.set(name, expanded(value, known()));
     if (!source) continue;
-    const found = (await read(kind, source))?.[source.key];
+    const found = (await read(kind, source))[source.key];
     if (found !== undefined) values.set(name, found);
     else if (!source.optional)
       throw refused(`couldn't find key ${source.key} in ${kind} ${namespace}/${source.name}`);

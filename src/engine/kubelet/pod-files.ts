@@ -6,10 +6,10 @@ import type { Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { rootCaConfigMap } from '../api/root-ca.ts';
 import { StatusError } from '../api/status.ts';
-import { file, makeDirectories } from '../linux/files.ts';
+import { file, makeDirectories, nodeAt } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { podDirectory, volumePath } from './container-config.ts';
-import { isOld, nodeAt, writeAtomically } from './volume-plugins.ts';
+import { isOld, writeAtomically } from './volume-plugins.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export function writePodFiles(context: WorkerContext, pod: DeepReadonly<Pod>, podIP: string): void {

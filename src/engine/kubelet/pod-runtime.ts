@@ -116,9 +116,9 @@ export class PodRuntime {
   /** What a container asks for besides an image. */
   async #wishes(pod: DeepReadonly<Pod>, container: DeepReadonly<Container>): Promise<Wishes> {
     const { sim, services } = this.#context;
-    const { command, args, env, envFrom, workingDir, stdin, volumeMounts = [] } = container;
+    const { command, args, env, envFrom, workingDir, stdin, tty, volumeMounts = [] } = container;
     const plain =
-      !(command ?? args ?? env ?? envFrom ?? workingDir ?? stdin) &&
+      !(command ?? args ?? env ?? envFrom ?? workingDir ?? stdin ?? tty) &&
       volumeMounts.length === 1 &&
       volumeMounts[0]?.readOnly &&
       services.size < 2 &&

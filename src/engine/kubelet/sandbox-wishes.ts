@@ -11,6 +11,7 @@ import { diskOf } from '../linux/machine.ts';
 import { podDirectory } from './container-config.ts';
 import { cgroupOf, resourcesOf } from './linux-resources.ts';
 import { securityContextOf } from './security-context.ts';
+import { sysctlsOf } from './sysctls.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 /** The server in a node's own /etc/resolv.conf. */
@@ -29,11 +30,10 @@ export function withWishes(
       hostPort ? { protocol, containerPort, hostPort } : [],
     );
   // pause always has the default seccomp profile.
-  const { seccomp: _, ...user } = securityContextOf(pod, { name: '' });
+  const { seccomp, apparmor, ...user } = securityContextOf(pod, { name: '' });
   const privileged = [...spec.containers, ...(spec.initContainers ?? [])].some(
     ({ securityContext }) => securityContext?.privileged,
   );
-  const sysctls = spec.securityContext?.sysctls;
   return {
     ...config,
     hostname: hostnameOf(pod),
@@ -48,9 +48,7 @@ export function withWishes(
         ...user,
         ...(privileged && { privileged }),
       },
-      ...(sysctls && {
-        sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value])),
-      }),
+      ...(spec.securityContext?.sysctls && { sysctls: sysctlsOf(pod) }),
     },
   };
 }

@@ -1,7 +1,6 @@
 /**
  * What a Pod's and its container's `securityContext` ask of the runtime; where both say something, the container's
  * counts. Pure. Source: pkg/kubelet/kuberuntime/security_context.go, pkg/securitycontext/util.go, 1.36.4.
- * The nodes have neither SELinux nor AppArmor.
  */
 import type { Container, Pod } from '../api/core-v1.ts';
 import type { LinuxContainerSecurityContext } from '../api/cri-v1.ts';
@@ -17,6 +16,8 @@ export function securityContextOf(
   const runAsUser = own.runAsUser ?? ofPod.runAsUser;
   const runAsGroup = own.runAsGroup ?? ofPod.runAsGroup;
   const seccompProfile = own.seccompProfile ?? ofPod.seccompProfile;
+  const appArmor = own.appArmorProfile ?? ofPod.appArmorProfile;
+  const selinuxOptions = own.seLinuxOptions ?? ofPod.seLinuxOptions;
   const groups = [...(fsGroup === undefined ? [] : [fsGroup]), ...supplementalGroups].map(String);
   return {
     ...(capabilities && {
@@ -38,6 +39,13 @@ export function securityContextOf(
         }),
       },
     }),
+    ...(appArmor && {
+      apparmor: {
+        profileType: appArmor.type,
+        ...(appArmor.localhostProfile && { localhostRef: appArmor.localhostProfile }),
+      },
+    }),
+    ...(selinuxOptions && { selinuxOptions }),
     ...(own.privileged && { privileged: true }),
     ...(own.procMount === 'Unmasked' && { maskedPaths: [], readonlyPaths: [] }),
   };

@@ -1,20 +1,17 @@
 /**
  * Puts the files of a Pod's volumes on the node's disk. Loads for the first volume that isn't just a service account
- * token. Source: pkg/volume/{configmap,secret,projected,downwardapi,emptydir,hostpath,csi,util/atomic_writer.go}, 1.36.4.
+ * token. Source: pkg/volume/{configmap,secret,projected,downwardapi,emptydir,csi,util/atomic_writer.go}, 1.36.4.
  */
-import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
 import type {
-  ConfigMap,
   KeyToPath,
   Node,
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
-  Secret,
   Volume,
   VolumeProjection,
 } from '../api/core-v1.ts';
-import type { DeepReadonly, KubeObject } from '../api/object.ts';
+import type { DeepReadonly } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import {
   type Directory,
@@ -24,6 +21,7 @@ import {
   find,
   link,
   makeDirectories,
+  nodeAt,
   place,
 } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
@@ -32,10 +30,9 @@ import type { Simulation } from '../sim/simulation.ts';
 import { micros, rfc3339Micro, seconds } from '../sim/time.ts';
 import { volumePath } from './container-config.ts';
 import { fieldValue, resourceValue } from './field-references.ts';
+import { MountError } from './mount-error.ts';
+import { dataOf } from './object-data.ts';
 import type { WorkerContext } from './worker-context.ts';
-
-/** A volume can't be mounted. The message is the kubelet's. */
-class MountError extends Error {}
 
 /** What's in the volume from before a restart of the kubelet stays. Rejects with an error for `mountFailed`. */
 export async function setUpVolume(
@@ -45,7 +42,8 @@ export async function setUpVolume(
 ): Promise<void> {
   const disk = diskOf(context.sim, context.nodeName);
   const path = volumePath(pod, volume.name);
-  if (volume.hostPath) return checkHostPath(disk, volume.hostPath.path, volume.hostPath.type ?? '');
+  if (volume.hostPath)
+    return (await context.sim.load(() => import('./host-path.ts'))).setUpHostPath(context, volume.hostPath);
   const sources = sourcesOf(volume);
   if (sources) await project(context, pod, makeDirectories(disk, path), sources);
   else if (volume.persistentVolumeClaim)
@@ -62,9 +60,12 @@ export function mountFailed(
   error: unknown,
 ): void {
   if (!(error instanceof MountError || error instanceof StatusError)) throw error;
-  // The kubelet's own caches of ConfigMaps and Secrets say it this way.
-  const why = error.message.replace(/^(configmap|secret)s (".*" not found)$/, '$1 $2');
-  events.record(pod, 'Warning', 'FailedMount', `MountVolume.SetUp failed for volume "${name}" : ${why}`);
+  events.record(
+    pod,
+    'Warning',
+    'FailedMount',
+    `MountVolume.SetUp failed for volume "${name}" : ${error.message}`,
+  );
 }
 
 /** A token is replaced after 80 percent of its time, or after a day. */
@@ -113,23 +114,18 @@ async function filesOf(
   sources: readonly Source[],
 ): Promise<Files> {
   const files: Files = new Map();
-  const namespace = `/api/v1/namespaces/${pod.metadata.namespace}`;
+  const { namespace } = pod.metadata;
   for (const source of sources) {
     const { projection, mode } = source;
     const { configMap, secret, downwardAPI, serviceAccountToken } = projection;
     const add = (path: string, text: string, own = mode): unknown => files.set(path, file(text, own));
     if (configMap) {
-      const found = await read<ConfigMap>(
-        context,
-        `${namespace}/configmaps/${configMap.name}`,
-        configMap.optional,
-      );
-      const data = { ...found?.data, ...decoded(found?.binaryData) };
-      choose('configmap', data, configMap.items, configMap.optional === true, add);
+      const { data, binaryData } = await dataOf(context, 'ConfigMap', namespace, configMap);
+      choose('configmap', { ...data, ...binaryData }, configMap.items, configMap.optional === true, add);
     }
     if (secret) {
-      const found = await read<Secret>(context, `${namespace}/secrets/${secret.name}`, secret.optional);
-      choose('secret', decoded(found?.data), secret.items, secret.optional === true, add);
+      const { data } = await dataOf(context, 'Secret', namespace, secret);
+      choose('secret', data, secret.items, secret.optional === true, add);
     }
     if (serviceAccountToken) {
       const at = context.sim.now;
@@ -146,30 +142,6 @@ async function filesOf(
     }
   }
   return files;
-}
-
-async function read<T extends KubeObject>(
-  { client }: WorkerContext,
-  path: string,
-  optional: boolean | undefined,
-): Promise<T | undefined> {
-  try {
-    return await client.get<T>(path);
-  } catch (error) {
-    if (optional && error instanceof StatusError && error.status.code === 404) return undefined;
-    throw error;
-  }
-}
-
-const decoded = (data: Readonly<Record<string, string>> = {}): Record<string, string> =>
-  Object.fromEntries(Object.entries(data).map(([key, value]) => [key, textOf(fromBase64(value))]));
-
-function textOf(bytes: string): string {
-  try {
-    return fromUtf8(bytes);
-  } catch {
-    return bytes;
-  }
 }
 
 /** All keys, or those that are asked for, at their paths. */
@@ -244,31 +216,6 @@ export function writeAtomically(sim: Simulation, target: Directory, files: Files
   for (const name of [...target.entries.keys()])
     if (!name.startsWith('..') && !data.entries.has(name)) target.entries.delete(name);
   for (const name of data.entries.keys()) target.entries.set(name, link(`..data/${name}`));
-}
-
-/** With a type, what's at the path has to be that. Without one, anything is fine. */
-function checkHostPath(disk: Directory, path: string, type: string): void {
-  const found = nodeAt(disk, path);
-  const wanted = type.startsWith('Directory')
-    ? 'directory'
-    : type.startsWith('File')
-      ? 'file'
-      : type
-        ? 'device'
-        : '';
-  if (!found && type.endsWith('OrCreate')) place(disk, path, wanted === 'file' ? file('') : directory());
-  else if (wanted && found?.kind !== wanted)
-    throw new MountError(
-      `hostPath type check failed: ${path} is not a ${type === 'File' ? 'file' : type.toLowerCase()}`,
-    );
-}
-
-export function nodeAt(disk: Directory, path: string): FileNode | undefined {
-  try {
-    return find(disk, path).node;
-  } catch {
-    return undefined;
-  }
 }
 
 /** The files of the volume that a claim is bound to. A volume on a node's own disk is there, any other is elsewhere. */

@@ -11,6 +11,8 @@ export interface User {
   readonly bounding?: readonly string[];
   readonly noNewPrivileges?: boolean;
   readonly seccomp?: SeccompProfile;
+  /** Its cgroup allows every device, not only those that all containers get. */
+  readonly hasAllDevices?: boolean;
   /** In a user namespace: the node's id for the namespace's root. */
   readonly hostId?: number;
   /** After `unshare --user`: the id that the process sees as its own. */
@@ -47,7 +49,13 @@ export const everyCapability: readonly string[] =
     .split(/\s+/)
     .map((name) => `CAP_${name}`);
 
-export const superuser: User = { uid: 0, gid: 0, groups: [], capabilities: everyCapability };
+export const superuser: User = {
+  uid: 0,
+  gid: 0,
+  groups: [],
+  capabilities: everyCapability,
+  hasAllDevices: true,
+};
 
 /** These affect the whole machine, so they don't count in a user namespace. */
 const machineWide = ['SYS_TIME', 'SYS_MODULE', 'MKNOD', 'SYSLOG'];

@@ -1,23 +1,115 @@
-/** The files in /dev. Source: null(4). */
+/** The files in /dev. Source: null(4), random(4), and Linux's admin-guide/devices.txt. */
 import type { Simulation } from '../sim/simulation.ts';
 import { millis } from '../sim/time.ts';
-import { type Device, type Directory, directory, file, ZEROS } from './files.ts';
+import { Errno } from './errno.ts';
+import { type Device, type Directory, directory, file, link, place, ZEROS } from './files.ts';
+import { diskOf } from './machine.ts';
 import { discard, type Input, nothing } from './streams.ts';
 
-export function device(parts: Pick<Device, 'input' | 'output'> = {}): Device {
+/** A device file, as `config.json` lists it. */
+export interface DeviceFile {
+  readonly path: string;
+  /** Characters or blocks. */
+  readonly type: 'c' | 'b';
+  readonly major: number;
+  readonly minor: number;
+  readonly fileMode: number;
+  readonly uid: number;
+  readonly gid: number;
+}
+
+export const ROOT_DISK = '/dev/vda1';
+const DISK_GROUP = 6;
+const RANDOM_BYTES_PER_READ = 4_096;
+
+const character = (name: string, major: number, minor: number, fileMode = 0o666): DeviceFile => ({
+  path: `/dev/${name}`,
+  type: 'c',
+  major,
+  minor,
+  fileMode,
+  uid: 0,
+  gid: 0,
+});
+
+/** runc makes these in every container. */
+const harmless = [
+  character('full', 1, 7),
+  character('null', 1, 3),
+  character('random', 1, 8),
+  character('tty', 5, 0),
+  character('urandom', 1, 9),
+  character('zero', 1, 5),
+];
+
+/** All devices of a node, sorted by path. */
+export const nodeDevices: readonly DeviceFile[] = [
+  ...harmless,
+  character('fuse', 10, 229),
+  character('kmsg', 1, 11, 0o644),
+  character('net/tun', 10, 200),
+  { path: ROOT_DISK, type: 'b' as const, major: 254, minor: 1, fileMode: 0o660, uid: 0, gid: DISK_GROUP },
+].sort((a, b) => (a.path < b.path ? -1 : 1));
+
+export function device(parts: Partial<Omit<Device, 'kind'>> = {}): Device {
   const { mode, uid, gid, modified } = file('', 0o666);
   return { kind: 'device', mode, uid, gid, modified, ...parts };
 }
 
-/** Reading takes time, so a program that never stops reading doesn't stop the clock. */
-export function devices(sim: Simulation): Directory {
-  const zeros: Input = {
-    read: (wait) => wait<string>('/dev/zero', (wake) => sim.after(millis(1), () => wake(ZEROS))),
+/** A /dev with the devices that every container has, and with `more`. */
+export function devices(sim: Simulation, nodeName: string, more: readonly DeviceFile[] = []): Directory {
+  const root = directory();
+  for (const listed of [...harmless, ...more])
+    place(root, listed.path.slice('/dev'.length), deviceFor(sim, nodeName, listed));
+  for (const [index, name] of ['stdin', 'stdout', 'stderr'].entries())
+    place(root, name, link(`/proc/self/fd/${index}`));
+  place(root, 'fd', link('/proc/self/fd'));
+  place(root, 'shm', directory([], 0o1777));
+  place(root, 'pts', directory());
+  return root;
+}
+
+/** The numbers decide which device a file leads to, whatever its name is. */
+export function deviceFor(sim: Simulation, nodeName: string, asked: Omit<DeviceFile, 'path'>): Device {
+  const known = nodeDevices.find(
+    ({ type, major, minor }) => type === asked.type && major === asked.major && minor === asked.minor,
+  );
+  return device({
+    mode: asked.fileMode,
+    gid: asked.gid,
+    isRestricted: !known || !harmless.includes(known),
+    ...driver(sim, nodeName, known?.path),
+  });
+}
+
+function driver(sim: Simulation, nodeName: string, path: string | undefined): Partial<Device> {
+  // Reading takes time, so a program that never stops reading doesn't stop the clock.
+  const endless = (next: () => string) => (): Input => ({
+    read: (wait) => wait<string>(`${path}`, (wake) => sim.after(millis(1), () => wake(next()))),
+  });
+  const fail = (code: Errno['code']) => (): never => {
+    throw new Errno(code);
   };
-  return directory([
-    ['null', device({ input: () => nothing, output: () => discard })],
-    ['zero', device({ input: () => zeros })],
-    ['shm', directory([], 0o1777)],
-    ['pts', directory()],
-  ]);
+  switch (path) {
+    case '/dev/zero':
+      return { input: endless(() => ZEROS), output: () => discard };
+    case '/dev/full':
+      return { input: endless(() => ZEROS), output: () => ({ write: fail('ENOSPC') }) };
+    case '/dev/random':
+    case '/dev/urandom':
+      return { input: endless(() => randomText(sim, nodeName)), output: () => discard };
+    case ROOT_DISK:
+      return { content: diskOf(sim, nodeName) };
+    case '/dev/tty':
+    case undefined:
+      return { input: fail('ENXIO'), output: fail('ENXIO') };
+    default:
+      return { input: () => nothing, output: () => discard };
+  }
+}
+
+/** Files hold text, so each byte is ASCII. */
+function randomText(sim: Simulation, nodeName: string): string {
+  const random = sim.random(`urandom/${nodeName}`);
+  return String.fromCharCode(...Array.from({ length: RANDOM_BYTES_PER_READ }, () => random.below(128)));
 }

@@ -5,7 +5,7 @@
 
 import { utf8 } from '../api/utf8.ts';
 import type { Micros } from '../sim/time.ts';
-import { Errno } from './errno.ts';
+import { Errno, errnoOf } from './errno.ts';
 import type { Input, Output } from './streams.ts';
 
 export { Errno };
@@ -45,6 +45,10 @@ export interface Device extends Inode {
   readonly kind: 'device';
   readonly input?: () => Input;
   readonly output?: () => Output;
+  /** A container's cgroup only allows it if the container is privileged. */
+  readonly isRestricted?: boolean;
+  /** The files on a disk. */
+  readonly content?: Directory;
 }
 
 export type FileNode = RegularFile | Directory | SymbolicLink | Device;
@@ -65,6 +69,9 @@ export const file = (text: string, mode = 0o644): RegularFile => ({
   text,
   readers: new Set(),
 });
+
+/** A program. What it does depends on its name. */
+export const executable = (): RegularFile => file('', 0o755);
 
 export const link = (target: string): SymbolicLink => ({ ...ROOT, kind: 'link', mode: 0o777, target });
 
@@ -144,6 +151,14 @@ export function find(root: Directory, path: string, { follow = true }: { follow?
   }
   return found;
 }
+
+/** The node at a path, or undefined if the path doesn't lead to one. */
+export const nodeAt = (
+  root: Directory,
+  path: string,
+  options?: { follow?: boolean },
+): FileNode | undefined =>
+  errnoOf(() => find(root, path, options)) ? undefined : find(root, path, options).node;
 
 /** The directory at a path, which is made if it isn't there, with those above it. */
 export function makeDirectories(root: Directory, path: string, mode = 0o755): Directory {

@@ -2,9 +2,11 @@
 
 import type { Simulation } from '../sim/simulation.ts';
 import { isCapable, permit, type User } from './credentials.ts';
+import { ROOT_DISK } from './devices.ts';
 import { errnoOf } from './errno.ts';
 import {
   baseName,
+  type Device,
   type Directory,
   directory,
   Errno,
@@ -12,6 +14,7 @@ import {
   type Found,
   file,
   find,
+  nodeAt,
   parentOf,
   place,
   writeText,
@@ -96,12 +99,7 @@ export class MountNamespace {
   }
 
   exists(path: string): boolean {
-    try {
-      find(this.root, path);
-      return true;
-    } catch {
-      return false;
-    }
+    return nodeAt(this.root, path) !== undefined;
   }
 
   /** A file as an input. */
@@ -109,7 +107,7 @@ export class MountNamespace {
     const { node } = this.find(path);
     if (node.kind === 'directory') throw new Errno('EISDIR');
     if (!allowed(node, user, READ)) throw new Errno('EACCES');
-    if (node.kind === 'device') return node.input?.() ?? new TextInput('');
+    if (node.kind === 'device') return opened(node, user).input?.() ?? new TextInput('');
     if (node.kind !== 'file') return new TextInput('');
     const text = new TextInput(node.text);
     let blocks = (node.zeros ?? 0) / ZEROS.length;
@@ -134,7 +132,7 @@ export class MountNamespace {
   /** Opens a file to write to it. It's made if it isn't there, and emptied unless `append` says otherwise. */
   create(path: string, user: User, append = false): Output {
     const node = this.#writable(path, user);
-    if (node.kind === 'device') return node.output?.() ?? { write: () => {} };
+    if (node.kind === 'device') return opened(node, user).output?.() ?? { write: () => {} };
     if (node.kind !== 'file') throw new Errno('EISDIR');
     if (!append) writeText(node, '', this.#sim.now, false);
     return { takesAnyAmount: true, write: (text) => writeText(node, text, this.#sim.now) };
@@ -241,7 +239,13 @@ export class MountNamespace {
   }
 }
 
-const sourceOf = (type: string): string => (type === 'ext4' ? '/dev/vda1' : type);
+const sourceOf = (type: string): string => (type === 'ext4' ? ROOT_DISK : type);
+
+/** Source: the device controller, which runc attaches to a cgroup as an eBPF program. */
+export function opened(device: Device, { hasAllDevices }: User): Device {
+  if (device.isRestricted && !hasAllDevices) throw new Errno('EPERM');
+  return device;
+}
 
 function allowed(node: FileNode, user: User, wish: number): boolean {
   if (isCapable(user, 'DAC_OVERRIDE')) return true;

@@ -1,5 +1,6 @@
 /** The files in /proc, as a group of processes sees them. Source: proc(5), proc_pid_status(5). */
 import { everyCapability } from './credentials.ts';
+import { device } from './devices.ts';
 import {
   type Directory,
   directory,
@@ -59,6 +60,12 @@ function filesOf(process: LinuxProcess, viewer: ProcessGroup): (readonly [string
   const { argv, environment, group, user } = process;
   const range = user.hostId === undefined ? [0, 0, 4_294_967_295] : [0, user.hostId, 65_536];
   const idMap = `${range.map((id) => String(id).padStart(10)).join(' ')}\n`;
+  const { input, output, errors } = process;
+  const descriptors = [
+    device({ input: () => input }),
+    device({ output: () => output }),
+    device({ output: () => errors }),
+  ];
   const texts: Readonly<Record<string, string>> = {
     cgroup: `0::${cgroupPath(group, viewer)}\n`,
     cmdline: `${argv.join('\0')}\0`,
@@ -77,6 +84,7 @@ function filesOf(process: LinuxProcess, viewer: ProcessGroup): (readonly [string
   };
   return [
     ...Object.entries(texts).map(([name, text]) => [name, liveFile(() => text)] as const),
+    ['fd', directory(descriptors.map((each, number) => [String(number), each]))],
     ['ns', directory(Object.entries(group.namespaces).map(([type, id]) => [type, link(`${type}:[${id}]`)]))],
   ];
 }

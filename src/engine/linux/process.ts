@@ -23,7 +23,7 @@ export type Execute = (process: LinuxProcess) => Promise<number>;
 export { PidNamespace };
 
 type GroupParts = Pick<ProcessGroup, 'sim' | 'files' | 'network' | 'uts' | 'image' | 'pids' | 'execute'> &
-  Partial<Pick<ProcessGroup, 'cgroup' | 'namespaces' | 'oomScoreAdj' | 'kernelLog'>>;
+  Partial<Pick<ProcessGroup, 'cgroup' | 'namespaces' | 'oomScoreAdj' | 'kernelLog' | 'nodeName'>>;
 
 /** What the processes of a container share. */
 export class ProcessGroup {
@@ -42,6 +42,8 @@ export class ProcessGroup {
   /** The number of each of its namespaces, by the name in /proc/PID/ns. */
   readonly namespaces: Readonly<Record<string, number>>;
   readonly oomScoreAdj: number;
+  /** The machine that it runs on. */
+  readonly nodeName: string;
   /** What `dmesg` shows on this machine. */
   readonly kernelLog: string[];
   /**
@@ -68,6 +70,7 @@ export class ProcessGroup {
     this.cgroup = parts.cgroup ?? new Cgroup(parts.sim, '/');
     this.namespaces = parts.namespaces ?? {};
     this.oomScoreAdj = parts.oomScoreAdj ?? 0;
+    this.nodeName = parts.nodeName ?? '';
     this.kernelLog = parts.kernelLog ?? [];
   }
 

@@ -1,5 +1,6 @@
 /** A container's `config.json`: containerd writes it, and runc reads it. Source: opencontainers/runtime-spec 1.2.1. */
 import type { SeccompProfile } from '../linux/credentials.ts';
+import type { DeviceFile } from '../linux/devices.ts';
 
 /** A range of ids in a user namespace, and where it starts on the node. */
 interface IdMapping {
@@ -54,10 +55,12 @@ export interface OciSpec {
     readonly rootfsPropagation?: string;
     readonly cgroupsPath: string;
     readonly namespaces: readonly OciNamespace[];
+    /** The devices that runc makes besides the usual ones. */
+    readonly devices?: readonly DeviceFile[];
     readonly resources: {
       readonly devices?: readonly { readonly allow: boolean; readonly access: string }[];
       readonly cpu: { readonly shares: number; readonly period?: number; readonly quota?: number };
-      readonly memory?: { readonly limit?: number };
+      readonly memory?: { readonly limit?: number; readonly swap?: number };
       /** Files of cgroup v2, with their values. */
       readonly unified?: Readonly<Record<string, string>>;
     };

@@ -1,5 +1,5 @@
 /** `test` and `[`. Source: POSIX.1-2024, XCU test. */
-import { type FileNode, sizeOf } from '../linux/files.ts';
+import { type FileNode, nodeAt, sizeOf } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
 /** 0 if the expression is true, 1 if it isn't, and 2 if it makes no sense. */
@@ -51,7 +51,9 @@ function not(process: LinuxProcess, rest: string[]): boolean {
   if (first === '-n') return operand !== '';
   if (first === '-z') return operand === '';
   if (first === '-t') return false;
-  const node = nodeAt(process, operand, first === '-L' || first === '-h');
+  const node = nodeAt(process.group.files.root, process.path(operand), {
+    follow: first !== '-L' && first !== '-h',
+  });
   return node !== undefined && (unary[first]?.(node) ?? true);
 }
 
@@ -83,11 +85,3 @@ const unary: Readonly<Record<string, (node: FileNode) => boolean>> = {
   '-s': (node) => sizeOf(node) > 0,
   '-x': ({ mode }) => (mode & 0o111) !== 0,
 };
-
-function nodeAt(process: LinuxProcess, name: string, isLink: boolean): FileNode | undefined {
-  try {
-    return process.group.files.find(process.path(name), { follow: !isLink }).node;
-  } catch {
-    return undefined;
-  }
-}

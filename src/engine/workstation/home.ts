@@ -4,6 +4,7 @@ import {
   absolutePath,
   type Directory,
   directory,
+  executable,
   type FileNode,
   file,
   makeDirectories,
@@ -25,7 +26,7 @@ export function machineWith(programs: readonly string[], files: Files): Director
     output: () => new Collected(),
   };
   const root = directory([
-    ['bin', directory(programs.map((name) => [name, file('', 0o755)]))],
+    ['bin', directory(programs.map((name) => [name, executable()]))],
     ['dev', directory([['null', nothing]])],
     ['tmp', directory([], 0o1777)],
   ]);

@@ -13,9 +13,8 @@ const comparable = (spec: OciSpec): OciSpec =>
   steady({ ...spec, process: { ...spec.process, env: spec.process.env.toSorted() } });
 
 function onCgroupV2({ linux, ...spec }: OciSpec): OciSpec {
-  const limit = linux.resources.memory?.limit;
   const unified = { 'memory.oom.group': '1', 'memory.swap.max': '0' };
-  const resources = { ...linux.resources, memory: limit ? { limit } : {}, unified };
+  const resources = { ...linux.resources, unified };
   return { ...spec, linux: { ...linux, resources, namespaces: [...linux.namespaces, { type: 'cgroup' }] } };
 }
 

@@ -5,7 +5,7 @@ import { Cluster, type Pod } from '../../../src/engine/index.ts';
 async function started(command: string): Promise<{ cluster: Cluster; status: Pod['status'] }> {
   const cluster = new Cluster();
   await cluster.kubectl(`run web --restart Never ${command}`);
-  await cluster.sleep('5s');
+  await cluster.sleep('30s');
   const { stdout } = await cluster.kubectl('get pod web -o json');
   return { cluster, status: (JSON.parse(stdout) as Pod).status };
 }
@@ -16,6 +16,16 @@ test.each([
   ['--image alpine --command -- /bin/bash', '"/bin/bash": stat /bin/bash: no such file or directory'],
   ['--image nginx --command -- /start.sh', '"/start.sh": stat /start.sh: no such file or directory'],
   ['--image nginx --command -- /etc/passwd', '"/etc/passwd": permission denied'],
+  ['--image python --command -- pyhton', '"pyhton": executable file not found in $PATH'],
+  [
+    '--image postgres --command -- /usr/bin/pslq',
+    '"/usr/bin/pslq": stat /usr/bin/pslq: no such file or directory',
+  ],
+  ['--image example.com/shop --command -- slep 5', '"slep": executable file not found in $PATH'],
+  ['--image example.com/shop --command -- "sleep 5"', '"sleep 5": executable file not found in $PATH'],
+  ['--image example.com/shop --command -- --port=80', '"--port=80": executable file not found in $PATH'],
+  ['--image hello-world --command -- sh', '"sh": executable file not found in $PATH'],
+  ['--image registry.k8s.io/pause:3.10 --command -- sh', '"sh": executable file not found in $PATH'],
   ['--image redis:8-alpine --command -- bash', '"bash": executable file not found in $PATH'],
 ])('%s', async (command, why) => {
   const { cluster, status } = await started(command);
@@ -34,6 +44,8 @@ test.each([
   '--image nginx --command -- nginx -g "daemon off;"',
   '--image debian -- /usr/bin/sleep 100',
   '--image busybox -- httpd -f',
+  '--image python --command -- gunicorn',
+  '--image example.com/shop --command -- /app/slep',
   '--image registry.example.com/shop:1 --command -- anything',
 ])('%s runs', async (command) => {
   expect((await started(command)).status.phase).toBe('Running');

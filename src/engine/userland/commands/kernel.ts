@@ -1,8 +1,9 @@
 /** Programs that ask the kernel for something that takes privileges. Source: busybox 1.37, util-linux 2.41. */
 import { permit } from '../../linux/credentials.ts';
-import { device } from '../../linux/devices.ts';
+import { deviceFor } from '../../linux/devices.ts';
 import { Errno } from '../../linux/errno.ts';
-import { type Directory, directory } from '../../linux/files.ts';
+import { type Directory, directory, nodeAt } from '../../linux/files.ts';
+import { opened } from '../../linux/mounts.ts';
 import { leavesOf } from '../../linux/overlay.ts';
 import { readOptions, UsageError } from '../options.ts';
 import { columns, forEachOperand, isBusybox, joined, type Program, reportErrno } from '../program.ts';
@@ -50,9 +51,13 @@ const mount: Program = async (process, args) => {
     () => {
       permit(process.user, 'mount', 'SYS_ADMIN');
       const { path } = files.find(process.path(target));
+      const disk = nodeAt(files.root, process.path(source));
       if (options.includes('remount')) files.remount(path, readOnly);
       else if (flags.get('t') === 'tmpfs') files.mount(path, directory([], 0o1777), readOnly, 'tmpfs');
-      else throw new UsageError('on this page, use -t tmpfs or -o remount');
+      else if (disk?.kind === 'device' && disk.content)
+        files.mount(path, opened(disk, process.user).content as Directory, readOnly);
+      else if (!disk && source.startsWith('/dev/')) throw new Errno('ENOENT');
+      else throw new UsageError('on this page, use a disk, -t tmpfs or -o remount');
     },
     ({ code, message }) => {
       if (code !== 'EPERM') return `mounting ${source} on ${target} failed: ${message}`;
@@ -72,17 +77,25 @@ const umount: Program = (process, args) =>
     (operand, { message }) => `can't unmount ${operand}: ${message}`,
   );
 
-/** The new file can't be opened, because the container's cgroup doesn't allow the device. */
-const mknod: Program = (process, args) =>
-  forEachOperand(process, readOptions(args, 'm:').operands.slice(0, 1), (_, path) => {
-    const refuse = (): never => {
-      throw new Errno('EPERM');
-    };
-    if (args.at(-1) === 'p') throw new UsageError("this page doesn't have named pipes");
+/** Unless the container is privileged, its cgroup keeps it from opening most of the files that it can make. */
+const mknod: Program = (process, args) => {
+  const [name = '', type, major, minor] = readOptions(args, 'm:').operands;
+  if (type !== 'b' && type !== 'c') throw new UsageError('on this page, use NAME b|c MAJOR MINOR');
+  const { sim, files, nodeName } = process.group;
+  return forEachOperand(process, [name], (_, path) => {
     permit(process.user, 'mknodat', 'MKNOD');
-    if (process.group.files.exists(path)) throw new Errno('EEXIST');
-    process.group.files.add(path, process.user, device({ input: refuse, output: refuse }));
+    if (files.exists(path)) throw new Errno('EEXIST');
+    const asked = {
+      type,
+      major: Number(major),
+      minor: Number(minor),
+      fileMode: 0o644,
+      uid: 0,
+      gid: 0,
+    } as const;
+    files.add(path, process.user, deviceFor(sim, nodeName, asked));
   });
+};
 
 const chroot: Program = async (process, [root = '/', ...command]) => {
   let { files } = process.group;

@@ -1,0 +1,25 @@
+/** What's on a node's disk before any Pod arrives. */
+import type { Simulation } from '../sim/simulation.ts';
+import { devices, nodeDevices } from './devices.ts';
+import { systemLayer, systemPrograms } from './distributions.ts';
+import { type Directory, file, makeDirectories, place } from './files.ts';
+import { diskOf } from './machine.ts';
+import { overlay } from './overlay.ts';
+
+const tools =
+  'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl systemctl uptime wget'.split(' ');
+
+const installed = new WeakSet<Directory>();
+
+/** The node's disk. Until something asks for this, it only has the Pods' own folders. */
+export function systemDisk(sim: Simulation, nodeName: string): Directory {
+  const disk = diskOf(sim, nodeName);
+  if (installed.has(disk)) return disk;
+  installed.add(disk);
+  overlay(disk, systemLayer('debian', [...systemPrograms('debian'), ...tools]));
+  for (const path of ['/etc/cni/net.d', '/opt/cni/bin', '/proc', '/sys/fs/cgroup', '/var/log/pods'])
+    makeDirectories(disk, path);
+  place(disk, '/etc/hostname', file(`${nodeName}\n`));
+  place(disk, '/dev', devices(sim, nodeName, nodeDevices));
+  return disk;
+}

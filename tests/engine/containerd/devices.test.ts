@@ -1,0 +1,73 @@
+/** What's in /dev, and who may open it. */
+import { expect, test } from 'vitest';
+import { Pods } from './pods.ts';
+
+const privileged = { securityContext: { privileged: true } };
+
+test("a privileged container has the node's devices, and can mount its disk", async () => {
+  const pods = await new Pods().run('root', privileged);
+  const { linux } = await pods.cluster.containerSpec('root');
+  expect(linux.devices).toContainEqual(expect.objectContaining({ path: '/dev/vda1', type: 'b' }));
+  expect(await pods.sh('root', 'mount /dev/vda1 /mnt; echo hi > /mnt/tmp/note; cat /mnt/etc/hostname')).toBe(
+    'node-1',
+  );
+  expect(await pods.ssh('cat /tmp/note')).toBe('hi');
+});
+
+test("another container can make a device's file, but its cgroup doesn't let it open the device", async () => {
+  const pods = await new Pods().run('plain');
+  expect(await pods.sh('plain', 'ls /dev/vda1')).toContain('No such file');
+  expect(await pods.sh('plain', 'mknod /tmp/disk b 254 1; cat /tmp/disk')).toContain(
+    'Operation not permitted',
+  );
+  expect(await pods.sh('plain', 'mknod /tmp/zero c 1 5; head -c 3 /tmp/zero | wc -c')).toBe('3');
+});
+
+test('every container has the usual devices', async () => {
+  const pods = await new Pods().run('plain');
+  expect(await pods.sh('plain', 'head -c 9 /dev/urandom | base64')).toMatch(/^[\w+/]{12}$/);
+  expect(await pods.sh('plain', 'echo x > /dev/full')).toContain('No space left on device');
+  expect(await pods.sh('plain', 'echo in | cat /dev/stdin > /dev/stdout')).toBe('in');
+  expect(await pods.sh('plain', 'echo logged > /proc/1/fd/1')).toBe('');
+  expect(await pods.kubectl('logs plain')).toBe('logged');
+  expect((await pods.cluster.kubectl('exec plain -- sh -c "echo no > /dev/stderr"')).stderr).toBe('no\n');
+});
+
+test.each([
+  ['/etc', 'Directory', undefined],
+  ['/dev/kmsg', 'CharDevice', undefined],
+  ['/etc', 'File', '/etc is not a file'],
+  ['/etc/hostname', 'DirectoryOrCreate', '/etc/hostname is not a directory'],
+  ['/dev/kmsg', 'BlockDevice', '/dev/kmsg is not a block device'],
+])('a hostPath volume at %s of type %s', async (path, type, why) => {
+  const pods = await new Pods().run(
+    'host',
+    { volumeMounts: [{ name: 'v', mountPath: '/v' }] },
+    { volumes: [{ name: 'v', hostPath: { path, type } }] },
+  );
+  expect(await pods.kubectl('get events')).toContain(why ?? 'Container started');
+});
+
+test('a ConfigMap volume is read-only, and a new subPath has the mode of its volume', async () => {
+  const pods = new Pods();
+  await pods.kubectl('create configmap settings');
+  await pods.run(
+    'user',
+    {
+      securityContext: { runAsUser: 1000 },
+      volumeMounts: [
+        { name: 'settings', mountPath: '/settings' },
+        { name: 'scratch', mountPath: '/part', subPath: 'part' },
+      ],
+    },
+    {
+      volumes: [
+        { name: 'settings', configMap: { name: 'settings' } },
+        { name: 'scratch', emptyDir: {} },
+      ],
+    },
+  );
+  expect(await pods.sh('user', 'touch /part/new /settings/new')).toBe(
+    'touch: /settings/new: Read-only file system',
+  );
+});
