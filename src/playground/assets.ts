@@ -45,12 +45,14 @@ export function fetchAssets(folder: URL): LoadAsset {
       onDemand = partsIn(text);
       return text;
     });
-  /** A book that was saved for reading offline has the parts only in the file with all of them. */
-  const fetchPart = (name: string): Promise<string> =>
-    fetchText(name).catch(async (error: unknown) => {
-      await load(ON_DEMAND).catch(() => {});
-      return onDemand[name] ?? Promise.reject(error);
-    });
+  const fromAllParts = async (name: string): Promise<string | undefined> => {
+    await load(ON_DEMAND).catch(() => {});
+    return onDemand[name];
+  };
+  /** A book that's saved for offline only has the file with all parts. The server may be gone, or have a newer book. */
+  const fetchPart = async (name: string): Promise<string> =>
+    (navigator.serviceWorker?.controller && (await fromAllParts(name))) ||
+    fetchText(name).catch(async (error: unknown) => (await fromAllParts(name)) ?? Promise.reject(error));
   return load;
 }
 

@@ -19,6 +19,18 @@ test('a part that was only saved with all the others is found there', async () =
   expect(await load('parser.js')).toBe('parse()');
 });
 
+test('a saved book uses its own parts, even if the server has newer ones', async () => {
+  vi.stubGlobal('navigator', { serviceWorker: { controller: {} } });
+  const load = loadFrom({
+    'first-run.json': '{}',
+    'on-demand.js': 'onePodParts={"parser.js":"saved()"}',
+    'parser.js': 'newer()',
+    'runner.js': 'run()',
+  });
+  expect(await load('parser.js')).toBe('saved()');
+  expect(await load('runner.js')).toBe('run()');
+});
+
 test('without a network, the error names the part', async () => {
   const load = loadFrom({ 'first-run.json': '{}' });
   await expect(load('parser.js')).rejects.toThrow(
