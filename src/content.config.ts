@@ -1,5 +1,5 @@
 import { defineCollection } from 'astro:content';
-import { file, glob } from 'astro/loaders';
+import { glob } from 'astro/loaders';
 import { z } from 'astro/zod';
 import { stepFrontmatter } from './book/steps.ts';
 
@@ -14,17 +14,7 @@ const chapter = z.strictObject({
   summary: z.string().min(1).max(200),
 });
 
-/** An entry of the glossary, as content/glossary.yaml explains it. */
-const word = z.strictObject({
-  id: z.string().regex(/^[a-z][a-z0-9-]*$/),
-  word: z.string().min(1),
-  forms: z.array(z.string().min(1)).default([]),
-  unmarked: z.boolean().default(false),
-  text: z.string().min(1).max(300),
-});
-
 export const collections = {
-  glossary: defineCollection({ loader: file('content/glossary.yaml'), schema: word }),
   chapters: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/chapters' }),
     schema: chapter,

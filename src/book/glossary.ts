@@ -1,12 +1,34 @@
 /** The glossary's words in the text: the first use of each in a section leads to what it means. */
+import { readFileSync } from 'node:fs';
+import { z } from 'astro/zod';
+import { parseDocument } from 'yaml';
+import { untilFilesChange } from './until-files-change.ts';
 
-export interface Word {
-  readonly id: string;
-  readonly word: string;
-  readonly forms: readonly string[];
+const file = 'content/glossary.yaml';
+
+/** An entry of the glossary, as that file explains it. */
+const entry = z.strictObject({
+  id: z.string().regex(/^[a-z][a-z0-9-]*$/),
+  word: z.string().min(1),
+  forms: z.array(z.string().min(1)).default([]),
   /** It also has an everyday meaning, so its uses in the text say nothing. */
-  readonly unmarked: boolean;
-  readonly text: string;
+  unmarked: z.boolean().default(false),
+  text: z.string().min(1).max(300),
+});
+
+export type Word = Readonly<z.infer<typeof entry>>;
+
+/** Not one of Astro's collections, because those only log a file that they can't parse, and the build goes on. */
+export const glossary = untilFilesChange(() => wordsIn(readFileSync(file, 'utf8')));
+
+/** Throws an Error that says what's wrong, and where. */
+export function wordsIn(yaml: string): readonly Word[] {
+  const document = parseDocument(yaml);
+  const [mistake] = document.errors;
+  if (mistake) throw new Error(`${file}: ${mistake.message}`);
+  const { success, data, error } = z.array(entry).safeParse(document.toJS());
+  if (!success) throw new Error(`${file}: ${z.prettifyError(error)}`);
+  return data;
 }
 
 /** What the text of a link, a heading, code or a picture is: not a place for another link. */

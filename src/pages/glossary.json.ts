@@ -1,8 +1,6 @@
 /** What each word of the glossary means, as HTML by its id: read by the notes at the words in the text. */
-import { getCollection } from 'astro:content';
+import { glossary } from '../book/glossary.ts';
 import { codeInBackquotes } from '../book/hints.ts';
 
-export const GET = async () => {
-  const words = await getCollection('glossary');
-  return Response.json(Object.fromEntries(words.map(({ id, data }) => [id, codeInBackquotes(data.text)])));
-};
+export const GET = () =>
+  Response.json(Object.fromEntries(glossary().map(({ id, text }) => [id, codeInBackquotes(text)])));

@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
-import { type Word, withGlossary } from '../../src/book/glossary.ts';
+import { glossary, type Word, withGlossary, wordsIn } from '../../src/book/glossary.ts';
 
 const word = (id: string, ...forms: string[]): Word => ({ id, word: id, forms, unmarked: false, text: '' });
 const marked = (html: string) =>
@@ -25,9 +23,16 @@ test.each([
 });
 
 test('no two words of the glossary share an id or a form', () => {
-  const words = parse(readFileSync('content/glossary.yaml', 'utf8')) as Partial<Word>[];
-  const names = words.flatMap(({ word, forms = [] }) => [word, ...forms]);
+  const words = glossary();
+  const names = words.flatMap(({ word, forms }) => [word, ...forms]);
   expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
   const ids = words.map(({ id }) => id);
   expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
+});
+
+test.each([
+  ['- id: etcd\n  word: etcd\n  text: A store: for keys\n', /^content\/glossary\.yaml: .* at line 3/],
+  ['- id: etcd\n  word: etcd\n', /^content\/glossary\.yaml: .*\[0\]\.text/s],
+])('a mistake in the glossary is an error that says where it is', (yaml, message) => {
+  expect(() => wordsIn(yaml)).toThrow(message);
 });
