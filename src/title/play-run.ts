@@ -25,11 +25,11 @@ function draw(element: HTMLElement, run: PlayerRun, position: number): void {
 
 let followed = new PlayerRun('');
 
-/** Shows the prompt's cluster as it is after these events. */
+/** Shows the prompt's cluster as it is after these events, unless the headline run is playing. */
 export function followRun(element: HTMLElement, { events, reset }: TraceMessage): void {
   if (reset) followed = new PlayerRun('');
   followed.append(events);
-  if (followed.length > 0) draw(element, followed, followed.length);
+  if (followed.length > 0 && element.dataset['state'] !== 'running') draw(element, followed, followed.length);
 }
 
 /** @param element has the map's stage and the lines, and `data-beats` and `data-trace-url` */

@@ -40,13 +40,12 @@ export class TitleElement extends HTMLElement {
     void this.#play();
   }
 
-  /** Until the book's command is typed, the map shows what other commands do. */
+  /** The map shows what the visitor's commands do. */
   #follow(event: Event): void {
-    if (this.dataset['state'] === 'before')
-      import('./play-run.ts').then(
-        ({ followRun }) => followRun(this, (event as CustomEvent).detail),
-        console.warn,
-      );
+    import('./play-run.ts').then(
+      ({ followRun }) => followRun(this, (event as CustomEvent).detail),
+      console.warn,
+    );
   }
 
   async #play(): Promise<void> {

@@ -329,12 +329,13 @@ test('curl reaches nginx through port-forward', async ({ page }) => {
   await expect(answerOf(page)).toContainText('Welcome to nginx!');
 });
 
-test("the title page's map follows a command that isn't the suggested one", async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.goto('');
-  await type(page, 'run shop --image nginx');
-  await expect(page.locator('one-pod-title .stage svg.wide')).toContainText('shop');
-});
+for (const reducedMotion of ['no-preference', 'reduce'] as const)
+  test(`the title page's map follows any command (motion: ${reducedMotion})`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion });
+    await page.goto('');
+    await type(page, 'run shop --image nginx');
+    await expect(page.locator('one-pod-title .stage svg.wide')).toContainText('shop');
+  });
 
 test('what was typed becomes a cell that does the same', async ({ page }) => {
   await page.goto(handoff);
