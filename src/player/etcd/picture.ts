@@ -10,7 +10,7 @@ const WIDTH = 400;
 const LOGS_X = 208;
 const COLUMNS = 4;
 const COLUMN = (WIDTH - LOGS_X) / COLUMNS;
-const LEGEND = 22;
+const LEGEND = 36;
 
 export function drawScene(scene: Scene): string {
   const { members } = scene;
@@ -142,5 +142,6 @@ function drawLegend(y: number): string {
     const x = 80 + index * 82;
     return `<g class="entry" data-stage="${stage}">${rectangle({ x, y, width: 12, height: 12 }, 2)}</g>${text(x + 16, y + 10, stage, 'note')}`;
   });
-  return text(6, y + 10, 'Log entries:', 'note') + items.join('');
+  const empty = text(80, y + 25, 'A new leader starts its term with an empty entry.', 'note');
+  return text(6, y + 10, 'Log entries:', 'note') + items.join('') + empty;
 }
