@@ -293,12 +293,23 @@ test('a forgotten await is named', async ({ page }) => {
 
 test('cells load without moving the text', async ({ page }) => {
   await page.goto(handoff);
-  await cell(page, 'handoff/scores.ts').scrollIntoViewIfNeeded();
-  await cell(page, 'handoff/scores.ts').getByRole('button', { name: 'Run', exact: true }).hover();
+  const card = cell(page, 'handoff/scores.ts');
+  await card.scrollIntoViewIfNeeded();
+  await page.keyboard.press('Shift');
+  // Not 'networkidle': once the page has this frame, Playwright sometimes waits for that forever.
   await expect(page.locator('iframe[title="Where programs run"]')).toBeAttached();
-  await page.waitForLoadState('networkidle');
-  await run(cell(page, 'handoff/scores.ts')); // Prints what stands there already.
   expect(await layoutShift(page)).toBeLessThan(0.01);
+
+  // The result takes its room from the map, so the text stays where it is.
+  const textHeight = () =>
+    page
+      .locator('main .prose')
+      .first()
+      .evaluate(({ clientHeight }) => clientHeight);
+  const before = await textHeight();
+  await run(card);
+  await expect(page.locator('one-pod-result')).toContainText('Your run');
+  expect(await textHeight()).toBe(before);
 });
 
 test('a cell is run, edited and left by the keyboard alone', async ({ page }) => {
