@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { errorGroups } from '../../src/book/error-groups.ts';
 import { runCell } from './run-cell.ts';
 
 const text = readFileSync(join(resolve(import.meta.dirname, '../..'), 'content/pages/errors.mdx'), 'utf8');
-const errors = [...text.matchAll(/<ErrorMessage text="([^"]+)" .*program="([^"]+)"/g)].map(
-  ([, message = '', program = '']) => ({ message, program }),
-);
+const errors = errorGroups(text).flatMap((group) => group.errors);
 
-test('the page has programs', () => {
+test('the index has every entry', () => {
   expect(errors.length).toBeGreaterThan(10);
+  expect(errors).toHaveLength(text.split('</ErrorMessage>').length - 1);
 });
 
 test.each(errors)('$program shows $message', async ({ message, program }) => {
