@@ -115,7 +115,7 @@ function rest(
     ...out,
     ...(silent.length > 0
       ? [
-          `<li>${escapeHtml(silent.join(', '))} ${silent.length === 1 ? 'gives' : 'give'} every node 0 points</li>`,
+          `<li>${escapeHtml(new Intl.ListFormat('en').format(silent))} ${silent.length === 1 ? 'gives' : 'give'} every node 0 points</li>`,
         ]
       : []),
   ];

@@ -24,26 +24,19 @@ test('the table is what the imports of the plugins say', () => {
     }
   }
   const shared = [...users].filter(([, plugins]) => plugins.length > 1);
-  const table = Object.entries(sharedRules).map(([name, { plugins }]) => [name, [...plugins].sort()]);
+  const table = Object.entries(sharedRules).map(([name, plugins]) => [name, [...plugins].sort()]);
   expect(Object.fromEntries(table)).toEqual(
     Object.fromEntries(shared.map(([name, plugins]) => [name, plugins.sort()])),
   );
 });
 
+const unaffected = 'Your changes don’t affect other plugins that use the same functions';
+
 test.each([
   [[], []],
   [['NodeName'], []],
-  [
-    ['NodeAffinity'],
-    [
-      'TaintToleration keeps the built-in scaling of scores.',
-      'PodTopologySpread keeps the built-in node affinity.',
-    ],
-  ],
-  [
-    ['NodeAffinity', 'PodTopologySpread'],
-    ['TaintToleration keeps the built-in scaling of scores, and the search for untolerated taints.'],
-  ],
+  [['NodeAffinity'], [`${unaffected}: TaintToleration, PodTopologySpread.`]],
+  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected}: TaintToleration.`]],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
@@ -74,10 +67,9 @@ test('the decision says what the plugins beside a swapped one keep', async () =>
     return api.scheduler.decision('web')?.view();
   };
   expect(await whyOf([])).toMatchObject({
-    caption: 'node-1 is the only feasible node, so Score does not run.',
+    caption: 'node-1 is the only node left, so there’s nothing to score.',
   });
   expect(await whyOf(['PodTopologySpread'])).toMatchObject({
-    caption:
-      'node-1 is the only feasible node, so Score does not run. TaintToleration keeps the built-in search for untolerated taints. NodeAffinity keeps the built-in node affinity.',
+    caption: `node-1 is the only node left, so there’s nothing to score. ${unaffected}: TaintToleration, NodeAffinity.`,
   });
 });
