@@ -28,7 +28,7 @@
 - id: bookmark
   word: bookmark
   forms: [bookmarks]
-  text: A message that the API server sends from time to time during a watch. It has a `resourceVersion` from which the client can continue if the connection breaks, so the client doesn’t have to list everything again.
+  text: A message that the API server sends from time to time during a watch. It includes a `resourceVersion`. If the connection drops, the client can pick up from there instead of listing everything again.
 - id: capability
   word: capabilities
   text: The pieces that Linux splits root’s privileges into. Even if a container runs as root, it gets only some of them. With `securityContext.capabilities`, you can add more or take some away.
@@ -70,13 +70,13 @@
 - id: extension-point
   word: extension point
   forms: [extension points]
-  text: A moment at which the scheduler calls its plugins. At Filter, for example, they rule out nodes, and at Score, they rate the ones that are left.
+  text: A stage where the scheduler calls its plugins. At Filter, for example, they rule out nodes, and at Score, they rate the ones that are left.
 - id: feasible
   word: feasible
   text: "A node is feasible if your Pod can run there: it has enough free memory, for example, and no taint that keeps the Pod away. If no node is feasible, the Pod stays `Pending`, and `kubectl describe pod` says why."
 - id: field-manager
   word: field manager
-  text: The name of the program that set a field, such as `kubectl-run`. The API server remembers it for each field. With `kubectl apply --server-side`, you get an error if you'd overwrite a field that someone else has set.
+  text: The name of the program that set a field, such as `kubectl-run`. The API server remembers it for each field. With `kubectl apply --server-side`, you get an error if you try to overwrite a field that someone else set.
 - id: finalizer
   word: finalizer
   forms: [finalizers]
@@ -146,7 +146,7 @@
   text: The Open Container Initiative, which publishes the standards for images, registries and runtimes. That’s why an image that you’ve built with Docker also runs in containerd.
 - id: pause
   word: pause container
-  text: A small container that’s in every Pod, although `kubectl get pods` doesn’t count it. It starts first and keeps what your containers share, such as the hostname, so that they can restart without losing it.
+  text: A small container that’s in every Pod, although `kubectl get pods` doesn’t count it. It starts first and holds on to the things your containers share, such as the hostname. That way, they survive when a container restarts.
 - id: pleg
   word: PLEG
   text: The pod lifecycle event generator, which is the part of the kubelet that notices when containers start or exit. If it hangs, `kubectl describe node` says `PLEG is not healthy`.
@@ -161,7 +161,7 @@
 - id: priority-and-fairness
   word: priority and fairness
   forms: [Priority and fairness]
-  text: How the API server decides which requests go first when it’s busy. They wait in separate queues, so a client that sends too many doesn’t block yours.
+  text: How the API server decides which requests go first when it’s busy. Requests wait in separate queues, so one busy client can’t hold up everyone else.
 - id: private-key
   word: private key
   text: A secret number that belongs to a certificate. Only its owner can sign data with it, and anyone who has the certificate can check that signature.
@@ -213,7 +213,7 @@
   text: A small process on the node that stays with a Pod’s containers, so they keep running when containerd restarts. `ps` shows it as `containerd-shim-runc-v2`.
 - id: snapshotter
   word: snapshotter
-  text: The part of containerd that stacks an image’s layers and adds an empty one for the files your container writes. Each container gets its own empty layer, so those files are gone after a restart.
+  text: The part of containerd that stacks an image’s layers and adds an empty one for the files your container writes. A restart creates a new container with a new, empty layer, so those files are lost.
 - id: static-pod
   word: static Pod
   forms: [static Pods]
@@ -224,7 +224,7 @@
   text: The object that the API server sends when a request fails, with a code, a reason and a message. kubectl prints it as `Error from server (NotFound)`, for example.
 - id: strategic-merge-patch
   word: strategic merge patch
-  text: "What `kubectl patch` sends by default: only the fields that should change. In lists such as `containers`, entries with the same name are merged, and the others stay."
+  text: "What `kubectl patch` sends by default: only the fields that should change. In lists such as `containers`, entries with the same name are merged, and the rest are left alone."
 - id: subresource
   word: subresource
   forms: [subresources]
@@ -247,4 +247,4 @@
   text: Two network interfaces that Linux connects like the ends of a cable. One is usually `eth0` in your Pod, and the other is on the node.
 - id: watch-cache
   word: watch cache
-  text: The API server’s own copy of the objects in etcd. It answers watches and most lists from this copy, so etcd has less to do.
+  text: The API server’s own copy of the objects in etcd. The API server answers watches and most list requests from this copy, so etcd has less to do.

@@ -32,5 +32,4 @@ waived:
     - The first is for your Pod
     - The second is for the scheduler
     - It asks one authorizer after another
-    - The first decision counts
     - The verb escalate

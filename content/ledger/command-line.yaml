@@ -43,7 +43,7 @@ claims:
     - { source: staging/src/k8s.io/kubectl/pkg/cmd/util/override_options.go, function: Overrider.Apply }
 waived:
   direction:
-    - Type vi nginx.yaml
+    - Type vi demo.yaml to open the
     - Try it at the prompt
     - Try it at this page
   said again:

@@ -20,9 +20,9 @@ claims:
     - { cell: gate/table.ts, holds: Nominated Node }
 waived:
   said again:
-    - It heard about your Pod before
+    - It heard about your Pod even
     - kubectl says pod/nginx created
-    - The API server has stored
+    - The API server stored your Pod
     - So created only means
     - The first one to act on your Pod
     - A record

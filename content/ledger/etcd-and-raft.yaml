@@ -54,5 +54,5 @@ waived:
     - Each of the three machines
   guess:
     - Maybe only the network
-    - Then you'd have two
+    - If it kept writing too, you'd
     - If you sent a resourceVersion, it

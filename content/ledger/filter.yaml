@@ -36,7 +36,7 @@ waived:
     - It finds that node-1 doesn't have
     - Not always, because the scheduler
     - That's four nodes
-    - So only the first plugin that
+    - So the event only reports the
     - If you open it again
     - To find out, run kubectl describe
   direction:

@@ -68,5 +68,4 @@ waived:
     - scheduler.yaml adds a second scheduler
     - So one-pod divides
     - On a cluster set up with
-    - They arrange the scores like container/heap
     - These lines decide

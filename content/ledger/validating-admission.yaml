@@ -35,7 +35,7 @@ waived:
     - So a rule against
     - That's harder than it sounds
   direction:
-    - The one-pod command runs
+    - With the one-pod command, a real
     - Replace MY_IP with
     - Then start the webhook
     - Then create a Pod

@@ -32,7 +32,7 @@ waived:
     - But you only talked
     - The first row is what just
     - In the second row
-    - It's told that
+    - The message says ADDED
     - That sounds wrong
     - The kubelet on node-2
   direction:

@@ -24,7 +24,7 @@ export function answerHtml(answer: Answer, book: string): string {
   const nodesPerBox = Math.max(1, ...rows.map((row) => row.count / BOXES_MAX));
   const tested =
     suggestions.length > 1
-      ? 'You only need one of these. Each was tested with this page’s scheduler, and the smallest change is listed first.'
+      ? 'You only need one of these. We tried each change in a simulated scheduler, and the arrow shows where your Pod would run. The smallest change comes first.'
       : 'This was tested with this page’s scheduler.';
   return [
     `<h3>${sentenceHtml(headline)}</h3>`,
