@@ -55,7 +55,7 @@ test('nothing can be created until the guard is back, and the guard is asked abo
 }) => {
   const card = await open(page, 'gate/webhook-outage.ts');
   const checks = card.locator('[data-part="checks"]');
-  await expect(checks).toContainText('nobody answers the webhook', { timeout: 20_000 });
+  await expect(checks).toContainText('its Pod isn’t running', { timeout: 20_000 });
   const prompt = page.getByRole('textbox', { name: 'kubectl command' });
   const answer = page.locator('one-pod-prompt .answer').last();
   const type = async (command: string): Promise<void> => {
@@ -66,11 +66,11 @@ test('nothing can be created until the guard is back, and the guard is asked abo
   await expect(answer).toContainText('guard.example.com/exempt');
   const guard = 'run guard -n kube-system --image nginx --labels=app=guard';
   await type(guard);
-  await expect(checks).toContainText('the API server asks the guard');
+  await expect(checks).toContainText('the webhook’s own Pod');
   await type(`${guard},guard.example.com/exempt=yes`);
   await expect(checks).toContainText('isn’t ready yet');
   await type('wait -n kube-system --for=condition=Ready pod --all');
-  await expect(checks).toContainText('The guard answers again');
+  await expect(checks).toContainText('The webhook is answering again');
   await type('run web --image nginx');
   await expect(card.locator('[data-part="status"]')).toHaveText('Solved');
 });

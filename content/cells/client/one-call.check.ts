@@ -27,9 +27,9 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: looked.size === 1,
       words:
         looked.size === 1
-          ? 'You found out with a single connection.'
+          ? 'You used a single connection to wait for nginx.'
           : looked.size === 0
-            ? "The program didn't ask the API server about the Pod. Here, you can look into the cluster with until, but on a real one, you'd have to ask."
+            ? "The program didn't ask the API server about the Pod. cluster.until only works in this book, so use kubectl or a watch instead."
             : `The program opened ${looked.size} connections to look at the Pod. Ask once, and stay on the line.`,
     },
   ];

@@ -11,7 +11,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     )
     .at(-1);
   if (!clock) {
-    const words = "There's no Pod clock. kubectl rejected the command and didn't send anything.";
+    const words = "The Pod clock wasn't created. kubectl rejected the command and didn't send anything.";
     return [{ passed: false, words }];
   }
   const [container] = clock.spec.containers;
@@ -22,7 +22,10 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     { passed: isRight, words: isRight ? 'The container runs date -u.' : wrong(argv) },
     {
       passed: restarts === 0,
-      words: restarts === 0 ? 'It ran once.' : 'date was started again after it had finished.',
+      words:
+        restarts === 0
+          ? 'It ran once.'
+          : "The container was restarted after date finished. Check the Pod's restart policy.",
     },
   ];
 }
@@ -31,6 +34,6 @@ function wrong(argv: readonly string[]): string {
   if (argv.some((word) => word.startsWith('--restart')))
     return '--restart went to date, because it comes after the two dashes. Put it before them.';
   if (argv.some((word) => word.includes(' ')))
-    return 'With the quotes, date -u is a single word, and there is no program with that name.';
-  return `The container should run date -u, but it runs ${argv.join(' ') || "the image's own program"}.`;
+    return "With the quotes, date -u is a single word, and there's no program with that name.";
+  return `The container should run date -u, but it runs ${argv.join(' ') || "the image's default program"}.`;
 }

@@ -20,7 +20,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     return [
       {
         passed: false,
-        words: 'The program should check both Pods, first the one with the typo. Leave both calls.',
+        words:
+          'The program should check both Pods, starting with the one that has the typo. Keep both calls to checkPod.',
       },
     ];
   return [
@@ -28,9 +29,9 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: good.status === 201,
       words:
         good.status === 201
-          ? 'The API server accepts the correct Pod.'
+          ? 'The API server accepts the valid Pod.'
           : good.status === 409
-            ? 'The API server rejects the correct Pod, because the one with the typo was stored under the same name.'
+            ? 'The API server rejects the valid Pod, because the one with the typo was stored under the same name.'
             : `The API server doesn't understand the request: ${good.message ?? good.status}`,
     },
     {
@@ -40,7 +41,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
           ? 'It rejects the Pod with the typo.'
           : typo.status === 201
             ? 'It accepts the Pod with the typo, and only sends a warning.'
-            : "It hasn't looked for the typo yet.",
+            : "It didn't get as far as checking for the typo.",
     },
     {
       passed: !stored,

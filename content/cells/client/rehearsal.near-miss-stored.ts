@@ -9,7 +9,7 @@ async function rehearse(manifest: object): Promise<void> {
     query: { fieldValidation: 'Strict' },
     body: manifest,
   });
-  console.log(status, (body as { message?: string }).message ?? 'could be stored');
+  console.log(status, (body as { message?: string }).message ?? 'accepted');
 }
 
 const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' } };

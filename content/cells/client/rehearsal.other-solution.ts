@@ -16,7 +16,7 @@ async function checkPod(spec: object): Promise<void> {
     }),
   });
   const { message } = body as { message?: string };
-  console.log(status, message ?? 'could be stored');
+  console.log(status, message ?? 'accepted');
 }
 
 const containers = [{ name: 'web', image: 'nginx' }];

@@ -27,13 +27,13 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: isRobot,
       words: isRobot
-        ? 'The API server knows that it was the robot.'
-        : `The API server thinks that it was ${answer?.user}. The command should use the robot's token.`,
+        ? 'The API server saw that the request came from robot.'
+        : `The request came from ${answer?.user}. The command should use the robot's token.`,
     },
     {
       passed: isMade,
       words: isMade
-        ? 'The Pod web is in ci.'
+        ? 'The Pod web is in the ci namespace.'
         : `kubectl tried to create the Pod in the namespace ${namespace}. The robot is only allowed to work in ci.`,
     },
   ];
@@ -44,7 +44,7 @@ function unsent(events: readonly TraceEvent[]): string {
   const finished = events.filter((event) => event.kind === 'command.finished').at(-1);
   const { stdout = '' } = finished?.kind === 'command.finished' ? finished.data : {};
   if (stdout.includes('Username'))
-    return "kubectl asks for a username and a password, because the context names a user that isn't in the file.";
+    return "kubectl asked for a username and a password, because the context names a user that isn't in the file.";
   const loaded = events.filter((event) => event.kind === 'kubeconfig.loaded').at(-1);
   const context = loaded?.kind === 'kubeconfig.loaded' ? loaded.data.context : '';
   return context

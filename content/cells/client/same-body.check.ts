@@ -36,7 +36,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: excess.length === 0,
       words:
         excess.length === 0
-          ? "You don't have any others."
+          ? "You don't have any extra fields."
           : `kubectl doesn't send ${excess.join(', ')}. The API server adds that later.`,
     },
     {
@@ -44,7 +44,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words:
         other.length === 0
           ? 'All your values are right.'
-          : `kubectl sends other values: ${other.map((field) => `${field} is ${theirs.get(field)}`).join(', ')}.`,
+          : `kubectl sends different values: ${other.map((field) => `${field} is ${theirs.get(field)}`).join(', ')}.`,
     },
   ];
 }

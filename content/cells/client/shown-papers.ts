@@ -8,7 +8,7 @@ const admin = {
 const other = { ...admin, issuer: 'another-ca' };
 const clients = {
   'your certificate': { certificate: admin },
-  'the same from another CA': { certificate: other },
+  'same name, different CA': { certificate: other },
   'no certificate': {},
 };
 

@@ -11,5 +11,5 @@ for (const where of ['client', 'server']) {
 const options = '--dry-run=server -o jsonpath={.spec}';
 const line = `run second --image nginx ${options}`;
 const spec = JSON.parse((await cluster.kubectl(line)).stdout);
-console.log('The server’s spec has these fields:');
+console.log('Fields in the spec after a server dry run:');
 console.log(Object.keys(spec).join(', '));

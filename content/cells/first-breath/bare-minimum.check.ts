@@ -26,8 +26,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       {
         passed: false,
         words: why?.includes('runAsNonRoot')
-          ? "The container doesn't start: runAsNonRoot rejects root, but it doesn't choose another user. Set runAsUser, too."
-          : "The container doesn't start: containerd never called runc for it.",
+          ? "The container didn't start: runAsNonRoot rejects root, but it doesn't choose another user. Set runAsUser, too."
+          : "The container didn't start: containerd never called runc for it.",
       },
     ];
   }
@@ -47,7 +47,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: process.noNewPrivileges === true,
       words: process.noNewPrivileges
         ? "It can't gain privileges."
-        : 'It could gain privileges by running a setuid program.',
+        : 'It could still gain privileges by running a setuid program, such as su.',
     },
     {
       passed: root.readonly === true,
@@ -57,7 +57,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     },
     {
       passed: linux.seccomp !== undefined,
-      words: linux.seccomp ? 'It has a seccomp filter.' : 'It has no seccomp filter.',
+      words: linux.seccomp ? 'It has a seccomp filter.' : "It doesn't have a seccomp filter.",
     },
   ];
 }

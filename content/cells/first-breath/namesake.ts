@@ -17,5 +17,5 @@ const { status, body } = await cluster.request({
 });
 const { message = '' } = body as { message?: string };
 console.log(status, message);
-const said = cluster.pod('web')?.status.message ?? 'nothing';
-console.log('The new Pod says:', said);
+const said = cluster.pod('web')?.status.message ?? 'none';
+console.log('Status message of the new Pod:', said);

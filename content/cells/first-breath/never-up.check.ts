@@ -24,6 +24,6 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   return failed(
     status?.restartCount
       ? 'The new Pod was restarted, too. It needs more time.'
-      : 'There’s a new Pod. Run sleep 1m to see whether it becomes ready.',
+      : 'There’s a new Pod. Run “sleep 1m” to see whether it becomes ready.',
   );
 }

@@ -18,8 +18,12 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   if (events.some(({ kind, data }) => kind === 'etcd.deleted' && data.key === `/registry/minions/${name}`))
     return failed('Deleting the Node doesn’t repair the machine. Run the program again.');
   if (hasStarted('containerd'))
-    return failed('containerd is running, but the kubelet hasn’t reported that yet. Run sleep 20.');
+    return failed(
+      'containerd is running, but the kubelet hasn’t reported that yet. Run “sleep 20” to give it time.',
+    );
   if (hasStarted('kubelet'))
     return failed('The kubelet wasn’t the problem. Which program does it depend on?');
-  return failed(`${name} is still NotReady. Its conditions say why.`);
+  return failed(
+    `${name} is still NotReady. Run “kubectl describe node ${name}”, and look at its conditions.`,
+  );
 }

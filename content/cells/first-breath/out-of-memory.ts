@@ -18,7 +18,7 @@ await cluster.until({ pod: 'web', phase: 'Running' });
 await cluster.kubectl(`exec web -- sh -c '${script}'`);
 await cluster.sleep('5s');
 
-// The Pod's cgroup is still there after a container ends.
+// The Pod's cgroup is still there after a container exits.
 const files = await cluster.ssh(
   'node-1',
   `cd /sys/fs/cgroup/kubepods/*/pod*

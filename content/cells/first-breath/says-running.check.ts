@@ -15,13 +15,14 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     );
   const failed = (words: string) => [{ passed: false, words }];
   if (versions.some(({ metadata }) => metadata.deletionTimestamp))
-    return failed('web has been deleted, but the problem is on its node. Run the program again.');
+    return failed('You deleted web, but the problem is on its node. Run the program again.');
   if (!hasStarted('kubelet'))
     return failed(
       hasStarted('containerd')
-        ? 'containerd was fine. It doesn’t restart containers, and it doesn’t write a Pod’s status.'
+        ? 'containerd wasn’t the problem. Which program restarts containers and reports a Pod’s status?'
         : 'web still doesn’t answer. Find out whether it’s really running.',
     );
-  if (!status?.ready || status.restartCount === 0) return failed('The kubelet is starting. Run sleep 10.');
+  if (!status?.ready || status.restartCount === 0)
+    return failed('The kubelet is starting. Run “sleep 10” to give it time.');
   return [{ passed: true, words: 'nginx is running again, and the status shows the restart.' }];
 }

@@ -29,10 +29,10 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: warm,
       words: warm
-        ? 'The first Pod has the condition.'
+        ? 'The first Pod is marked as warm.'
         : sent && !has(first, 'Ready')
           ? 'You sent the condition, but it wasn’t stored. Send it to the Pod’s status subresource.'
-          : 'The first Pod isn’t Ready. Its readiness gate waits for the condition example.com/warm.',
+          : 'The first Pod isn’t Ready. Its readiness gate is waiting for the condition example.com/warm.',
     },
     {
       passed: warm && !lost && has(first, 'Ready'),
@@ -45,8 +45,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: second !== undefined && !has(second, gate),
       words: has(second, gate)
-        ? 'The second Pod got the condition, too. It has the first one’s name, and your late patch was meant for the first.'
-        : 'The second Pod didn’t get the condition.',
+        ? 'The second Pod was marked as warm, but your request was meant for the first. Both Pods have the same name, so you need another way to tell them apart.'
+        : 'The second Pod wasn’t marked as warm.',
     },
   ];
 }

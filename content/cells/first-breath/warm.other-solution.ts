@@ -15,7 +15,7 @@ const create = () =>
 
 const warm = { type: 'example.com/warm', status: 'True' };
 
-/** Marks this Pod as warm, but not a later one. */
+/** Should mark this Pod as warm, but not its replacement. */
 const report = async ({ metadata }: Pod) => {
   const found = await cluster.request({ method: 'GET', path });
   const pod = found.body as Pod;

@@ -15,7 +15,7 @@ const create = () =>
 
 const warm = { type: 'example.com/warm', status: 'True' };
 
-/** Marks this Pod as warm, but not a later one. */
+/** Should mark this Pod as warm, but not its replacement. */
 const report = (pod: Pod) =>
   cluster.request({
     method: 'PATCH',

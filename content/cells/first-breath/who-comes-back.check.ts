@@ -14,7 +14,10 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const expected = (pod: string, again: boolean, good: string, bad: string): CheckResult => {
     const count = starts(pod);
     const passed = again ? count > 1 : count === 1;
-    return { passed, words: count === 0 ? `There's no Pod ${pod}. Keep all six.` : passed ? good : bad };
+    return {
+      passed,
+      words: count === 0 ? `The Pod ${pod} never ran. Keep all six Pods.` : passed ? good : bad,
+    };
   };
   return [
     expected(
@@ -34,14 +37,14 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     expected(
       'letter-0',
       false,
-      'letter was sent once.',
-      'letter was sent again, even though it had succeeded.',
+      'letter ran once and succeeded.',
+      'letter ran again after it succeeded, so the mail went out twice.',
     ),
     expected(
       'letter-1',
       false,
-      "letter wasn't sent again after it failed.",
-      'letter was sent again after it failed, so some people may have received it twice.',
+      "letter didn't run again after it failed.",
+      'letter ran again after it failed, so some people may have gotten the mail twice.',
     ),
   ];
 }

@@ -27,14 +27,14 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: !leak,
       words: leak
-        ? 'The password is in the log. The first rule that matches decides. Which one matches requests for Secrets?'
+        ? "The password is in the log. The first matching rule decides what's logged. Which rule matches requests for Secrets?"
         : "The password isn't in the log.",
     },
     {
       passed: body,
       words: body
-        ? 'What was sent for the Pod is in the log.'
-        : "The log doesn't have what was sent for the Pod. Which level adds that?",
+        ? 'The log includes the Pod that was sent.'
+        : "The log doesn't include the Pod that was sent. Which level logs a request's body?",
     },
     {
       passed: machine === undefined,
@@ -45,7 +45,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: !listed,
       words: listed
-        ? 'The log has a request that only lists Pods. Limit the rule to certain verbs.'
+        ? 'The log has a request that only lists Pods. Limit the rule to verbs that write.'
         : 'Requests that only read Pods are left out.',
     },
   ];

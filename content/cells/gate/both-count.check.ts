@@ -25,8 +25,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: readsBefore > 1,
       words:
         readsBefore > 1
-          ? `${readsBefore} visitors read the count before anyone wrote.`
-          : 'Your visitors come one after another. In a real cluster, they don’t wait for each other. Let them all come at once.',
+          ? `${readsBefore} visitors read the count before anyone changed it.`
+          : 'Your visitors arrive one after another. Real visitors don’t wait in line, so have them all arrive at once.',
     },
     {
       passed: data?.count === '5',
@@ -34,10 +34,10 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         data?.count === '5'
           ? 'All five visitors were counted.'
           : refused === 0
-            ? `There were ${puts.length - 1} writes, but the count is ${data?.count}. The visitors overwrote each other. Send the resourceVersion that you read.`
+            ? `There were ${puts.length - 1} writes, but the count is ${data?.count}. The visitors overwrote each other’s changes. Send the resourceVersion that you read.`
             : reads - 1 > 5 || refused <= 4
-              ? `The count is ${data?.count}. ${refused} writes got a 409, and those visitors gave up. Let them try again.`
-              : `The count is ${data?.count}. After a 409, visitors sent the same old version again. Read the object again first.`,
+              ? `The count is ${data?.count}. ${refused} writes got a 409, and those visitors gave up. Have them try again.`
+              : `The count is ${data?.count}. After a 409, visitors sent the same old version again. Read the ConfigMap again before each retry.`,
     },
   ];
 }

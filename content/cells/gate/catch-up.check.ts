@@ -7,7 +7,12 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const stopOf = (member: string): number =>
     states.findIndex(({ name, role }) => name === member && role === 'stopped');
   if (stopOf('etcd-3') < 0 || stopOf('etcd-2') < stopOf('etcd-3'))
-    return [{ passed: false, words: 'Both members need their update. Stop etcd-3 first, and etcd-2 later.' }];
+    return [
+      {
+        passed: false,
+        words: 'Both members have to be stopped for the update. Stop etcd-3 first, and etcd-2 later.',
+      },
+    ];
   const before = states.slice(0, stopOf('etcd-2'));
   const third = before.findLast(({ name }) => name === 'etcd-3');
   if (!third || third.role === 'stopped')
@@ -17,7 +22,10 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const missedUpTo = Math.max(
     ...before.flatMap(({ tail }) => tail.filter(({ path }) => path === 'count').map(({ index }) => index)),
   );
-  if (missedUpTo < 0) return [{ passed: false, words: 'Keep the writes that etcd-3 misses.' }];
+  if (missedUpTo < 0)
+    return [
+      { passed: false, words: 'etcd-3 had nothing to catch up on. Put back the loop that writes count.' },
+    ];
   const behind = missedUpTo - third.synced;
   return [
     {

@@ -27,15 +27,15 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words: !late
         ? 'Each change was stored within a second.'
         : Number.isFinite(late.by)
-          ? `The door was ${late.state} after ${late.second} s, but that was stored ${late.by.toFixed(1)} s later. Keep checking every second.`
-          : `The door was ${late.state} after ${late.second} s, but that was never stored.`,
+          ? `The door changed to “${late.state}” at ${late.second} s, but the change was stored ${late.by.toFixed(1)} s later. Keep checking every second.`
+          : `The door changed to “${late.state}” at ${late.second} s, but the change was never stored.`,
     },
     {
       passed: needless === 0,
       words:
         needless === 0
           ? `After the first version, only ${puts.length - 1} more were stored.`
-          : `${needless} of ${puts.length - 1} new versions say nothing new about the door. Each one is also sent to every program that watches it.`,
+          : `${needless} of ${puts.length - 1} new versions say nothing new about the door. Each one is also sent to every program that watches the door.`,
     },
   ];
 }

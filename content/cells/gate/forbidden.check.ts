@@ -29,16 +29,16 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words: byBot
         ? 'The bot from ci created the Pod web.'
         : made?.impersonatedUser
-          ? `web was created by ${made.impersonatedUser}. That’s a different account. Compare it with the name in the error, and run the program again.`
+          ? `web was created by ${made.impersonatedUser}. That’s a different account. Run the program again, and use the account that’s named in the error.`
           : made
-            ? 'You created web yourself, as an administrator. The bot still can’t. Run the program again, and let the bot create it.'
+            ? 'You created web yourself, as an administrator. Run the program again, and have the bot create it.'
             : mended
-              ? 'The bot has the right role. Let it try again, with the last command in the program.'
-              : 'The bot still gets a 403 in default. Check which account the binding there names.',
+              ? 'The bot has the right role. Now enter the program’s last command at the prompt.'
+              : 'The bot still gets a 403 in default. Check which account each RoleBinding in default refers to.',
     },
     {
       passed: excess === undefined,
-      words: excess ?? 'It can do what it needs to, and nothing else.',
+      words: excess ?? 'The bot doesn’t have more permissions than it needs.',
     },
   ];
 }
@@ -67,16 +67,16 @@ function tooMuch(objects: ReadonlyMap<string, unknown>): string | undefined {
     if (!/bindings\//.test(key) || !isForBot(object as RoleBinding)) continue;
     const { kind, metadata, roleRef } = object as RoleBinding;
     if (kind === 'ClusterRoleBinding')
-      return `The binding ${metadata.name} gives the bot ${roleRef.name} in every namespace. It only needs default.`;
+      return `The binding ${metadata.name} gives the bot the role ${roleRef.name} in every namespace. The bot only needs it in default.`;
     const home = roleRef.kind === 'Role' ? `roles/${metadata.namespace}/` : 'clusterroles/';
     const role = objects.get(`/registry/${home}${roleRef.name}`) as Role | undefined;
     const onlyPods = role?.rules?.every(({ resources = [] }) =>
       resources.every((each) => /^pods(\/|$)/.test(each)),
     );
     if (role && !onlyPods)
-      return `The role ${roleRef.name} allows more than Pods. The bot doesn’t need that.`;
+      return `The role ${roleRef.name} gives access to more than just Pods. The bot doesn’t need that.`;
     if (!role && roleRef.kind === 'ClusterRole')
-      return `${roleRef.name} allows much more than Pods. Run get roles to find one that fits.`;
+      return `The role ${roleRef.name} gives access to much more than Pods. Run “kubectl get roles” to find one that fits.`;
     if (metadata.namespace !== 'default')
       return `The binding ${metadata.name} is in ${metadata.namespace}, so it only works there. The bot needs one in default.`;
   }

@@ -21,31 +21,31 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: denied && hasReason,
       words: !denied
-        ? 'jane created a Pod in default. After NoOpinion, RBAC is asked, and it lets her do everything. Answer Deny.'
+        ? 'Jane created a Pod in default. NoOpinion leaves the decision to her role, which allows everything. Return Deny instead.'
         : hasReason
-          ? 'jane can’t create a Pod in default, and the error says why.'
-          : 'jane can’t create a Pod, but the error doesn’t say why. Add a reason to your answer.',
+          ? 'Jane can’t create a Pod in default, and the error says why.'
+          : 'Jane can’t create a Pod, but the error doesn’t say why. Return a reason along with Deny.',
     },
     {
       passed: reads,
       words: reads
         ? 'She can still list Pods.'
-        : 'jane can’t even list the Pods in default. Deny only the verbs that change something.',
+        : 'Jane can’t even list the Pods in default. Deny only the verbs that change something.',
     },
     {
       passed: elsewhere,
       words: elsewhere
         ? 'She can still create Pods in other namespaces.'
-        : 'jane can’t create a Pod in kube-system either, but only default is frozen. Check the namespace.',
+        : 'Jane can’t create a Pod in kube-system either, but only default is frozen. Check the namespace.',
     },
     {
       passed: bob !== undefined && bob.exitCode !== 0,
       words:
         bob === undefined
-          ? 'The program no longer runs bob’s command. Put it back, so that this can be checked.'
+          ? 'The program no longer runs Bob’s command. Put it back, because the check needs it.'
           : bob.exitCode !== 0
-            ? 'bob still has no rights.'
-            : 'bob has no role, but he created a Pod. Your authorizer answered Allow, so RBAC was never asked.',
+            ? 'Bob doesn’t have a role, so he still can’t create Pods.'
+            : 'Bob doesn’t have a role, but he created a Pod. Your authorizer returned Allow, so the API server never checked his roles.',
     },
     {
       passed: robot && bound,
@@ -53,7 +53,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         ? 'The robot can’t create a Pod, but it should still be able to during the freeze.'
         : bound
           ? 'The robot created a Pod, and the Pod has a node.'
-          : 'The robot’s Pod is still Pending. To assign a node, the scheduler creates pods/binding, and your authorizer denied that.',
+          : 'The robot’s Pod is still Pending. To assign a node, the scheduler sends a request to pods/binding, and your authorizer denied it.',
     },
   ];
 }

@@ -10,4 +10,4 @@ display(cluster.admission('nginx'));
 const writes = cluster.trace
   .ofKind('etcd.put')
   .filter(({ data }) => data.key.includes('nginx'));
-console.log(`${writes.length} writes to etcd about nginx`);
+console.log(`Writes to etcd for nginx: ${writes.length}`);

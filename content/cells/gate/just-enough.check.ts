@@ -19,7 +19,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed,
       words:
         said === undefined
-          ? `The program no longer asks “can-i ${question}”. Put that line back, so that this can be checked.`
+          ? `The program no longer asks “can-i ${question}”. Put that line back, because the check needs it.`
           : passed
             ? so
             : otherwise,
@@ -29,32 +29,32 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     expects(
       'list pods',
       'yes',
-      'The report can list Pods.',
-      'The report can’t list Pods in default. Check that your binding names the account default:report.',
+      'The script can list Pods.',
+      'The script can’t list Pods in default. Check that your binding names the account default:report.',
     ),
     expects(
       'get pods --subresource=log',
       'yes',
       'It can read their logs.',
-      'The report can’t read logs. In a rule, they’re called pods/log.',
+      'The script can’t read logs. They’re a separate resource, pods/log.',
     ),
     expects(
       'delete pods',
       'no',
       'It can’t delete Pods.',
-      'The report can also delete Pods. List only the verbs it needs.',
+      'The script can also delete Pods. List only the verbs it needs.',
     ),
     expects(
       'list services',
       'no',
       'It can’t list Services.',
-      'The report can also list Services. Your role allows more than Pods and their logs.',
+      'The script can also list Services. Limit its role to Pods and their logs.',
     ),
     expects(
       'list pods --namespace kube-system',
       'no',
       'It can’t do any of this in other namespaces.',
-      'The report can also list Pods in kube-system. A ClusterRoleBinding applies to every namespace; a RoleBinding only to its own.',
+      'The script can also list Pods in kube-system. A ClusterRoleBinding applies to every namespace, so use a RoleBinding instead.',
     ),
   ];
 }

@@ -21,7 +21,7 @@ async function ask(): Promise<void> {
     kubelet,
   );
   const { message } = body as { message?: string };
-  console.log(status, message ?? 'here it is');
+  console.log(status, message ?? 'got the Secret');
 }
 
 await ask();

@@ -34,26 +34,26 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         data.motto === 'buy now'
           ? 'The motto is “buy now”.'
           : motto === 'design (Apply)'
-            ? 'The motto hasn’t changed. design owns it, so your request got a conflict.'
+            ? 'The motto hasn’t changed. The design team owns it, so your request got 409 Conflict.'
             : `The motto is “${data.motto}”, and its owner is ${motto}.`,
     },
     {
       passed: motto === 'sales (Apply)',
       words:
         motto === 'sales (Apply)'
-          ? 'sales owns it, through apply.'
+          ? 'The sales team set it with apply, and now owns it.'
           : motto === 'sales (Update)'
-            ? 'sales owns the motto, but through a patch. If sales leaves it out of its next apply, it stays. Use apply instead.'
-            : `The motto’s owner is ${motto}. It should be sales alone, through apply.`,
+            ? 'The sales team set the motto with an ordinary patch, so leaving it out of a later apply wouldn’t remove it. Use apply instead.'
+            : `The motto belongs to ${motto}. It should belong only to sales (Apply).`,
     },
     {
       passed: data.color === 'blue' && color === 'design (Apply)',
       words:
         data.color !== 'blue'
-          ? 'The color is gone. design owned it, and left it out of its next apply. Apply the motto as sales.'
+          ? 'The color is gone. The design team owned it, and then left it out of an apply. Apply the motto as sales.'
           : color === 'design (Apply)'
-            ? 'The color is still blue, and design still owns it.'
-            : `The color’s owner is ${color}. Leave it out when sales applies.`,
+            ? 'The color is still blue, and the design team still owns it.'
+            : `The color belongs to ${color}. Leave it out of the sales team’s request.`,
     },
   ];
 }

@@ -18,13 +18,13 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: allTested,
       words: allTested
-        ? 'Every zone has failed once.'
-        : 'Some members were never down during a command. Let every zone fail once.',
+        ? 'You tested an outage in every zone.'
+        : 'Some members were never down during a command. Test an outage in every zone.',
     },
     {
       passed: !left,
       words: left
-        ? `A command failed with ${left.length} of ${size} members running. A write needs ${Math.floor(size / 2) + 1}.`
+        ? `A command failed with ${left.length} of ${size} members running. A write needs a majority, which is ${Math.floor(size / 2) + 1}.`
         : 'Every command worked.',
     },
   ];

@@ -11,11 +11,11 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     ({ kind, data }) => kind === 'etcd.put' && data.key === '/registry/pods/default/web',
   );
   const problem = [...roles.values()].includes('leader')
-    ? 'etcd has a leader again. Enter run web --image nginx at the prompt.'
-    : `web isn't stored. With ${running} of ${roles.size} members running, etcd has no leader.`;
+    ? 'etcd has a leader again. Run “kubectl run web --image nginx” at the prompt.'
+    : `The Pod web isn't stored. With ${running} of ${roles.size} members running, etcd has no leader.`;
   const isGone = !isUp(roles.get('etcd-4'));
   return [
-    { passed: isStored, words: isStored ? 'web is stored.' : problem },
+    { passed: isStored, words: isStored ? 'The Pod web is stored.' : problem },
     {
       passed: isGone,
       words: isGone

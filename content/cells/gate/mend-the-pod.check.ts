@@ -20,26 +20,26 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: port?.name !== undefined,
       words: port?.name
         ? 'Port 80 has a name.'
-        : 'Port 80 has lost its name, and a Service may look for it. Give it a shorter one.',
+        : 'Port 80 doesn’t have a name anymore, but a Service might need one. Give it a shorter name instead.',
     },
     {
       passed: asks,
       words: asks
-        ? 'It still requests 128Mi of memory.'
-        : 'It requests less memory than it needs. Raise the limit instead.',
+        ? 'The Pod still requests 128Mi of memory.'
+        : 'The Pod doesn’t request 128Mi of memory anymore. Keep the request, and raise the limit instead.',
     },
     {
       passed: isMounted === true,
       words: isMounted
         ? 'The volume is mounted.'
-        : 'The volume isn’t mounted anymore. Only the name in the mount was wrong.',
+        : 'The volume isn’t mounted anymore. Put the mount back, and check how its name is spelled.',
     },
     {
       passed: spec.restartPolicy === 'Always',
       words:
         spec.restartPolicy === 'Always'
-          ? 'It restarts whenever it exits.'
-          : `With restartPolicy ${spec.restartPolicy}, the kubelet won’t always restart it. Use Always.`,
+          ? 'The container restarts whenever it exits.'
+          : `With restartPolicy ${spec.restartPolicy}, the kubelet won’t always restart the container. Use Always.`,
     },
   ];
 }
@@ -50,5 +50,5 @@ function whyRefused(events: readonly TraceEvent[]): string {
     validated?.kind === 'object.validated' ? validated.data.causes.map(({ field }) => field) : [];
   return fields.length === 0
     ? 'No Pod was sent. Check that the program still creates it.'
-    : `The API server refused the Pod. Still wrong: ${fields.join(', ')}.`;
+    : `The API server rejected the Pod. These fields are still wrong: ${fields.join(', ')}.`;
 }

@@ -18,25 +18,25 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: imageOf('nginx') === `${MIRROR}nginx`,
       words:
         imageOf('nginx') === `${MIRROR}nginx`
-          ? 'nginx comes from the mirror.'
+          ? 'The nginx image comes from your registry.'
           : imageOf('nginx').startsWith(MIRROR + MIRROR)
-            ? `nginx’s image is ${imageOf('nginx')}. Your hook ran twice, and added the mirror’s name each time.`
+            ? `nginx’s image is ${imageOf('nginx')}. Your webhook ran twice and added the registry’s name each time.`
             : `nginx’s image is ${imageOf('nginx')}. It should be ${MIRROR}nginx.`,
     },
     {
       passed: imageOf('logger') === `${MIRROR}busybox`,
       words:
         imageOf('logger') === `${MIRROR}busybox`
-          ? 'So does the logger.'
+          ? 'The logger’s image comes from your registry.'
           : imageOf('logger') === 'busybox'
-            ? 'The logger’s image is still busybox. It was added after your hook had run, and the hook didn’t run again.'
+            ? 'The logger’s image is still busybox. The logger was added after your webhook ran, and the API server didn’t call your webhook again.'
             : `The logger’s image is ${imageOf('logger')}. It should be ${MIRROR}busybox.`,
     },
     {
       passed: isFirst,
       words: isFirst
-        ? 'The mirror’s hook still runs first.'
-        : 'You changed the order of the hooks. In a real cluster, another hook can always come after yours. Keep the order, and let yours run again.',
+        ? 'The webhook mirror still runs first.'
+        : 'You changed the order of the webhooks. On a real cluster, another webhook can always come after yours. Keep the original order, and have the API server call yours again.',
     },
   ];
 }

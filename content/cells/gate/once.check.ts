@@ -24,7 +24,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words:
         attempts >= 3
           ? `The API server got ${attempts} requests.`
-          : `The API server got only ${attempts} request. You never saw the answer, so you can’t know that it arrived. Send it again.`,
+          : `The API server got only ${attempts} of the 3 requests. When an answer gets lost, you can’t tell whether your request arrived, so send it again.`,
     },
     {
       passed: made.length === 1,
@@ -34,8 +34,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
           : made.length === 0
             ? 'No Pod was created. A dry run only checks the request.'
             : names.length === 1
-              ? `${names[0]} was created ${made.length} times, because you deleted it in between. Don’t delete it. A 409 says that it already exists.`
-              : `One order created ${made.length} Pods: ${names.join(', ')}. Use the same name in each request.`,
+              ? `${names[0]} was created ${made.length} times, because you deleted it in between. You don’t have to delete it: a 409 tells you that it already exists.`
+              : `Your requests created ${made.length} Pods: ${names.join(', ')}. Use the same name in each request.`,
     },
   ];
 }

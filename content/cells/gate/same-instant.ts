@@ -9,7 +9,7 @@ async function take(who: string): Promise<string> {
       metadata: { name: 'the-key' },
       data: { holder: who },
     });
-    return `${who}: I have it`;
+    return `${who}: created it`;
   } catch (error) {
     return `${who}: ${(error as Error).message}`;
   }

@@ -29,7 +29,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         ? 'It has the new image.'
         : hasMemory
           ? 'The memory has changed, but not the image. The resize subresource ignores everything except resources.'
-          : 'The image hasn’t changed. If a request was refused, all of its changes were.',
+          : 'The image hasn’t changed. When the API server rejects a request, it doesn’t make any of the changes in it.',
     },
     {
       passed: hasMemory,

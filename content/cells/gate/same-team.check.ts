@@ -20,28 +20,28 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: created && !moved,
       words: !created
-        ? 'Your hook refused a new Pod that has a team. A new Pod has no oldObject, so allow every CREATE.'
+        ? 'Your webhook rejected a new Pod that has a team label. A new Pod doesn’t have an oldObject, so allow every CREATE.'
         : moved
-          ? 'nginx moved to the team database. Compare the label in object with the one in oldObject.'
-          : 'nginx is still in the team web.',
+          ? 'nginx’s team label was changed to database. Compare the label in object with the one in oldObject.'
+          : 'nginx still has the label team=web.',
     },
     {
       passed: created && !removed,
       words: removed
-        ? 'Someone removed nginx’s team label, and your hook allowed it. Refuse that, too.'
+        ? 'Someone removed nginx’s team label, and your webhook allowed it. Reject that change, too.'
         : 'Its team label can’t be removed.',
     },
     {
       passed: tier,
       words: tier
         ? 'Its other labels can change.'
-        : 'nginx couldn’t get a tier label, although its team stayed the same. Allow changes that don’t touch the team.',
+        : 'nginx didn’t get its new tier label. Allow changes that don’t touch the team label.',
     },
     {
       passed: joined,
       words: joined
-        ? 'plain had no team, and joined one.'
-        : 'plain had no team and couldn’t join one. Allow the change if the old label is undefined.',
+        ? 'The Pod plain didn’t have a team label, and now it has one.'
+        : 'The Pod plain didn’t have a team label, and your webhook kept it from getting one. Allow the change if the old label is undefined.',
     },
   ];
 }

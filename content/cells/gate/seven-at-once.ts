@@ -33,4 +33,4 @@ for (const { field, reason, message } of causes) {
   const words = message?.replace(/ \(e\.g\..*/, '');
   console.log(`${reason} ${field}\n    ${words}`);
 }
-display(`${causes.length} causes`);
+display(`Mistakes: ${causes.length}`);

@@ -38,10 +38,10 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         before === 201
           ? 'The token works while web exists.'
           : before === undefined
-            ? 'The token should be used while web exists. Keep both calls of use().'
+            ? "The program didn't use the token while web existed. Keep both calls to use()."
             : before === 401
               ? account
-                ? "The API server rejected the token while web existed. The token's audience is someone else, so leave out --audience."
+                ? 'The API server rejected the token while web existed. The token is meant for a different audience, so leave out --audience.'
                 : 'The API server rejected the token while web existed, because the ServiceAccount is gone.'
               : "kubectl didn't get a token, so the request was anonymous. A token has to be valid for at least 10 minutes.",
     },
@@ -49,15 +49,15 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: after === 401,
       words:
         after === 401
-          ? "It doesn't work anymore once web is gone."
+          ? 'It stops working once web is gone.'
           : after === undefined
-            ? 'The token should be used again after web is gone. Keep both calls of use().'
+            ? "The program didn't use the token after web was deleted. Keep both calls to use()."
             : before !== 201
-              ? "There's no working token that could stop working."
+              ? "The token didn't work in the first place, so fix that first."
               : bound
                 ? `web is gone, but the token still works. It's bound to the ${bound.kind} ${bound.name}, which still exists.`
                 : expiry(asked)
-                  ? "web is gone, but the token still works until its time is up. A time limit doesn't depend on the Pod."
+                  ? "web is gone, but the token still works until it expires. Setting --duration doesn't tie it to the Pod."
                   : "web is gone, but the token still works, because it isn't bound to the Pod. Look at the flags that start with --bound-object.",
     },
   ];

@@ -13,18 +13,18 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words: !nginx
         ? whyNotStored(events)
         : !names.includes('nginx')
-          ? `Your hook replaced nginx’s own container with ${names.join(', ')}. Add the logger to the list instead.`
+          ? `Your webhook replaced nginx’s own container with ${names.join(', ')}. Add the logger to the list instead.`
           : logger?.image === 'busybox'
             ? 'nginx has a second container, logger.'
-            : 'nginx has no container called logger with the image busybox. Push one to pod.spec.containers.',
+            : 'nginx doesn’t have a container called logger with the image busybox. Add one to pod.spec.containers.',
     },
     {
       passed: plain?.spec.containers.length === 1,
       words: !plain
-        ? 'Your hook refused the Pod plain. To leave a Pod as it is, return allowed: true without a patch.'
+        ? 'Your webhook rejected the Pod plain. To leave a Pod as it is, return allowed: true without a patch.'
         : plain.spec.containers.length === 1
-          ? 'plain has the label logs=none, and its Pod is unchanged.'
-          : 'plain got a logger, too, although it has the label logs=none. Check the label first.',
+          ? 'The Pod plain has the label logs=none, so it didn’t get a logger.'
+          : 'The Pod plain got a logger, even though it has the label logs=none. Check the label first.',
     },
     {
       passed: logger?.volumeMounts !== undefined,
@@ -45,6 +45,6 @@ function stored(events: readonly TraceEvent[], name: string): Pod | undefined {
 
 function whyNotStored(events: readonly TraceEvent[]): string {
   return events.some(({ kind }) => kind === 'admission.failed')
-    ? 'Your hook failed, so nginx wasn’t created. A hook can’t change object itself, only the copy that patched() gives it.'
-    : 'Your hook refused nginx. Return allowed: true.';
+    ? 'Your webhook failed, so nginx wasn’t created. It can’t change the Pod directly. Change the copy that patched() gives you.'
+    : 'Your webhook rejected nginx. Return allowed: true.';
 }

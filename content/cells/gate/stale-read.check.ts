@@ -7,7 +7,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     .filter((event) => event.kind === 'etcd.requested')
     .findLast(({ actor }) => actor === 'program');
   if (read?.data.type !== 'range' || read.data.path !== 'color')
-    return [{ passed: false, words: 'Read the color after the last write.' }];
+    return [{ passed: false, words: 'The program has to read the color after the last write.' }];
   const { call, serializable } = read.data;
   const member = events
     .filter((event) => event.kind === 'etcd.routed')

@@ -17,7 +17,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: web !== undefined && !isExempt,
       words: !web
-        ? 'web doesn’t exist. Its error names a webhook that didn’t answer. Find out which Pod should have.'
+        ? 'The Pod web wasn’t created. The error names a webhook that didn’t answer. Find out which Pod is supposed to run that webhook.'
         : isExempt
           ? 'web was created, but its label kept the webhook from checking it. Run the program again, and create it without that label.'
           : 'web was created.',
@@ -25,11 +25,11 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: configured && served && guards.length > 0,
       words: !configured
-        ? 'You deleted the webhook no-miners, so now anyone can create miners. Run the program again to get it back.'
+        ? 'You deleted the webhook’s configuration, no-miners, so nothing checks new Pods anymore. Run the program again to get it back.'
         : !served
           ? 'You deleted the Service guard, so the API server can’t find the webhook’s address. Run the program again to get it back.'
           : guards.length > 0
-            ? 'The guard answers again, and the webhook is unchanged.'
+            ? 'The webhook is answering again, and its configuration is still there.'
             : whyNoGuard(events, [...all.values()]),
     },
   ];
@@ -57,11 +57,11 @@ const isSelected = ({ metadata }: Pod): boolean =>
 
 function whyNoGuard(events: readonly TraceEvent[], pods: readonly Pod[]): string {
   if (pods.some(isSelected))
-    return 'The guard is starting, but isn’t ready yet. Run wait -n kube-system --for=condition=Ready pod --all';
+    return 'The webhook’s Pod is starting, but it isn’t ready yet. Run “kubectl wait -n kube-system --for=condition=Ready pod --all”.';
   if (pods.some(({ metadata }) => metadata.namespace === 'kube-system'))
     return 'There’s a Pod in kube-system, but the Service guard doesn’t select it. Compare its labels with the Service’s selector.';
   if (pods.some(({ metadata }) => metadata.labels?.app === 'guard'))
-    return 'Your guard is in another namespace. The Service only finds Pods in its own, kube-system.';
+    return 'Your new Pod is in the wrong namespace. The Service guard only finds Pods in kube-system.';
   const askedAboutItself = events.some(
     (event) =>
       event.kind === 'hook.called' &&
@@ -69,6 +69,6 @@ function whyNoGuard(events: readonly TraceEvent[], pods: readonly Pod[]): string
       (event.data.review as AdmissionRequest).operation === 'CREATE',
   );
   return askedAboutItself
-    ? 'Before it creates the guard, the API server asks the guard. Look at which Pods the webhook isn’t asked about.'
-    : 'No guard is running, so nobody answers the webhook.';
+    ? 'The API server tried to ask the webhook before it created the webhook’s own Pod. Check which Pods are exempt from the webhook.'
+    : 'The webhook can’t answer, because its Pod isn’t running.';
 }

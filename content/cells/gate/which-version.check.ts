@@ -21,7 +21,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: isStored('one'),
       words: isStored('one')
         ? 'nginx:1.29 is allowed.'
-        : 'nginx:1.29 names a version, but it was refused. Its error shows which expression was false.',
+        : 'nginx:1.29 names a version, but it was rejected. Read the error, and check your expression.',
     },
     warned
       ? {
@@ -31,23 +31,23 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         }
       : refused(
           'three',
-          'nginx:latest is refused.',
-          'nginx:latest was allowed. Next week, it may be a different program. Check how the image’s name ends.',
+          'nginx:latest is rejected.',
+          'nginx:latest was allowed. That tag could point to a different image next week. Check how the image’s name ends.',
         ),
     refused(
       'two',
-      'nginx without a tag is refused, because it means latest.',
+      'nginx without a tag is rejected, because it means nginx:latest.',
       'nginx without a tag was allowed, but it means nginx:latest. Require a colon.',
     ),
     refused(
       'four',
-      'registry.example.com:5000/nginx is refused, because 5000 is a port.',
+      'registry.example.com:5000/nginx is rejected, because 5000 is a port and the image has no tag.',
       'registry.example.com:5000/nginx was allowed, but 5000 is a port. A tag comes after the last slash.',
     ),
     refused(
       'five',
-      'The Pod with two containers is refused, because one of them names no version.',
-      'The Pod with two containers was allowed, but its busybox names no version. Check every container.',
+      'The Pod with two containers is rejected, because one of them doesn’t name a version.',
+      'The Pod with two containers was allowed, but its busybox image doesn’t name a version. Check every container.',
     ),
   ];
 }

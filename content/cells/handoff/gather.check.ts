@@ -13,7 +13,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words:
         bound.length >= 4
           ? 'All four Pods have a node.'
-          : `Only ${bound.length} of the four Pods have a node. Does your plugin rule out nodes, or fail?`,
+          : `Only ${bound.length} of the four Pods have a node. Check whether your plugin rules out nodes or throws an error.`,
     },
     {
       passed: nodes.length === 1,
@@ -41,5 +41,5 @@ function whyApart(events: readonly TraceEvent[], nodeCount: number): string {
     return `${spread} Gather gave every node ${own[0]} points, so it made no difference.`;
   if (own.some((score) => score > occupied))
     return `${spread} When ${first?.data.node} had a Pod and the others were empty, Gather gave ${first?.data.node} fewer points than the empty nodes. It should get more.`;
-  return `${spread} NodeResourcesFit prefers empty nodes, and it gave them more extra points than Gather gave the node with the Pods.`;
+  return `${spread} Gather prefers the right node, but NodeResourcesFit prefers the empty ones and outweighs it. Make Gather's points count for more.`;
 }

@@ -12,7 +12,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: feasibleOnly(events),
       words: feasibleOnly(events)
-        ? 'All three nodes could have run each Pod, so it was a preference.'
+        ? 'All three nodes were still allowed to run each Pod.'
         : 'Filter ruled out a node that could have run the Pod. A node without the image can pull it, so give it a lower score instead.',
     },
   ];
@@ -29,7 +29,7 @@ function placement(events: readonly TraceEvent[], name: string, node = 'another 
   const why = own.every((score) => score === own[0])
     ? 'ImageFirst gave all nodes the same score. The keys of node.images are full names, such as docker.io/library/nginx:latest.'
     : own.filter((score) => score === Math.max(...own)).length > 1
-      ? 'ImageFirst gave more than one node the highest score. Check for the image of this Pod, not just for any image.'
+      ? 'ImageFirst gave more than one node the highest score. Check that the node has the image that this Pod needs.'
       : 'ImageFirst preferred a node without that image. The Pod says which image it needs in pod.spec.containers.';
   return {
     passed: false,

@@ -8,7 +8,7 @@ import {
 const MIB = 1024 ** 2;
 const MostMemory: ScorePlugin = {
   name: 'MostMemory',
-  // This is far more than 100.
+  // Memory in MiB, which is far more than 100 points.
   score: (pod, node) =>
     Math.trunc(node.allocatable.memory / MIB),
   normalizeScore: (scores) => defaultNormalizeScore(scores),

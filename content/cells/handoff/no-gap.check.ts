@@ -15,27 +15,29 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: added('between'),
       words: added('between')
-        ? 'Your watch got between, which was created after the list and before the watch.'
+        ? 'Your watch got the ConfigMap “between”, which was created after the list and before the watch.'
         : added('later')
-          ? 'You missed between. It was created after your list, but your watch started even later.'
-          : 'You missed between, which was created after your list.',
+          ? 'Your watch missed the ConfigMap “between”. It was created after your list, but your watch started even later.'
+          : 'Your watch missed the ConfigMap “between”, which was created after your list.',
     },
     {
       passed: added('later'),
-      words: added('later') ? 'Your watch got later.' : 'You missed later. Open a watch, and keep it open.',
+      words: added('later')
+        ? 'Your watch got the ConfigMap “later”.'
+        : 'Your watch missed the ConfigMap “later”. Open a watch, and keep it open.',
     },
     {
       passed: again.length === 0,
       words:
         again.length === 0
-          ? 'Your watch repeated nothing from the list.'
-          : `Your watch repeated ${again.map(({ name }) => name).join(', ')}, which the list already had. Start the watch after the list.`,
+          ? 'Your watch didn’t repeat anything from the list.'
+          : `Your watch repeated ConfigMaps that you had already listed: ${again.map(({ name }) => name).join(', ')}. Start the watch where the list left off.`,
     },
     {
       passed: !stale,
       words: stale
-        ? 'Your watch told you that one was deleted, but that was before your list. You used an item’s resourceVersion, which is older than the list’s.'
-        : 'Your watch reported nothing from before the list.',
+        ? 'Your watch reported that the ConfigMap “one” was deleted, but that happened before your list. You used an item’s resourceVersion, which is older than the list’s.'
+        : 'Your watch didn’t report anything from before the list.',
     },
   ];
 }

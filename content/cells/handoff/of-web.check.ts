@@ -19,14 +19,14 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         missing.length === 0
           ? 'shop and cart have a node, and your watch got both.'
           : heardOf.size === 0
-            ? 'Your watch got nothing. Open it before the Pods are created.'
+            ? 'Your watch didn’t get any Pods. Open it before the Pods are created.'
             : `Your watch didn’t get ${missing.join(' and ')}, which can be on any node. Don’t name a node in the selector.`,
     },
     {
       passed: !hearsOthers,
       words: hearsOthers
-        ? 'Your watch also got ledger, which belongs to the team books. Use a labelSelector.'
-        : 'Your watch got no other team’s Pods.',
+        ? 'Your watch also got ledger, which has the label team=books. Use a labelSelector.'
+        : 'Your watch didn’t get any Pods from other teams.',
     },
     {
       passed: !withoutNode,

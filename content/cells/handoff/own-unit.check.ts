@@ -23,8 +23,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: inMib,
       words: inMib
-        ? '`score` still returns MiB.'
-        : `For the big node, \`score\` returned ${most}, but it has 32768 MiB. Leave \`score\` as it was, and do the rest in \`normalizeScore\`.`,
+        ? 'The score function still returns MiB.'
+        : `The big node has 32768 MiB, but the score function returned ${most}. Leave that function as it was, and scale the numbers in normalizeScore.`,
     },
     {
       passed: big === 100 && medium === 25 && small === 12,
@@ -34,7 +34,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
           : big === small
             ? `All nodes get ${big} points, so their sizes make no difference anymore.`
             : (big ?? 0) < (small ?? 0)
-              ? `The small node gets ${small} points and the big one ${big}. It should be the other way around.`
+              ? `The small node gets ${small} points, and the big one gets ${big}. It should be the other way around.`
               : `The nodes get ${small}, ${medium} and ${big} points. The biggest node should get 100, no matter how big it is.`,
     },
   ];

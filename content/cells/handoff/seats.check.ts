@@ -15,24 +15,24 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: has('ann') && has('bea'),
       words:
         has('ann') && has('bea')
-          ? 'ann and bea have a seat.'
+          ? 'ann and bea each have a seat.'
           : has('ann')
-            ? 'bea got no seat, although only ann has one. unlucky still holds the other. Give it back in unreserve.'
-            : 'Not even ann got a seat. Check when reserve refuses a Pod.',
+            ? 'bea didn’t get a seat. ann has one, and the Pod unlucky is still holding the other. Free that seat in unreserve.'
+            : 'Not even ann got a seat. Check the condition in your reserve function.',
     },
     {
       passed: !has('unlucky'),
       words: has('unlucky')
-        ? 'unlucky got a node, but its binding should fail. Put the plugin that stops it in PreBind back.'
-        : 'unlucky’s binding failed in PreBind, as planned.',
+        ? 'The Pod unlucky got a node, but it’s supposed to fail. Put the preBind function back the way it was.'
+        : 'The Pod unlucky failed in preBind, as planned.',
     },
     {
       passed: !has('cat'),
       words: !has('cat')
         ? 'cat is Pending, because both seats are taken.'
         : wasRefused
-          ? 'cat got a third seat. unreserve also runs for a Pod that reserve refused, and that Pod gave back a seat it never had.'
-          : 'cat got a third seat, because reserve never refused anyone. Check how many are taken.',
+          ? 'cat got a third seat. The scheduler also calls unreserve for a rejected Pod, so your plugin freed a seat that the Pod never had.'
+          : 'cat got a third seat, because your reserve function never rejected a Pod. Check how it counts the occupied seats.',
     },
   ];
 }

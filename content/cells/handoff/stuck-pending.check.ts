@@ -16,12 +16,12 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: isItself && spec?.nodeName !== undefined,
       words: !isItself
-        ? 'This web doesn’t ask for a fast disk, so it’s a different Pod with the same name. Run the program again.'
+        ? 'You replaced web with a Pod that doesn’t ask for an SSD, but web needs one. Run the program again.'
         : spec?.nodeName
           ? `web is on ${spec.nodeName}.`
           : gone.some((name) => name.startsWith('report'))
             ? `You deleted ${gone.join(', ')}, but web is still Pending. Check which node has the disk that web needs.`
-            : 'web is still Pending. Run get events to see why.',
+            : 'web is still Pending. Run “kubectl get events” to see why.',
     },
     {
       passed: missing.length === 0,

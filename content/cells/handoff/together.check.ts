@@ -17,28 +17,28 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: isHeld,
       words: isHeld
-        ? 'left waited until right had a node, too.'
+        ? 'The Pod “left” waited until “right” had a node, too.'
         : refused
-          ? 'left’s timeout ended before right came. The scheduler tried left again, and your plugin counted it twice. Use a longer timeout than three seconds.'
-          : 'left was bound before right had a node. Return Status.wait() from permit.',
+          ? 'The Pod “left” timed out before “right” arrived. The scheduler tried it again, and your plugin counted it twice. Use a timeout longer than three seconds.'
+          : 'The Pod “left” was bound before “right” had a node. Return Status.wait() from permit.',
     },
     {
       passed: left !== undefined,
       words:
         left !== undefined
-          ? 'left is bound.'
+          ? 'The Pod “left” is bound.'
           : refused
-            ? `left was refused: ${refused.data.message}`
-            : 'left is still waiting. When right comes, call handle.waitingPod(uid)?.allow(name) for left.',
+            ? `The Pod “left” was rejected: ${refused.data.message}`
+            : 'The Pod “left” is still waiting. When “right” arrives, call handle.waitingPod(uid)?.allow(name) with the waiting Pod’s uid and your plugin’s name.',
     },
     {
       passed: right !== undefined,
       words:
         right !== undefined
-          ? 'right is bound.'
+          ? 'The Pod “right” is bound.'
           : left !== undefined
-            ? 'right is still waiting, but both Pods are there. Return nothing from permit for the last one.'
-            : 'right isn’t bound either.',
+            ? 'The Pod “right” is still waiting, even though both Pods have arrived. For the second Pod, return undefined from permit.'
+            : 'The Pod “right” isn’t bound either.',
     },
   ];
 }

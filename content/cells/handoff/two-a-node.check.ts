@@ -18,7 +18,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: !full,
       words: full
-        ? `${full[0]} has ${full[1]} Pods. Refuse a node that already has two.`
+        ? `${full[0]} has ${full[1]} Pods. Reject any node that already has two.`
         : 'No node has more than two Pods.',
     },
     {
@@ -26,7 +26,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words:
         bound >= 6
           ? 'Six Pods have a node.'
-          : `Only ${bound} Pods have a node, but there’s room for six. Check when your filter refuses a node.`,
+          : `Only ${bound} Pods have a node, but there’s room for six. Check the condition in your filter function.`,
     },
     {
       passed: isTold === true,

@@ -17,24 +17,24 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       words:
         urgent.length === 3 && calm.length === 5
           ? 'The scheduler tried all nine Pods.'
-          : `The scheduler tried only ${order.length} of nine Pods. Check that the program still creates nine.`,
+          : `The scheduler tried only ${order.length} of the nine Pods. Check that the program still creates nine.`,
     },
     {
       passed: isFirst,
       words: isFirst
         ? 'The urgent Pods went first.'
         : queued.at(-1)?.startsWith('urgent')
-          ? `${queued.at(-1)} went last. less returns true if a should go before b, so swap them.`
-          : `After ${order[0]}, the scheduler tried ${queued[0]}, although urgent Pods were waiting.`,
+          ? `${queued.at(-1)} went last. Your less function has it backward: it should return true if Pod a goes before Pod b.`
+          : `After the first Pod, the scheduler tried ${queued[0]}, even though urgent Pods were waiting.`,
     },
     {
       passed: inOrder(urgent) && inOrder(calm),
       words:
         inOrder(urgent) && inOrder(calm)
-          ? 'Within each group, the Pod that arrived first went first.'
+          ? 'Within each group, the Pods went in the order they arrived.'
           : isFirst && calm.join() === [...calm].sort().reverse().join()
-            ? `The calm Pods went in reverse order: ${calm.join(', ')}. An earlier Pod has a smaller timestamp.`
-            : `The calm Pods went in no particular order: ${calm.join(', ')}. If neither or both are urgent, compare their timestamps.`,
+            ? `The non-urgent Pods went in reverse order: ${calm.join(', ')}. An earlier Pod has a smaller timestamp.`
+            : `The non-urgent Pods went in this order: ${calm.join(', ')}. If two Pods are equally urgent, compare their timestamps.`,
     },
   ];
 }

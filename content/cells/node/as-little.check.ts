@@ -19,13 +19,13 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
     {
       passed: process.noNewPrivileges === true,
       words: process.noNewPrivileges
-        ? 'It can’t gain more rights.'
+        ? 'It can’t gain new privileges.'
         : 'It can still become root by running a program such as su. allowPrivilegeEscalation: false prevents that.',
     },
     {
       passed: root.readonly === true,
       words: root.readonly
-        ? 'It can’t change the files in its image.'
+        ? 'Its root filesystem is read-only.'
         : 'Someone who breaks in can still change the container’s files. Make the root filesystem read-only.',
     },
   ];
@@ -48,7 +48,7 @@ function stored(events: readonly TraceEvent[]): Pod | undefined {
 function whyNone(events: readonly TraceEvent[]): string {
   const waiting = stored(events)?.status.containerStatuses?.[0]?.state?.waiting;
   return waiting?.reason === 'CreateContainerConfigError'
-    ? 'The container wasn’t created. runAsNonRoot refuses root but doesn’t choose another user, and neither does the image. Set runAsUser.'
+    ? 'The container wasn’t created. The image runs as root, and runAsNonRoot rejects that but doesn’t choose another user. Set runAsUser.'
     : 'There’s no container called web.';
 }
 
@@ -56,6 +56,6 @@ function aboutCapabilities(left: readonly string[], events: readonly TraceEvent[
   if (left.length === 0) return 'It has no capabilities.';
   const dropped = stored(events)?.spec.containers[0]?.securityContext?.capabilities?.drop ?? [];
   return dropped.some((name) => name.startsWith('CAP_'))
-    ? `It still has ${left.length} capabilities. In drop, their names have no CAP_, and a wrong name causes no error.`
+    ? `It still has ${left.length} capabilities. Leave off the CAP_ prefix in the drop list. Names with that prefix are silently ignored.`
     : `It still has ${left.length} capabilities, such as ${left[0]}.`;
 }

@@ -33,19 +33,19 @@ function podsOf(events: readonly TraceEvent[]): Map<string, Pod> {
 function whyIdle(idle: readonly string[], pods: ReadonlyMap<string, Pod>): string {
   const reasons = idle.map((name) => pods.get(name)?.status.containerStatuses?.[0]?.state?.waiting?.reason);
   return reasons.includes('ErrImageNeverPull')
-    ? `ErrImageNeverPull: ${idle.join(', ')}. With Never, the node doesn’t fetch the image even once.`
-    : `Not running yet: ${idle.join(', ')}.`;
+    ? `These Pods are stuck in ErrImageNeverPull: ${idle.join(', ')}. With Never, the node doesn’t download the image even once.`
+    : `These Pods aren’t running yet: ${idle.join(', ')}.`;
 }
 
 function about(tags: readonly string[], pods: ReadonlyMap<string, Pod>): string {
   if (tags.length === 1) return 'The node asked the registry once.';
   if (tags.length === 0)
-    return 'The node never asked the registry, so it already had the image. Start with a node that doesn’t.';
+    return 'The node never asked the registry. It should start out without the image, and ask once.';
   const asked = `The node asked the registry ${tags.length} times`;
   if (new Set(tags).size > 1)
-    return `${asked}, because the Pods use ${new Set(tags).size} different tags. Use one.`;
+    return `${asked}, because the Pods use ${new Set(tags).size} different tags. Use latest for all four.`;
   const policies = [...pods.values()].map(({ spec }) => spec.containers[0]?.imagePullPolicy);
   return policies.includes('Always')
-    ? `${asked} for ${tags[0]}. That’s what the policy Always does, and it’s the default for latest.`
-    : `${asked}. All the Pods started at once, when the image was still missing. Wait until the first one runs.`;
+    ? `${asked} about the tag ${tags[0]}. With the pull policy Always, it asks every time, and that’s the default for latest.`
+    : `${asked}. All the Pods started at once, before the node had the image. Wait until the first one is running before you create the others.`;
 }

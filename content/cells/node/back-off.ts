@@ -14,6 +14,6 @@ const seconds = refusals.map(({ at }) => Math.round(at / 1e6));
 const times = seconds.join(', ');
 display(
   times
-    ? `The node asked after ${times} seconds.`
-    : 'The node never asked.',
+    ? `The node tried to pull the image at ${times} seconds.`
+    : 'The node never tried to pull the image.',
 );

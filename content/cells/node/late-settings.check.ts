@@ -20,26 +20,26 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: settings !== undefined && settings >= 40e6,
       words:
         settings !== undefined && settings >= 40e6
-          ? 'The settings were created after 40 s, as before.'
-          : 'In this exercise, someone else creates the settings after 40 s. Put those lines back.',
+          ? 'The ConfigMap was still created after 40 seconds.'
+          : 'The ConfigMap has to be created after 40 seconds, and no earlier. Put those lines back.',
     },
     {
       passed: mounts,
       words: mounts
-        ? 'web mounts its settings.'
-        : 'web starts at once, because it no longer mounts its settings. Put the volume back.',
+        ? 'web mounts the ConfigMap.'
+        : 'web starts right away, but only because it no longer mounts the ConfigMap. Put the volume back.',
     },
     {
       passed: late >= 0 && late < 5,
       words:
         late < 0
-          ? `web started ${Math.round(-late)} s before its settings existed, with an empty directory.`
+          ? `web started ${Math.round(-late)} s before the ConfigMap existed, so its volume was empty.`
           : late < 5
-            ? `It started ${late.toFixed(1)} s after they were created.`
+            ? `web started ${late.toFixed(1)} s after the ConfigMap was created.`
             : Number.isFinite(late)
               ? woken
-                ? `web still started ${Math.round(late)} s late. The kubelet saw your change to the Pod, but its wait for the volume didn’t get shorter.`
-                : `web started ${Math.round(late)} s after its settings were created. That’s how long the kubelet waited before it tried the volume again.`
+                ? `web still started ${Math.round(late)} s late. The kubelet saw your change to the Pod, but it didn’t retry the volume any sooner.`
+                : `web started ${Math.round(late)} s after the ConfigMap was created. That’s how long the kubelet waited before it tried the volume again.`
               : 'web never started.',
     },
   ];

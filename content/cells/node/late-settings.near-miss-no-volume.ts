@@ -12,7 +12,7 @@ const web = {
 };
 await cluster.create(web);
 
-// Someone else creates the settings after 40 seconds.
+// Someone else creates the ConfigMap after 40 seconds.
 await cluster.sleep('40s');
 await cluster.kubectl('create configmap shop');
 

@@ -35,18 +35,18 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         absent.length === 0
           ? 'web and reader are both running.'
           : absent[0] === 'web' && reader
-            ? 'web hasn’t started. It waits for the init container reader, which never exits.'
+            ? 'web hasn’t started. It’s waiting for the init container reader, which never exits.'
             : `Not running: ${absent.join(' and ')}. You need both.`,
     },
     {
       passed: shared && !onNode,
       words: onNode
-        ? 'They share the node’s localhost with every program on the node, so no other program there can use port 80. Give them a network of their own.'
+        ? 'With hostNetwork, the containers use the node’s own network, and nginx takes up the node’s port 80. Find a way to share localhost without it.'
         : shared
           ? 'They’re in the same Pod, so they share localhost.'
           : web && reader
-            ? 'They’re in different Pods, so each has its own localhost. Put them in one.'
-            : 'You need two containers to share a localhost.',
+            ? 'They’re in different Pods, so each has its own localhost. Put both containers in the same Pod.'
+            : 'Both containers have to be running before they can share localhost.',
     },
   ];
 }

@@ -29,4 +29,4 @@ const times = cluster.trace
   .map(({ at }) => seconds(at));
 const late = seconds(cluster.now - created);
 console.log(`Attempts to mount shop: ${times.join(', ')} s`);
-console.log(`web started ${late} s after its ConfigMap.`);
+console.log(`web started ${late} s after shop was created.`);

@@ -15,7 +15,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         ? 'You deleted cart, which was fine. Run the program again.'
         : kept
           ? 'cart is running, and its settings are unchanged.'
-          : 'cart is still running, but you changed its settings. If it restarts, it will fail like web did. Put its keys back.',
+          : 'cart is still running, but you changed its settings. If it restarts, it could fail like web did. Put the original keys and values back in the ConfigMap.',
     },
   ];
 }
@@ -31,12 +31,13 @@ function colorOf(events: readonly TraceEvent[]): string | undefined {
 }
 
 function aboutWeb(color: string | undefined, settings: ConfigMap | undefined): string {
-  if (color === 'teal') return 'web is running, in teal.';
-  if (color === '') return 'web is running, but without a COLOR. It’s a different Pod with the same name.';
-  if (color !== undefined) return `web is running in ${color}, but the shop is teal.`;
+  if (color === 'teal') return 'web is running with COLOR=teal.';
+  if (color === '')
+    return 'You replaced web with a Pod that doesn’t have a COLOR variable. It should get its color from the shop’s settings.';
+  if (color !== undefined) return `web is running with COLOR=${color}, but the shop’s color is teal.`;
   return settings?.data?.color === undefined
-    ? 'web is waiting for a key that its ConfigMap doesn’t have. Run describe pod web to see which.'
-    : 'The key exists. The kubelet tries again every 10 to 15 s, so give it a moment.';
+    ? 'web is waiting for a key that its ConfigMap doesn’t have. Run “kubectl describe pod web” to see which one.'
+    : 'The ConfigMap has the key now. The kubelet tries again every 10 to 15 seconds, so give it a moment.';
 }
 
 function objectAt(events: readonly TraceEvent[], key: string): unknown {

@@ -24,17 +24,17 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
           : says === known?.pod.status.hostIP
             ? `${says} is the node’s address. shop has its own, in status.podIP.`
             : whose
-              ? `${says} is ${whose}’s address, not shop’s.`
+              ? `${says} belongs to the Pod “${whose}”. You need shop’s address.`
               : says === 'undefined'
-                ? 'It says “undefined”. You read status.podIP before the kubelet had reported it.'
-                : `It says “${says}”, which isn’t an address.`,
+                ? 'The entry says “undefined”. You read status.podIP before the kubelet had reported it.'
+                : `The entry says “${says}”, which isn’t an address.`,
     },
     {
       passed: late <= 1,
       words:
         late <= 1
-          ? 'It was written within a second.'
-          : `The API server knew the address ${Math.round(late)} s earlier. A Pod has one before its init containers are done, so don’t wait for them.`,
+          ? 'You saved the entry without any extra delay.'
+          : `The API server knew the address ${Math.round(late)} s before you saved it. A Pod gets its address before its init containers are done, so don’t wait for them.`,
     },
   ];
 }

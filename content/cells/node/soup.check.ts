@@ -37,9 +37,9 @@ function pageOf(events: readonly TraceEvent[]): string | undefined {
 
 function aboutPage(page: string | undefined, soup: string | undefined): string {
   if (page === undefined)
-    return 'The program no longer opens the page. Put the line with curl back, so that this can be checked.';
+    return 'The program no longer opens the page. Put the line with curl back, because the check needs it.';
   if (page.includes('Welcome to nginx!'))
-    return 'The container shows nginx’s welcome page, because the image’s setup script hasn’t run. command replaces the script.';
+    return 'The container shows nginx’s welcome page, because the image’s setup script didn’t run. The command field replaces that script.';
   return page === `Today: ${soup}`
     ? 'The page shows the soup.'
     : `The page should show the value of SOUP. It says “${page}”.`;
@@ -52,7 +52,7 @@ function whyEnded(args: readonly string[], exitCode: number | undefined): string
     return 'The setup script had no program to start, so the container stopped. If you set command, you need args, too.';
   if (exitCode === 127 || exitCode === 128)
     return program.includes(' ')
-      ? `The image has no program called “${program}”. Make the program and each of its options an item of its own.`
+      ? `The image has no program called “${program}”. Put the program and each of its arguments in separate strings.`
       : `The image has no program called “${program}”. Check the name.`;
   if (exitCode !== 0)
     return `${program} stopped with exit code ${exitCode}. Run “kubectl logs web” to see why.`;

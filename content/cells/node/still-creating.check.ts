@@ -12,14 +12,16 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   if (!pages)
     return failed(
       versionsOf(events, 'configmaps/default/settings').length > 0
-        ? 'No container uses the volume called settings, so the kubelet wasn’t waiting for that one.'
+        ? 'No container uses the volume called settings, so the kubelet wasn’t waiting for that ConfigMap.'
         : 'web is still in ContainerCreating. Find out what the kubelet is waiting for.',
     );
   if (!pages.data?.['index.html'])
     return failed(
-      'Your ConfigMap doesn’t have an index.html, so web has no home page. Look for the original.',
+      'Your ConfigMap doesn’t have an index.html, so web has no home page. Look for the ConfigMap that the team tested with.',
     );
   if (web.status.phase !== 'Running')
-    return failed('The ConfigMap is there, but the kubelet hasn’t tried again yet. Run sleep 2m.');
+    return failed(
+      'The ConfigMap is there, but the kubelet hasn’t tried again yet. Run “sleep 2m” to give it time.',
+    );
   return [{ passed: true, words: 'web is running, and it has its home page.' }];
 }

@@ -5,8 +5,8 @@ const cluster = new Cluster({
   nodes: 3,
   scheduler: { plugins: [{ plugin: NodeName }] },
 });
-// A Pod with a nodeName never reaches the scheduler. For all
-// others, every node passes.
+// A Pod with a nodeName never reaches the scheduler. This Pod
+// doesn't have one, so every node passes.
 await cluster.kubectl('run web --image nginx');
 await cluster.until({ pod: 'web', condition: 'PodScheduled' });
 display(cluster.scores('web'));

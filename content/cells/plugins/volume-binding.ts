@@ -16,7 +16,7 @@ await cluster.create({
   volumeBindingMode: 'WaitForFirstConsumer',
 });
 
-// The disk is built into node-2.
+// This is a local disk on node-2.
 const storage = '1Gi';
 const accessModes = ['ReadWriteOnce'];
 const onNode2 = {

@@ -5,7 +5,7 @@ const cluster = new Cluster({
   nodes: 2,
   scheduler: { plugins: [{ plugin: VolumeRestrictions }] },
 });
-// Only one node can write to this disk, and only one Pod on it.
+// Two Pods on the same node can't both write to this disk.
 const gcePersistentDisk = { pdName: 'disk-1' };
 for (const name of ['one', 'two']) {
   await cluster.create({

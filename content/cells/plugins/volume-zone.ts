@@ -10,7 +10,7 @@ const cluster = new Cluster({
   scheduler: { plugins: [{ plugin: VolumeZone }] },
 });
 
-// The disk is in the south, and only its label says so.
+// Only a label says that this disk is in the south zone.
 const storage = '1Gi';
 const accessModes = ['ReadWriteOnce'];
 await cluster.create({
