@@ -3,8 +3,6 @@ import { Cluster } from '#engine';
 const cluster = new Cluster();
 const binding = '--clusterrole=edit --serviceaccount=ci:robot';
 await cluster.kubectl('create namespace ci');
-// A real cluster creates this account automatically.
-await cluster.kubectl('create serviceaccount default -n ci');
 await cluster.kubectl('create serviceaccount robot -n ci');
 await cluster.kubectl(
   `create rolebinding robot -n ci ${binding}`,

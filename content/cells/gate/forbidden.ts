@@ -17,5 +17,6 @@ for (const command of [
   `run web --image nginx ${asBot}`,
 ]) {
   const { stdout, stderr } = await cluster.kubectl(command);
-  console.log(`$ kubectl ${command}\n${stdout}${stderr}`);
+  if (command.startsWith('run'))
+    console.log(`$ kubectl ${command}\n${stdout}${stderr}`);
 }

@@ -2,6 +2,7 @@ import type { AdmissionRequest, Pod, TraceEvent } from '#engine';
 import type { CheckResult } from '../../../src/programs/checks.ts';
 
 const EXEMPT = 'guard.example.com/exempt';
+const CONFIGURATION = '/registry/validatingwebhookconfigurations/no-miners';
 
 /** web was checked and stored. The webhook is unchanged, and a guard answers it. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
@@ -11,7 +12,8 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const web = all.get('default/web');
   const isExempt = web?.metadata.labels?.[EXEMPT] !== undefined;
   const guards = [...all.values()].filter(isGuard);
-  const configured = !isGone('/registry/validatingwebhookconfigurations/no-miners');
+  const configured = !isGone(CONFIGURATION);
+  const isWeakened = failurePolicyOf(events) === 'Ignore';
   const served = !isGone('/registry/services/specs/kube-system/guard');
   return [
     {
@@ -23,16 +25,27 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
           : 'web was created.',
     },
     {
-      passed: configured && served && guards.length > 0,
+      passed: configured && served && guards.length > 0 && !isWeakened,
       words: !configured
         ? 'You deleted the webhook’s configuration, no-miners, so nothing checks new Pods anymore. Run the program again to get it back.'
         : !served
           ? 'You deleted the Service guard, so the API server can’t find the webhook’s address. Run the program again to get it back.'
-          : guards.length > 0
-            ? 'The webhook is answering again, and its configuration is still there.'
-            : whyNoGuard(events, [...all.values()]),
+          : isWeakened
+            ? 'The webhook’s failurePolicy is Ignore, so no Pod is checked while the webhook is down. Set it back to Fail.'
+            : guards.length > 0
+              ? 'The webhook is answering again, and its configuration is still there.'
+              : whyNoGuard(events, [...all.values()]),
     },
   ];
+}
+
+/** As it is at the end. */
+function failurePolicyOf(events: readonly TraceEvent[]): string | undefined {
+  const versions = events.flatMap((event) =>
+    event.kind === 'etcd.put' && event.data.key === CONFIGURATION ? [event.data.value] : [],
+  );
+  const last = versions.at(-1) as { webhooks?: { failurePolicy?: string }[] } | undefined;
+  return last?.webhooks?.[0]?.failurePolicy;
 }
 
 /** The Pods that exist at the end. */

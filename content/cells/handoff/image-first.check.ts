@@ -33,7 +33,7 @@ function placement(events: readonly TraceEvent[], name: string, node = 'another 
       : 'ImageFirst preferred a node without that image. The Pod says which image it needs in pod.spec.containers.';
   return {
     passed: false,
-    words: `${name} is on ${where ?? 'no node'}, but its image is on ${node}. ${why}`,
+    words: `${name} ${where ? `is on ${where}` : 'has no node'}, but its image is on ${node}. ${why}`,
   };
 }
 

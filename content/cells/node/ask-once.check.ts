@@ -3,7 +3,7 @@ import type { CheckResult } from '../../../src/programs/checks.ts';
 
 const names = ['one', 'two', 'three', 'four'];
 
-/** All four Pods run, the node had to fetch their image, and it asked the registry for one tag, once. */
+/** All four Pods run, the node had to fetch their image, and it asked the registry for the tag latest, once. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const pods = podsOf(events);
   const idle = names.filter((name) => pods.get(name)?.status.phase !== 'Running');
@@ -17,7 +17,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: idle.length === 0,
       words: idle.length === 0 ? 'All four Pods are running.' : whyIdle(idle, pods),
     },
-    { passed: tags.length === 1, words: about(tags, pods) },
+    { passed: tags.join() === 'latest', words: about(tags, pods) },
   ];
 }
 
@@ -38,7 +38,9 @@ function whyIdle(idle: readonly string[], pods: ReadonlyMap<string, Pod>): strin
 }
 
 function about(tags: readonly string[], pods: ReadonlyMap<string, Pod>): string {
-  if (tags.length === 1) return 'The node asked the registry once.';
+  if (tags.join() === 'latest') return 'The node asked the registry once.';
+  if (tags.length === 1)
+    return `The node asked once, but for the tag ${tags[0]}. Keep latest, and set the pull policy yourself.`;
   if (tags.length === 0)
     return 'The node never asked the registry. It should start out without the image, and ask once.';
   const asked = `The node asked the registry ${tags.length} times`;

@@ -1,0 +1,9 @@
+import { Cluster, display } from '#engine';
+
+const cluster = new Cluster({ nodes: 1 });
+for (const name of ['one', 'two', 'three', 'four']) {
+  await cluster.kubectl(`run ${name} --image nginx:1.30`);
+  await cluster.sleep('5s');
+}
+display(await cluster.pulls('nginx'));
+display((await cluster.kubectl('get pods')).stdout);
