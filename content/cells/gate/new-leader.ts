@@ -6,3 +6,5 @@ await cluster.sleep('4s');
 
 const run = await cluster.kubectl('run nginx --image nginx');
 display(run.stdout + run.stderr, await cluster.etcd.status());
+const get = await cluster.kubectl('get pods');
+display(get.stdout + get.stderr);

@@ -17,7 +17,7 @@ const watchers = [
 ];
 const columns = ['revision', ...watchers];
 const rows = cluster.trace
-  .ofKind('etcd.put')
+  .ofKind('etcd.put', 'etcd.deleted')
   .filter(({ data }) => data.key.endsWith('/default/nginx'))
   .map(({ data: { revision } }) => [
     String(revision),

@@ -13,7 +13,7 @@ const run = async (name: string, index: number) => {
   await cluster.sleep(`${100 * index}us`);
   await cluster.kubectl(`run ${name} --image nginx`);
 };
-await Promise.all(['ada', 'bob', 'cem', 'dot'].map(run));
+await Promise.all(['ada', 'cem', 'bob', 'dot'].map(run));
 await cluster.sleep('1s');
 const cycles = cluster.trace.ofKind('cycle.started');
 display(cycles.map(({ data }) => data.pod));

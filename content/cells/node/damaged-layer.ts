@@ -4,6 +4,7 @@ const cluster = new Cluster({ faults: [{ image: 'nginx' }] });
 await cluster.kubectl('run nginx --image nginx');
 await cluster.sleep('5s');
 
+display((await cluster.kubectl('get pods')).stdout);
 const [nginx] =
   cluster.pod('nginx')?.status.containerStatuses ?? [];
 const error = nginx?.state?.waiting?.message ?? 'No error.';

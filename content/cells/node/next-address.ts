@@ -6,5 +6,7 @@ for (const name of ['ada', 'bob', 'cleo', 'dan']) {
     await cluster.kubectl('delete pod bob --now');
   await cluster.kubectl(`run ${name} --image nginx`);
   await cluster.until({ pod: name, phase: 'Running' });
-  console.log(name.padEnd(5), cluster.pod(name)?.status.podIP);
+  const pod = cluster.pod(name);
+  const address = pod?.status.podIP;
+  console.log(name.padEnd(5), pod?.spec.nodeName, address);
 }
