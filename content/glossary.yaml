@@ -12,10 +12,10 @@
 - id: admission-webhook
   word: admission webhook
   forms: [mutating webhook, validating webhook, webhook]
-  text: A program that the API server asks before it stores an object. It can reject the object (kubectl then says `admission webhook … denied the request`), and a mutating webhook can also change it.
+  text: A program that the API server checks with before it stores an object. It can reject the object (kubectl then says `admission webhook … denied the request`), and a mutating webhook can also change it.
 - id: alpn
   word: ALPN
-  text: The part of a TLS handshake in which client and server agree on the protocol they’ll use. kubectl and the API server choose HTTP/2, which is called `h2` there.
+  text: The part of a TLS handshake in which client and server agree on the protocol they’ll use. kubectl and the API server choose HTTP/2, which shows up in the handshake as `h2`.
 - id: audit-log
   word: audit log
   text: A record of who asked the API server for what, and how it answered. It’s off by default; to turn it on, an admin writes an audit policy.
@@ -146,7 +146,7 @@
   text: The Open Container Initiative, which publishes the standards for images, registries and runtimes. That’s why an image that you’ve built with Docker also runs in containerd.
 - id: pause
   word: pause container
-  text: A small container that’s in every Pod, although `kubectl get pods` doesn’t count it. It starts first and holds on to the things your containers share, such as the hostname. That way, they survive when a container restarts.
+  text: A small container that’s in every Pod, although `kubectl get pods` doesn’t count it. It starts first and holds on to the things your containers share, such as the hostname. That way, those things aren't lost when a container restarts.
 - id: pleg
   word: PLEG
   text: The pod lifecycle event generator, which is the part of the kubelet that notices when containers start or exit. If it hangs, `kubectl describe node` says `PLEG is not healthy`.

@@ -68,4 +68,3 @@ waived:
     - scheduler.yaml adds a second scheduler
     - So one-pod divides
     - On a cluster set up with
-    - These lines decide

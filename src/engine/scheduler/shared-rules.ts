@@ -30,6 +30,6 @@ export function keptRules(swapped: readonly string[]): string[] {
   const sharing = Object.values(sharedRules).filter((plugins) => plugins.some(isSwapped));
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));
   return others.length > 0
-    ? [`Your changes don’t affect other plugins that use the same functions: ${others.join(', ')}.`]
+    ? [`Your edits only change this plugin, even where it shares code with ${others.join(' or ')}.`]
     : [];
 }

@@ -30,13 +30,13 @@ test('the table is what the imports of the plugins say', () => {
   );
 });
 
-const unaffected = 'Your changes don’t affect other plugins that use the same functions';
+const unaffected = 'Your edits only change this plugin, even where it shares code with';
 
 test.each([
   [[], []],
   [['NodeName'], []],
-  [['NodeAffinity'], [`${unaffected}: TaintToleration, PodTopologySpread.`]],
-  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected}: TaintToleration.`]],
+  [['NodeAffinity'], [`${unaffected} TaintToleration or PodTopologySpread.`]],
+  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected} TaintToleration.`]],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
@@ -67,9 +67,9 @@ test('the decision says what the plugins beside a swapped one keep', async () =>
     return api.scheduler.decision('web')?.view();
   };
   expect(await whyOf([])).toMatchObject({
-    caption: 'node-1 is the only node left, so there’s nothing to score.',
+    caption: 'Only one node is left (node-1), so there’s nothing to score.',
   });
   expect(await whyOf(['PodTopologySpread'])).toMatchObject({
-    caption: `node-1 is the only node left, so there’s nothing to score. ${unaffected}: TaintToleration, NodeAffinity.`,
+    caption: `Only one node is left (node-1), so there’s nothing to score. ${unaffected} TaintToleration or NodeAffinity.`,
   });
 });
