@@ -1,8 +1,12 @@
 # The image for `one-pod webhook --image` and `one-pod extender --image`. See docs/cli.md.
 FROM node:24-slim AS build
 WORKDIR /source
+# The tools come first, so a change to the source doesn't download them again.
+COPY package.json package-lock.json ./
+COPY scripts/newer-node scripts/newer-node
+RUN npm ci --ignore-scripts
 COPY . .
-RUN npm ci && npm pack && mkdir /package && tar -xzf one-pod-*.tgz -C /package --strip-components=1
+RUN npm pack && mkdir /package && tar -xzf one-pod-*.tgz -C /package --strip-components=1
 
 FROM node:24-slim
 COPY --from=build /package /opt/one-pod
