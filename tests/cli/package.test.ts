@@ -115,7 +115,8 @@ describe('trace', async () => {
 
   test('writes a Perfetto trace with a track for each component, and arrows that have two ends', async () => {
     await onePod('trace a.ts --format perfetto --output trace.json', program);
-    const { traceEvents } = JSON.parse(readFileSync(join(folder, 'trace.json'), 'utf8'));
+    const { traceEvents, ...settings } = JSON.parse(readFileSync(join(folder, 'trace.json'), 'utf8'));
+    expect(settings).not.toHaveProperty('displayTimeUnit');
     const ofPhase = (phase: string): Json[] => traceEvents.filter(({ ph }: Json) => ph === phase);
     const tracks = new Map(ofPhase('M').map(({ tid, args }) => [tid, args.name]));
     expect(ofPhase('X').map(({ ts, tid, name }) => [ts, tracks.get(tid), name])).toEqual(

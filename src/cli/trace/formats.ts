@@ -6,10 +6,8 @@ type Format = (events: readonly TraceEvent[]) => Iterable<string>;
 export const formats: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['text', (events) => events.map((event) => `${formatEvent(event)}\n`)],
   ['json', jsonList],
-  [
-    'perfetto',
-    (events) => ['{"displayTimeUnit":"ms","traceEvents":', ...jsonList(perfettoEvents(events)), '}\n'],
-  ],
+  // Times are in microseconds. With a displayTimeUnit, older versions of Perfetto would read them in that unit.
+  ['perfetto', (events) => ['{"traceEvents":', ...jsonList(perfettoEvents(events)), '}\n']],
 ]);
 
 function* jsonList(items: Iterable<unknown>): Iterable<string> {
