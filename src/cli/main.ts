@@ -5,7 +5,8 @@ import { UsageError, UserError } from './user-error.ts';
 
 interface Command {
   readonly summary: string;
-  load(): Promise<{ run(args: readonly string[]): Promise<number> }>;
+  /** `run` rejects with a UserError for a problem that the user can fix. */
+  load(): Promise<{ readonly help: string; run(args: string[]): Promise<void> }>;
 }
 
 const commands: Readonly<Record<string, Command>> = {
@@ -40,9 +41,11 @@ ${Object.entries(commands)
 
 Run "one-pod COMMAND --help" to see a command's options.`;
 
+const asksForHelp = (arg: string): boolean => arg === '--help' || arg === '-h';
+
 async function main([name = '--help', ...args]: readonly string[]): Promise<number> {
   if (name === 'help') return main([...args, '--help']);
-  if (['--help', '-h', '--version'].includes(name)) {
+  if (asksForHelp(name) || name === '--version') {
     console.log(name === '--version' ? manifest.version : help);
     return 0;
   }
@@ -56,7 +59,10 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<numb
     return 1;
   }
   try {
-    return await (await command.load()).run(args);
+    const loaded = await command.load();
+    if (args.some(asksForHelp)) console.log(loaded.help);
+    else await loaded.run(args);
+    return 0;
   } catch (error) {
     const { code, syscall, message } = error as NodeJS.ErrnoException;
     const isUsage = error instanceof UsageError || String(code).startsWith('ERR_PARSE_ARGS');

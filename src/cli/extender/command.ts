@@ -14,7 +14,7 @@ import type { Credentials } from './connection.ts';
 import { SCHEDULER_IMAGE, schedulerManifests } from './manifests.ts';
 import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './thread.ts';
 
-const help = `Usage: one-pod extender FILE [OPTIONS] > scheduler.yaml
+export const help = `Usage: one-pod extender FILE [OPTIONS] > scheduler.yaml
 
 Serves the scheduler plugins in a program as an extender, and prints the
 configuration for a kube-scheduler that calls it. The log goes to standard error.
@@ -35,9 +35,9 @@ const TIMEOUT_MS = TIMEOUT_SECONDS * 1_000 - 200;
 
 type Thread = ProgramThread<PluginCall, Answer>;
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
-    args: [...args],
+    args,
     allowPositionals: true,
     options: {
       ...addressFlags,
@@ -46,13 +46,8 @@ export async function run(args: readonly string[]): Promise<number> {
       manifests: { type: 'boolean' },
       'scheduler-image': { type: 'string', default: SCHEDULER_IMAGE },
       quiet: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
     },
   });
-  if (values.help) {
-    console.log(help);
-    return 0;
-  }
   const { image, 'scheduler-image': schedulerImage } = values;
   const file = oneFile(positionals);
   const installation = installationOf(file, values);
@@ -67,7 +62,7 @@ export async function run(args: readonly string[]): Promise<number> {
     process.stdout.write(
       toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, { image })),
     );
-    return 0;
+    return;
   }
   const address = await addressOf(values, { port: PORT, tlsOnLoopback: Boolean(values.manifests) });
   for (const loss of lost) log('warn', loss);
@@ -87,7 +82,6 @@ export async function run(args: readonly string[]): Promise<number> {
       return toYaml(comments, [schedulerConfiguration(plugins, installation.name, endpoint, kubeconfig)]);
     },
   });
-  return 0;
 }
 
 /** Looks where kubectl does. */

@@ -5,14 +5,12 @@ import { host } from '#engine';
 import { interrupted } from '../server/listen.ts';
 import { UserError } from '../user-error.ts';
 import { lockFolder } from './folder-lock.ts';
-import { help, parseOptions, type ServeOptions } from './options.ts';
+import { parseOptions, type ServeOptions } from './options.ts';
 import { startServer } from './server.ts';
 
-export async function run(args: readonly string[]): Promise<number> {
-  if (args.includes('--help') || args.includes('-h')) {
-    console.log(help);
-    return 0;
-  }
+export { help } from './options.ts';
+
+export async function run(args: string[]): Promise<void> {
   const options = parseOptions(args);
   // Much faster than the engine's default, which also has to work in browsers.
   host.macrotask = () => setImmediate();
@@ -21,7 +19,6 @@ export async function run(args: readonly string[]): Promise<number> {
   const unlock = options.data ? lockFolder(options.data) : undefined;
   try {
     await serve(options);
-    return 0;
   } finally {
     unlock?.();
   }

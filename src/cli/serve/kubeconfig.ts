@@ -2,12 +2,11 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseDocument, stringify } from 'yaml';
+import { base64 } from '../../engine/api/base64.ts';
 import type { KeyPair } from '../server/certificates.ts';
 import { UserError } from '../user-error.ts';
 
 const NAME = 'one-pod';
-
-const base64 = (pem: string): string => Buffer.from(pem).toString('base64');
 
 export const kubeconfigText = (server: string, authority: KeyPair, client: KeyPair): string =>
   stringify({

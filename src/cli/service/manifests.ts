@@ -56,8 +56,6 @@ export const labelsOf = ({ name }: Installation): object => ({
   'app.kubernetes.io/part-of': 'one-pod',
 });
 
-export const base64 = (text: string): string => Buffer.from(text).toString('base64');
-
 /** Kubernetes reads YAML 1.1, in which a plain `yes` isn't a string. */
 export function toYaml(comments: readonly string[], objects: readonly object[]): string {
   const documents = objects.map((object) =>

@@ -9,7 +9,7 @@ import { describeError, runProgram } from '../program.ts';
 import { UsageError, UserError } from '../user-error.ts';
 import { formats } from './formats.ts';
 
-const help = `Usage: one-pod trace FILE [OPTIONS]
+export const help = `Usage: one-pod trace FILE [OPTIONS]
 
 Runs a program, and prints everything that happened in its cluster.
 What the program itself prints goes to standard error.
@@ -19,21 +19,16 @@ Options:
   --output FILE    write to a file instead of standard output
   --seed NUMBER    the seed for everything random (default: 1)`;
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
-    args: [...args],
+    args,
     allowPositionals: true,
     options: {
       format: { type: 'string', default: 'text' },
       output: { type: 'string' },
       seed: { type: 'string', default: '1' },
-      help: { type: 'boolean', short: 'h' },
     },
   });
-  if (values.help) {
-    console.log(help);
-    return 0;
-  }
   const file = oneFile(positionals);
   const format = formats.get(values.format);
   if (!format) throw new UsageError(`--format must be text, json or perfetto, not "${values.format}".`);
@@ -57,5 +52,4 @@ export async function run(args: readonly string[]): Promise<number> {
   const [unfinished] = cluster.outstanding();
   if (unfinished)
     throw new UserError(`${file} ended before ${unfinished.call} was done. Is an await missing?`);
-  return 0;
 }

@@ -11,7 +11,7 @@ import { manifestsForImage, manifestsForUrl, PORT } from './manifests.ts';
 import { reviewRoute } from './review.ts';
 import type { HookCall, HookProgram } from './thread.ts';
 
-const help = `Usage: one-pod webhook FILE [OPTIONS] > webhook.yaml
+export const help = `Usage: one-pod webhook FILE [OPTIONS] > webhook.yaml
 
 Serves the admission hooks in a program over HTTPS, and prints the manifests
 that install them. The log goes to standard error.
@@ -25,22 +25,17 @@ ${installHelp}
 /** A review has the old and the new object, and the API server allows 3 MiB for each. */
 const BODY_BYTES_MAX = 7 * 1024 * 1024;
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
-    args: [...args],
+    args,
     allowPositionals: true,
     options: {
       ...addressFlags,
       ...installFlags,
       validating: { type: 'boolean', default: false },
       quiet: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
     },
   });
-  if (values.help) {
-    console.log(help);
-    return 0;
-  }
   const options: HookOptions = { file: oneFile(positionals), validating: values.validating };
   const installation = installationOf(options.file, values);
   const thread = new ProgramThread<HookCall, WireResponse>(new URL('./thread.ts', import.meta.url), options);
@@ -48,7 +43,7 @@ export async function run(args: readonly string[]): Promise<number> {
   if (values.image) {
     const authority = await authorityIn(values['cert-dir']);
     process.stdout.write(await manifestsForImage(program, installation, values.image, authority));
-    return 0;
+    return;
   }
   const address = await addressOf(values, { port: PORT, tlsOnLoopback: true });
   await runService({
@@ -61,5 +56,4 @@ export async function run(args: readonly string[]): Promise<number> {
     instructions: (url) =>
       values.quiet ? '' : manifestsForUrl(program.hooks, installation, url, address.tls?.ca ?? ''),
   });
-  return 0;
 }

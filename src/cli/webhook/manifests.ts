@@ -1,7 +1,7 @@
 /** The manifests that install a webhook. */
+import { base64 } from '../../engine/api/base64.ts';
 import { type KeyPair, serverCertificate } from '../server/certificates.ts';
 import {
-  base64,
   clusterWideName,
   deployment,
   type Installation,

@@ -15,7 +15,7 @@ import { askKubectl, type Question } from './ask-kubectl.ts';
 /** Without a name, this many Pods get an answer. */
 const ANSWERS_MAX = 5;
 
-const help = `Usage: one-pod why [POD] [OPTIONS]
+export const help = `Usage: one-pod why [POD] [OPTIONS]
 
 Explains why a Pod is pending, and what would help. Without a name, it explains
 up to ${ANSWERS_MAX} waiting Pods. It runs "kubectl get", and doesn't change anything.
@@ -35,15 +35,10 @@ const options = {
   config: { type: 'string' },
   context: { type: 'string' },
   kubeconfig: { type: 'string' },
-  help: { type: 'boolean', short: 'h' },
 } as const;
 
-export async function run(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-  if (values.help) {
-    console.log(help);
-    return 0;
-  }
+export async function run(args: string[]): Promise<void> {
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const name = positionals.join('/').replace(/^(?:po|pods?)\//, '') || undefined;
   if (name?.includes('/'))
     throw new UsageError("Give one Pod's name. For its namespace, use -n. For a file, use -f.");
@@ -57,7 +52,6 @@ export async function run(args: readonly string[]): Promise<number> {
       throw new UserError(`${values.config} isn't a KubeSchedulerConfiguration.`);
     cluster.merge(await (values.filename ? readFiles(values.filename) : readCluster(question)));
     await printAnswers(new Analysis(cluster), question);
-    return 0;
   } catch (error) {
     throw error instanceof InputError ? new UserError(plain(error.message)) : error;
   }
