@@ -35,7 +35,7 @@ describe("the book's add-team.ts", () => {
       .toMatchObject({ level: 'info', result: 'patched', uid: request.request.uid, name: 'nginx' });
   });
 
-  test('prints manifests that skip kube-system', async () => {
+  test('prints manifests that skip kube-system and kube-node-lease', async () => {
     const cluster = new Cluster();
     await cluster.kubectl('apply -f webhook.yaml', { files: { 'webhook.yaml': webhook.printed } });
     const teamIn = async (namespace: string) => {
@@ -44,6 +44,7 @@ describe("the book's add-team.ts", () => {
     };
     expect(await teamIn('default')).toEqual({ run: 'nginx', team: 'web' });
     expect(await teamIn('kube-system')).toEqual({ run: 'nginx' });
+    expect(await teamIn('kube-node-lease')).toEqual({ run: 'nginx' });
   });
 
   test('rejects a body of more than 7 MiB', async () => {

@@ -9,8 +9,12 @@ export type RealCluster = Awaited<ReturnType<typeof realCluster>>;
 
 export async function realCluster(context: Parameters<typeof needs>[0], nodes: readonly NodeOptions[] = []) {
   needs(context, ...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager');
-  // No controller would remove the taint that this plugin gives new nodes.
-  const server = await startRealApiServer(['--disable-admission-plugins=TaintNodesByCondition']);
+  const server = await startRealApiServer([
+    // No controller would remove the taint that this plugin gives new nodes.
+    '--disable-admission-plugins=TaintNodesByCondition',
+    // Otherwise, it would try to reach a webhook at its Service's address, which could be somebody else's machine.
+    '--enable-aggregator-routing',
+  ]);
   onTestFinished(() => server.stop());
   const { kubeconfig, folder } = server;
   const apply = (input: string) => kubectl(kubeconfig, 'apply --server-side -f -', { input });

@@ -99,6 +99,20 @@ export function mountedProgram({ name, namespace }: Installation, files: readonl
   };
 }
 
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+
+/** The control plane is allowed, because it may be the only node. */
+const preferWorkers = {
+  tolerations: [{ key: CONTROL_PLANE, effect: 'NoSchedule' }],
+  affinity: {
+    nodeAffinity: {
+      preferredDuringSchedulingIgnoredDuringExecution: [
+        { weight: 100, preference: { matchExpressions: [{ key: CONTROL_PLANE, operator: 'DoesNotExist' }] } },
+      ],
+    },
+  },
+};
+
 /** @param mounted what the Pods only read when they start. If it changes, they're replaced. */
 export function deployment(
   installation: Installation,
@@ -119,8 +133,7 @@ export function deployment(
         metadata: { labels, annotations: { 'one-pod/checksum': checksum } },
         spec: {
           nodeSelector: { 'kubernetes.io/os': 'linux' },
-          // The control plane may be the only node.
-          tolerations: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }],
+          ...preferWorkers,
           ...podSpec,
         },
       },

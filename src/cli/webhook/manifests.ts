@@ -16,6 +16,9 @@ import type { HookProgram } from './thread.ts';
 
 export const PORT = 9443;
 
+/** The cluster's own Pods, and the nodes' heartbeats. If a hook blocked them, the webhook might never come back. */
+const SYSTEM_NAMESPACES = ['kube-system', 'kube-node-lease'];
+
 /** For a server that runs outside the cluster. */
 export function manifestsForUrl(
   hooks: readonly HookSettings[],
@@ -23,13 +26,15 @@ export function manifestsForUrl(
   url: string,
   ca: string,
 ): string {
-  const exempt = ['kube-system'];
   return toYaml(
     [
       'Install this with kubectl apply -f. Remove it with kubectl delete -f before you stop the server.',
-      exemptNote(exempt),
+      exemptNote(SYSTEM_NAMESPACES),
     ],
-    configurations(hooks, installation, exempt, (path) => ({ url: url + path, caBundle: base64(ca) })),
+    configurations(hooks, installation, SYSTEM_NAMESPACES, (path) => ({
+      url: url + path,
+      caBundle: base64(ca),
+    })),
   );
 }
 
@@ -77,12 +82,14 @@ export async function manifestsForImage(
         topologyKey: 'kubernetes.io/hostname',
         whenUnsatisfiable: 'ScheduleAnyway',
         labelSelector: selector,
+        // During an update, the old Pods don't count. Otherwise, both new ones could end up on the same node.
+        matchLabelKeys: ['pod-template-hash'],
       },
     ],
     containers: [container],
     volumes: [program.volume, { name: 'tls', secret: { secretName: name } }],
   };
-  const exempt = [...new Set(['kube-system', namespace])];
+  const exempt = [...new Set([...SYSTEM_NAMESPACES, namespace])];
   const caBundle = base64(authority.cert);
   return toYaml(
     [
@@ -122,7 +129,7 @@ export async function manifestsForImage(
 }
 
 const exemptNote = (namespaces: readonly string[]): string =>
-  `The hooks skip ${namespaces.join(' and ')}, so Pods can still start there while the webhook is down.`;
+  `The hooks skip these namespaces, so the cluster can recover if the webhook is down: ${namespaces.join(', ')}.`;
 
 function configurations(
   hooks: readonly HookSettings[],

@@ -1,0 +1,130 @@
+/**
+ * The manifests for `--image`, with the real API server, scheduler and controllers. The nodes have no kubelets, so the
+ * tests report that Pods are ready, and the webhook is always down.
+ */
+import { expect, type TestContext, test } from 'vitest';
+import type { NodeOptions } from '#engine';
+import { cell, type Json, onePod } from '../cli/running-service.ts';
+import { type RealCluster, realCluster } from './real-cluster.ts';
+import { kubectl } from './real-programs.ts';
+
+const ROLE = 'node-role.kubernetes.io/control-plane';
+/** It's the largest node, so the scheduler would choose it if the manifests had no preference. */
+const controlPlane: NodeOptions = {
+  name: 'control-plane',
+  cpu: '64',
+  labels: { [ROLE]: '' },
+  taints: [{ key: ROLE, effect: 'NoSchedule' }],
+};
+const unequalWorkers = [
+  { name: 'node-1', cpu: '32' },
+  { name: 'node-2', cpu: '1' },
+];
+const manyWorkers = Array.from({ length: 200 }, (_, index) => ({ name: `node-${index + 1}` }));
+
+const files = { 'webhook.ts': cell('gate/add-team.ts'), 'extender.ts': cell('handoff/gather.solution.ts') };
+
+async function clusterWith(context: TestContext, nodes: readonly NodeOptions[]): Promise<RealCluster> {
+  const cluster = await realCluster(context, nodes);
+  const flags = [`--kubeconfig=${cluster.kubeconfig}`, '--leader-elect=false'];
+  cluster.start('kube-scheduler', ...flags);
+  cluster.start(
+    'kube-controller-manager',
+    ...flags,
+    '--controllers=deployment,replicaset,disruption,serviceaccount',
+  );
+  return cluster;
+}
+
+async function install(cluster: RealCluster, line: string, program = files): Promise<void> {
+  await cluster.apply((await onePod(`${line} --image example.com/one-pod`, program)).stdout);
+}
+
+/** Waits for a Deployment's rollout, and returns its Pods. */
+async function rolledOut(cluster: RealCluster, name: string, namespace = `one-pod-${name}`): Promise<Json[]> {
+  const inNamespace = (args: string) => cluster.kubectl(`-n ${namespace} ${args}`);
+  const pods = async (): Promise<Json[]> =>
+    JSON.parse(await inNamespace(`get pods -l app.kubernetes.io/name=${name} -o json`)).items.filter(
+      ({ metadata }: Json) => !metadata.deletionTimestamp,
+    );
+  const ready = JSON.stringify({
+    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+  });
+  await expect
+    .poll(async () => {
+      for (const { metadata, spec, status } of await pods())
+        if (spec.nodeName && status.phase === 'Pending')
+          await inNamespace(`patch pod ${metadata.name} --subresource status -p ${ready}`);
+      return inNamespace(`rollout status deployment/${name} --watch=false`);
+    })
+    .toContain('successfully rolled out');
+  return pods();
+}
+
+const nodesOf = (pods: readonly Json[]): string[] => pods.map(({ spec }) => spec.nodeName).sort();
+
+const untilWebhookIsAsked = (cluster: RealCluster) =>
+  expect
+    .poll(async () => (await cluster.shell('kubectl run nginx --image nginx --dry-run=server')).stderr)
+    .toContain('no endpoints available');
+
+test('on a single control plane node, both replicas and the extender get a place', async (context) => {
+  const cluster = await clusterWith(context, [controlPlane]);
+  await install(cluster, 'extender extender.ts');
+  expect(nodesOf(await rolledOut(cluster, 'extender'))).toEqual(['control-plane']);
+  await install(cluster, 'webhook webhook.ts');
+  expect(nodesOf(await rolledOut(cluster, 'webhook'))).toEqual(['control-plane', 'control-plane']);
+});
+
+test('among 200 workers, the replicas get one each, and nothing runs on the control plane', async (context) => {
+  const cluster = await clusterWith(context, [controlPlane, ...manyWorkers]);
+  await install(cluster, 'extender extender.ts');
+  expect(nodesOf(await rolledOut(cluster, 'extender'))).not.toContain('control-plane');
+  await install(cluster, 'webhook webhook.ts');
+  const nodes = nodesOf(await rolledOut(cluster, 'webhook'));
+  expect(new Set(nodes).size).toBe(2);
+  expect(nodes).not.toContain('control-plane');
+});
+
+test('the replicas stay on different nodes after an update, and only one can be evicted', async (context) => {
+  const cluster = await clusterWith(context, unequalWorkers);
+  for (const version of [1, 2, 3]) {
+    await install(cluster, 'webhook webhook.ts', {
+      ...files,
+      'webhook.ts': `${files['webhook.ts']}// ${version}`,
+    });
+    expect(nodesOf(await rolledOut(cluster, 'webhook'))).toEqual(['node-1', 'node-2']);
+  }
+  const evict = ({ metadata: { name, namespace } }: Json) =>
+    kubectl(cluster.kubeconfig, `create --raw /api/v1/namespaces/${namespace}/pods/${name}/eviction -f -`, {
+      input: JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }),
+    });
+  const [first, second] = await rolledOut(cluster, 'webhook');
+  await expect.poll(() => evict(first)).toContain('Success');
+  await expect(evict(second)).rejects.toThrow("would violate the pod's disruption budget");
+});
+
+test('while a hook for everything is down, its Pods are replaced and nodes can renew their Leases', async (context) => {
+  const cluster = await clusterWith(context, unequalWorkers);
+  const everything = files['webhook.ts'].replace(
+    "['CREATE'], resources: ['pods']",
+    "['*'], resources: ['*']",
+  );
+  await install(cluster, 'webhook webhook.ts', { ...files, 'webhook.ts': everything });
+  await untilWebhookIsAsked(cluster);
+  await rolledOut(cluster, 'webhook');
+  await cluster.kubectl('-n one-pod-webhook delete pods --all --force');
+  await expect.poll(() => rolledOut(cluster, 'webhook')).toHaveLength(2);
+  const metadata = { name: 'node-1', namespace: 'kube-node-lease' };
+  await cluster.apply(JSON.stringify({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata }));
+});
+
+test("two webhooks in one namespace don't wait for each other", async (context) => {
+  const cluster = await clusterWith(context, unequalWorkers);
+  await cluster.kubectl('create namespace hooks');
+  for (const name of ['first', 'second']) {
+    await install(cluster, `webhook webhook.ts --name ${name} --namespace hooks`);
+    await untilWebhookIsAsked(cluster);
+    expect(await rolledOut(cluster, name, 'hooks')).toHaveLength(2);
+  }
+});
