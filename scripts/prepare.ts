@@ -2,13 +2,21 @@
  * npm runs this before it packs the project or installs it from Git, and also after `npm ci` in a checkout. A checkout
  * runs from its source files, so it doesn't wait for the package to be built.
  */
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 const root = resolve(import.meta.dirname, '..');
 const { npm_command: command, npm_config_local_prefix: project, npm_config_global: isGlobal } = process.env;
 const setsUpCheckout =
   (command === 'ci' || command === 'install') && !isGlobal && project && realpathSync(project) === root;
+
+// With -g, npm doesn't install a Git dependency's tools.
+if (isGlobal && !existsSync(resolve(root, 'node_modules'))) {
+  console.error(
+    "npm can't install one-pod globally from its source. Run npm pack with the same URL, and then npm install -g with the file that it creates.",
+  );
+  process.exit(1);
+}
 
 if (!setsUpCheckout) {
   const { buildPackage } = await import('./build-package.ts');

@@ -38,8 +38,11 @@ export const editAddress = (repository: string, file: string): string => `${repo
 export const reportAddress = (repository: string, where: string): string =>
   `${repository}issues/new?title=${encodeURIComponent(`${where}: `)}`;
 
-/** Installs the `one-pod` package: from the repository if it's known, or else from a checkout. */
+/**
+ * Installs the `one-pod` package: from the repository if it's known, or else from a checkout. Since version
+ * 12, npm only installs from Git with `--allow-git`.
+ */
 export const installCommand = (repository: string | undefined): string =>
   repository
-    ? `npm install git+${repository.replace(/(?:\.git)?\/$/, '.git')}`
+    ? `npm install --allow-git=root git+${repository.replace(/(?:\.git)?\/$/, '.git')}`
     : `npm pack /path/to/book\nnpm install ./one-pod-${manifest.version}.tgz`;

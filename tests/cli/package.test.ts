@@ -57,7 +57,7 @@ test('it exports the engine, with types', async () => {
 
 test('a book that knows its repository installs from there', () => {
   expect(installCommand('https://example.com/someone/one-pod/')).toBe(
-    'npm install git+https://example.com/someone/one-pod.git',
+    'npm install --allow-git=root git+https://example.com/someone/one-pod.git',
   );
 });
 

@@ -2,14 +2,21 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { installCommand } from '../../src/book/site.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { cell, ROOT, removeFolder } from '../cli/running-service.ts';
 import { needs, runToEnd } from './real-programs.ts';
 
-test('the package installs from a Git URL', async (context) => {
-  needs(context, 'git');
+/** Git's own scripts need the last three. */
+const PROGRAMS = ['node', 'npm', 'git', 'sh', 'basename', 'sed', 'uname'];
+
+test('the package installs from a Git URL, without a compiler on the PATH', async (context) => {
+  needs(context, ...PROGRAMS);
   context.skip(!existsSync(join(ROOT, '.git')), "This folder isn't a Git checkout.");
-  const cwd = await installPackage('npm install "git+file://$BOOK"');
+  const cwd = await installPackage(`
+    mkdir bin
+    for name in ${PROGRAMS.join(' ')}; do ln -s "$(command -v $name)" bin; done
+    PATH="$PWD/bin" ${installCommand('"file://$BOOK"')}`);
   onTestFinished(() => removeFolder(cwd));
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
   writeFileSync(join(cwd, 'scores.ts'), cell('handoff/scores.ts'));
