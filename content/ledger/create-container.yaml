@@ -46,7 +46,7 @@ claims:
     - { cell: node/port-80.ts, holds: [ip_unprivileged_port_start = 0, Running] }
 waived:
   said again:
-    - By now, your Pod's YAML is
+    - By now, your Pod's YAML has
     - By default, containerd puts
     - Here, ENTRYPOINT is a
   direction:

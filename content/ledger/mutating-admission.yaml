@@ -38,7 +38,7 @@ waived:
     - If you don't want the token
     - You only see it
   direction:
-    - With the one-pod command, a real
+    - The one-pod command runs your webhook
     - Replace MY_IP with
     - webhook.yaml tells the API server
     - Look for team=web

@@ -35,7 +35,7 @@ waived:
     - So a rule against
     - That's harder than it sounds
   direction:
-    - With the one-pod command, a real
+    - The one-pod command runs a webhook
     - Replace MY_IP with
     - Then start the webhook
     - Then create a Pod
