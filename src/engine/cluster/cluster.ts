@@ -1,6 +1,5 @@
 /**
- * A cluster, put together: etcd, the API server, the scheduler, a kubelet and a container runtime for each node, and
- * kubectl. They meet only where the real ones do: all but the runtime are clients of the API server.
+ * What a program can do with a cluster. components.ts puts the cluster together.
  *
  * A reader's program is outside. Everything that it awaits here (`kubectl`, `until`, `sleep`) becomes a process of the
  * simulation, and the virtual clock moves only while the program waits. The components come up before the first of
@@ -9,54 +8,36 @@
 
 import type { AuditEvent } from '../api/audit-v1.ts';
 import type { ClientCertificate } from '../api/client.ts';
-import {
-  ApiClient,
-  type ApiRequest,
-  type ApiResponse,
-  apiServerAddress,
-  type Transport,
-} from '../api/client.ts';
+import { type ApiRequest, type ApiResponse, apiServerAddress, type Transport } from '../api/client.ts';
 import type { Node, Pod } from '../api/core-v1.ts';
-import { type DeepReadonly, deepEqual, type KubeObject } from '../api/object.ts';
-import { createAdmissionChain } from '../apiserver/admission/chain.ts';
+import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import { type AdmissionRecord, admissionRecordOf } from '../apiserver/admission/record.ts';
-import { ApiServer } from '../apiserver/api-server.ts';
 import type { PodVersions } from '../apiserver/pod-versions.ts';
 import type { StoredValue } from '../apiserver/stored-value.ts';
-import { Containerd } from '../containerd/containerd.ts';
 import type { Layers } from '../containerd/layers.ts';
 import type { Pulls } from '../containerd/pulls.ts';
-import { Registry } from '../containerd/registry.ts';
 import type { Displayable, View } from '../display/display.ts';
-import { Etcd } from '../etcd/etcd.ts';
 import { type EtcdControls, etcdControls } from '../etcd/members/controls.ts';
 import type { Completions } from '../kubectl/completion.ts';
 import { kubeconfig } from '../kubectl/kubeconfig.ts';
 import { type CommandResult, kubectl } from '../kubectl/kubectl.ts';
 import type { KubectlEnvironment } from '../kubectl/session.ts';
 import type { CommandOptions, Terminal } from '../kubectl/terminal.ts';
-import { Kubelet } from '../kubelet/kubelet.ts';
-import type { ServiceNetwork } from '../linux/network.ts';
 import type { SystemCalls } from '../runc/container-system-calls.ts';
 import type { OciSpec } from '../runc/oci-spec.ts';
 import type { Decision } from '../scheduler/decision.ts';
-import { Scheduler } from '../scheduler/scheduler.ts';
 import type { NodeChange } from '../scheduler/what-if.ts';
 import { host } from '../sim/host.ts';
-import { type Process, Simulation } from '../sim/simulation.ts';
+import type { Simulation } from '../sim/simulation.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../sim/time.ts';
-import { Trace } from '../trace/trace.ts';
+import type { Trace } from '../trace/trace.ts';
 import type { Certificate } from '../wire/certificate.ts';
-import { Network } from '../wire/connection.ts';
 import type { OutsideClients, ServeOptions } from '../wire/outside-clients.ts';
 import type { ProxyOptions } from '../wire/proxy.ts';
 import type { Wire } from '../wire/wire.ts';
-import { concernsControllers } from './concerns-controllers.ts';
-import type { Fault, FaultChange } from './faults.ts';
-import { initialObjects, nodeAddressOf, nodeOptions, podCidrOf } from './initial-objects.ts';
-import type { NodeOptions } from './node-options.ts';
+import { Components } from './components.ts';
+import type { Fault } from './faults.ts';
 import type { ClusterOptions } from './options.ts';
-import type { ClusterParts } from './parts.ts';
 import type { PromptAnswer, PromptRequest } from './prompt.ts';
 import { isPodState, isReached, type PodState } from './until.ts';
 import type { DeadlineError } from './until-errors.ts';
@@ -79,55 +60,22 @@ export class Cluster implements Displayable {
   /** Breaks and repairs etcd, and shows its members: `await cluster.etcd.crash('etcd-2')`. */
   readonly etcd: EtcdControls;
   readonly #sim: Simulation;
-  readonly #etcd: Etcd;
-  readonly #network: Network;
-  readonly #server: ApiServer;
-  readonly #scheduler: Scheduler;
-  /** Why the cluster could not start. */
-  #refused: unknown;
-  readonly #kubelets: Kubelet[];
+  readonly #components: Components;
   readonly #deadline: Duration;
-  /** With the reader's hooks and plugins that are in use. */
-  #options: ClusterOptions;
-  #startUp: Process | undefined;
   /** Files and variables that command lines have set. */
   readonly #files: Record<string, string> = {};
   readonly #env: Record<string, string> = {};
 
   /** Throws an Error if an option is wrong. The message says what to write instead. */
   constructor(options: ClusterOptions = {}) {
-    const { admission = {}, authorizers = [], deadline = '2m', scheduler = {}, images = {} } = options;
-    const nodes = nodeOptions(options.nodes, images);
-    this.#deadline = deadline;
-    this.#options = options;
-    const sim = new Simulation(options);
-    this.#sim = sim;
-    this.trace = new Trace(sim);
-    this.#etcd = new Etcd(sim, this.trace);
+    const components = new Components(options);
+    this.#components = components;
+    this.#deadline = options.deadline ?? '2m';
+    this.#sim = components.sim;
+    this.trace = components.trace;
     this.etcd = etcdControls((method, args) =>
-      this.#ask(`etcd.${method}(…)`, ({ controlEtcd }) => controlEtcd(this.#parts, method, args)),
+      this.#ask(`etcd.${method}(…)`, ({ controlEtcd }) => controlEtcd(this.#components, method, args)),
     );
-    const server = (this.#server = new ApiServer({
-      sim,
-      trace: this.trace,
-      etcd: this.#etcd,
-      admission: createAdmissionChain(admission),
-      auditPolicy: options.audit,
-      authorizers,
-      aggregatedRoles: true,
-    }));
-    const registry = new Registry();
-    server.seed(initialObjects(nodes, registry));
-    this.#network = new Network(sim, this.trace, server);
-    sim.shared.set('systemd', (change: FaultChange) => this.#changeFaults(change));
-    sim.shared.set('services', () => this.#serviceNetwork());
-    this.#scheduler = new Scheduler({
-      ...scheduler,
-      sim,
-      trace: this.trace,
-      client: this.#client('kube-scheduler', 'system:kube-scheduler'),
-    });
-    this.#kubelets = nodes.map((node, index) => this.#kubelet(node, index, registry));
     host.clusterCreated(this, options);
   }
 
@@ -145,7 +93,8 @@ export class Cluster implements Displayable {
       trace: this.trace,
       kubeconfig,
       addresses: [apiServerAddress, '10.96.0.1:443'],
-      connect: (used) => this.#network.dial('kubectl', used.certificate, { ...used, env: environment.env }),
+      connect: (used) =>
+        this.#components.network.dial('kubectl', used.certificate, { ...used, env: environment.env }),
       explain: async (plural, namespace, name) =>
         plural === 'pods'
           ? (await this.#explain({ pod: name, namespace, phase: 'Running' })).message
@@ -164,7 +113,7 @@ export class Cluster implements Displayable {
   /** Answers the kubectl prompt on the page: runs a command that someone is watching, or completes a line. */
   async prompt(request: PromptRequest, pace: Terminal['pace']): Promise<PromptAnswer | Completions> {
     const { answerPrompt } = await import('./on-demand.ts');
-    return answerPrompt(request, pace, this, this.#server);
+    return answerPrompt(request, pace, this, this.#components.server);
   }
 
   /**
@@ -235,7 +184,7 @@ export class Cluster implements Displayable {
   serve(options: ServeOptions): Promise<OutsideClients> {
     return this.#call('cluster.serve()', async () => {
       const { OutsideClients } = await this.#sim.load(() => import('../wire/outside-clients.ts'));
-      return new OutsideClients(this.#sim, this.#network, options);
+      return new OutsideClients(this.#sim, this.#components.network, options);
     });
   }
 
@@ -252,7 +201,7 @@ export class Cluster implements Displayable {
    * than once, you get the last try.
    */
   scores(pod: string): Decision {
-    const decision = this.#scheduler.decision(pod);
+    const decision = this.#components.scheduler.decision(pod);
     if (decision) return decision;
     throw new Error(
       this.pod(pod)
@@ -269,7 +218,7 @@ export class Cluster implements Displayable {
    */
   whatIf(pod: string, change: NodeChange): Promise<Decision> {
     return this.#call(`cluster.whatIf('${pod}', …)`, () =>
-      this.#scheduler.whatIf(withNamespace(pod), change),
+      this.#components.scheduler.whatIf(withNamespace(pod), change),
     );
   }
 
@@ -289,12 +238,14 @@ export class Cluster implements Displayable {
 
   /** A Pod as it's stored right now, or undefined. The name can include the namespace: `kube-system/dns`. */
   pod(name: string): DeepReadonly<Pod> | undefined {
-    return this.#etcd.peek(`/registry/pods/${withNamespace(name)}`)?.value as DeepReadonly<Pod> | undefined;
+    return this.#components.etcd.peek(`/registry/pods/${withNamespace(name)}`)?.value as
+      | DeepReadonly<Pod>
+      | undefined;
   }
 
   /** A Node as it's stored right now, or undefined. */
   node(name: string): DeepReadonly<Node> | undefined {
-    return this.#etcd.peek(`/registry/minions/${name}`)?.value as DeepReadonly<Node> | undefined;
+    return this.#components.etcd.peek(`/registry/minions/${name}`)?.value as DeepReadonly<Node> | undefined;
   }
 
   /**
@@ -302,7 +253,9 @@ export class Cluster implements Displayable {
    * like `etcdctl get KEY --rev=REVISION`. Rejects with an Error if there's no such key.
    */
   stored(key: string, { revision }: { readonly revision?: number } = {}): Promise<StoredValue> {
-    return this.#ask(`stored('${key}')`, ({ stored }) => stored(this.#server, this.#etcd, key, revision));
+    return this.#ask(`stored('${key}')`, ({ stored }) =>
+      stored(this.#components.server, this.#components.etcd, key, revision),
+    );
   }
 
   /** Every version of a Pod that has been stored: who wrote it, and what was new in its status. */
@@ -337,7 +290,12 @@ export class Cluster implements Displayable {
    */
   wire(connection?: number): Promise<Wire> {
     const look = async () =>
-      (await import('../wire/capture.ts')).capture(this.#network, this.trace, this.#server, connection);
+      (await import('../wire/capture.ts')).capture(
+        this.#components.network,
+        this.trace,
+        this.#components.server,
+        connection,
+      );
     // While other calls are running, the clock has to be stopped.
     return this.#sim.outstanding[0] ? this.#ask('wire()', () => this.#sim.load(look)) : look();
   }
@@ -347,7 +305,7 @@ export class Cluster implements Displayable {
    * `await cluster.proxy({ onRequest: ({ path }) => console.log(path) })`. Without options, it removes the proxy.
    */
   proxy(options?: ProxyOptions): Promise<void> {
-    return this.#ask('proxy(…)', ({ proxy }) => proxy(this.#network, this.#sim, options));
+    return this.#ask('proxy(…)', ({ proxy }) => proxy(this.#components.network, this.#sim, options));
   }
 
   /**
@@ -395,7 +353,7 @@ export class Cluster implements Displayable {
    * one, so `[]` repairs everything. Rejects with an Error if the cluster doesn't have such a part.
    */
   setFaults(faults: readonly Fault[]): Promise<void> {
-    return this.#call('cluster.setFaults(…)', () => this.#changeFaults(faults));
+    return this.#call('cluster.setFaults(…)', () => this.#components.changeFaults(faults));
   }
 
   /**
@@ -403,12 +361,16 @@ export class Cluster implements Displayable {
    * whole `node-1`. It adds the fault `{ component }`. Rejects with an Error if the cluster doesn't have such a part.
    */
   stop(component: string): Promise<void> {
-    return this.#call(`cluster.stop('${component}')`, () => this.#changeFaults({ stop: component }));
+    return this.#call(`cluster.stop('${component}')`, () =>
+      this.#components.changeFaults({ stop: component }),
+    );
   }
 
   /** Starts what `stop` has stopped. Nothing happens if it's already running. */
   start(component: string): Promise<void> {
-    return this.#call(`cluster.start('${component}')`, () => this.#changeFaults({ start: component }));
+    return this.#call(`cluster.start('${component}')`, () =>
+      this.#components.changeFaults({ start: component }),
+    );
   }
 
   /**
@@ -417,12 +379,7 @@ export class Cluster implements Displayable {
    * the options don't fit together.
    */
   useReaderCode(options: ClusterOptions): void {
-    const { faults } = options;
-    if (!deepEqual(faults, this.#options.faults))
-      this.#sim.spawn('operator', () => this.#changeFaults(faults ?? []));
-    this.#options = options;
-    this.#server.use(createAdmissionChain(options.admission), options.authorizers);
-    this.#scheduler.use(options.scheduler);
+    this.#components.use(options);
   }
 
   /**
@@ -435,11 +392,11 @@ export class Cluster implements Displayable {
 
   /** The names of the built-in scheduler plugins, admission plugins and authorizers that the program has replaced. */
   async replaced(): Promise<string[]> {
-    const { admission, authorizers, scheduler } = this.#options;
+    const { admission, authorizers, scheduler } = this.#components.options;
     const own = [admission?.plugins, authorizers, scheduler?.plugins, scheduler?.score];
     if (!own.some((plugins) => plugins?.length)) return [];
     const { replacedBuiltIns } = await import('./on-demand.ts');
-    return replacedBuiltIns(this.#options);
+    return replacedBuiltIns(this.#components.options);
   }
 
   /** The time on the cluster's clock, which starts at 0 when the cluster is ready. */
@@ -459,96 +416,13 @@ export class Cluster implements Displayable {
   /** A process for a call of the program; the first one brings the components up. */
   #call<T>(name: string, body: () => Promise<T>): Promise<T> {
     return this.#sim.call(name, async () => {
-      this.#startUp ??= this.#sim.spawn('start-up', () => this.#start());
-      await this.#sim.join(this.#startUp);
-      if (this.#refused) throw this.#refused;
+      await this.#components.started();
       return body();
     });
   }
 
-  async #start(): Promise<void> {
-    this.trace.paused = true;
-    try {
-      await this.#scheduler.start();
-    } catch (error) {
-      // A wrong configuration: every call of the program is told, for there is no cluster.
-      this.#refused = error;
-      return;
-    }
-    for (const kubelet of this.#kubelets) await kubelet.start();
-    this.#sim.begin();
-    this.trace.paused = false;
-    this.#startControllers();
-    const { faults, etcd } = this.#options;
-    try {
-      if (etcd) await (await this.#sim.load(() => import('./on-demand.ts'))).etcdOperator(this.#parts, etcd);
-      if (faults) await this.#changeFaults(faults);
-    } catch (error) {
-      this.#refused = error;
-    }
-  }
-
-  /** The controllers load with the first write that one of them may act on, or when something breaks. */
-  #startControllers(): void {
-    const unsubscribe = this.trace.subscribe((event) => {
-      if (!concernsControllers(event)) return;
-      unsubscribe();
-      this.#sim.spawn('controllers', async () => {
-        const { runControllers } = await this.#sim.load(() => import('./controllers.ts'));
-        const connect = this.#client.bind(this);
-        runControllers(this.trace, event, { sim: this.#sim, connect });
-      });
-    });
-  }
-
-  /** For programs in containers. */
-  async #serviceNetwork(): Promise<ServiceNetwork> {
-    const { serviceNetwork } = await this.#sim.load(() => import('./service-network.ts'));
-    return serviceNetwork(this.#sim, this.#network);
-  }
-
-  async #changeFaults(change: FaultChange): Promise<void> {
-    const { changeFaults } = await this.#sim.load(() => import('./faults.ts'));
-    await changeFaults(change, this.#parts);
-  }
-
-  get #parts(): ClusterParts {
-    return {
-      sim: this.#sim,
-      trace: this.trace,
-      etcd: this.#etcd,
-      kubelets: this.#kubelets,
-      network: this.#network,
-    };
-  }
-
   #dial({ certificate }: { readonly certificate?: ClientCertificate } = kubeconfig): Promise<Transport> {
-    return this.#network.dial('program', certificate);
-  }
-
-  #client(name: string, commonName: string, organizations: readonly string[] = []): ApiClient {
-    return new ApiClient(this.#network.opened(name, { commonName, organizations }), name);
-  }
-
-  #kubelet({ name, images = [] }: NodeOptions, index: number, registry: Registry): Kubelet {
-    const sim = this.#sim;
-    const trace = this.trace;
-    const podCidr = podCidrOf(index);
-    return new Kubelet({
-      sim,
-      trace,
-      client: this.#client(`kubelet/${name}`, `system:node:${name}`, ['system:nodes']),
-      nodeName: name,
-      runtime: new Containerd({
-        sim,
-        trace,
-        nodeName: name,
-        podCidr,
-        address: nodeAddressOf(index),
-        registry,
-        images,
-      }),
-    });
+    return this.#components.network.dial('program', certificate);
   }
 
   /** Blocks until the state is reached (true) or the span has passed (false). */
@@ -584,7 +458,7 @@ export class Cluster implements Displayable {
   /** Why a Pod is not as it should be. */
   async #explain(state: PodState, deadline?: Micros): Promise<DeadlineError> {
     const { deadlineError } = await this.#untilErrors();
-    return deadlineError(state, this.pod(keyOf(state)), this.trace, this.#options, deadline);
+    return deadlineError(state, this.pod(keyOf(state)), this.trace, this.#components.options, deadline);
   }
 }
 

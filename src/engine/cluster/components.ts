@@ -1,0 +1,151 @@
+/**
+ * Puts a cluster together: etcd, the API server, the scheduler, and a kubelet and a container runtime for each node.
+ * They meet only where the real ones do: all but the runtime are clients of the API server.
+ */
+import { ApiClient } from '../api/client.ts';
+import { deepEqual } from '../api/object.ts';
+import { createAdmissionChain } from '../apiserver/admission/chain.ts';
+import { ApiServer } from '../apiserver/api-server.ts';
+import { Containerd } from '../containerd/containerd.ts';
+import { Registry } from '../containerd/registry.ts';
+import { Etcd } from '../etcd/etcd.ts';
+import { Kubelet } from '../kubelet/kubelet.ts';
+import type { ServiceNetwork } from '../linux/network.ts';
+import { Scheduler } from '../scheduler/scheduler.ts';
+import { type Process, Simulation } from '../sim/simulation.ts';
+import { Trace } from '../trace/trace.ts';
+import { Network } from '../wire/connection.ts';
+import { concernsControllers } from './concerns-controllers.ts';
+import type { FaultChange } from './faults.ts';
+import { initialObjects, nodeAddressOf, nodeOptions, podCidrOf } from './initial-objects.ts';
+import type { NodeOptions } from './node-options.ts';
+import type { ClusterOptions } from './options.ts';
+import type { ClusterParts } from './parts.ts';
+
+export class Components implements ClusterParts {
+  readonly sim: Simulation;
+  readonly trace: Trace;
+  readonly etcd: Etcd;
+  readonly server: ApiServer;
+  readonly network: Network;
+  readonly scheduler: Scheduler;
+  readonly kubelets: Kubelet[];
+  /** With the reader's hooks and plugins that are in use. */
+  options: ClusterOptions;
+  #startUp: Process | undefined;
+  /** Why the cluster couldn't start. */
+  #refused: unknown;
+
+  /** Throws an Error if an option is wrong. */
+  constructor(options: ClusterOptions) {
+    const { admission = {}, authorizers = [], scheduler = {}, images = {} } = options;
+    const nodes = nodeOptions(options.nodes, images);
+    this.options = options;
+    const sim = (this.sim = new Simulation(options));
+    const trace = (this.trace = new Trace(sim));
+    this.etcd = new Etcd(sim, trace);
+    this.server = new ApiServer({
+      sim,
+      trace,
+      etcd: this.etcd,
+      admission: createAdmissionChain(admission),
+      auditPolicy: options.audit,
+      authorizers,
+      aggregatedRoles: true,
+    });
+    const registry = new Registry();
+    this.server.seed(initialObjects(nodes, registry));
+    this.network = new Network(sim, trace, this.server);
+    sim.shared.set('systemd', (change: FaultChange) => this.changeFaults(change));
+    sim.shared.set('services', () => this.#serviceNetwork());
+    const client = this.#client('kube-scheduler', 'system:kube-scheduler');
+    this.scheduler = new Scheduler({ ...scheduler, sim, trace, client });
+    this.kubelets = nodes.map((node, index) => this.#kubelet(node, index, registry));
+  }
+
+  /** Waits until the components are up. The first call starts them. If an option is wrong, every call rejects. */
+  async started(): Promise<void> {
+    this.#startUp ??= this.sim.spawn('start-up', () => this.#start());
+    await this.sim.join(this.#startUp);
+    if (this.#refused) throw this.#refused;
+  }
+
+  /** Replaces the hooks, plugins and faults. */
+  use(options: ClusterOptions): void {
+    const { faults } = options;
+    if (!deepEqual(faults, this.options.faults))
+      this.sim.spawn('operator', () => this.changeFaults(faults ?? []));
+    this.options = options;
+    this.server.use(createAdmissionChain(options.admission), options.authorizers);
+    this.scheduler.use(options.scheduler);
+  }
+
+  async changeFaults(change: FaultChange): Promise<void> {
+    const { changeFaults } = await this.sim.load(() => import('./faults.ts'));
+    await changeFaults(change, this);
+  }
+
+  async #start(): Promise<void> {
+    const { sim, trace } = this;
+    trace.paused = true;
+    try {
+      await this.scheduler.start();
+    } catch (error) {
+      this.#refused = error;
+      return;
+    }
+    for (const kubelet of this.kubelets) await kubelet.start();
+    sim.begin();
+    trace.paused = false;
+    this.#startControllers();
+    const { faults, etcd } = this.options;
+    try {
+      if (etcd) await (await sim.load(() => import('./on-demand.ts'))).etcdOperator(this, etcd);
+      if (faults) await this.changeFaults(faults);
+    } catch (error) {
+      this.#refused = error;
+    }
+  }
+
+  /** The controllers load with the first write that one of them may act on, or when something breaks. */
+  #startControllers(): void {
+    const { sim, trace } = this;
+    const unsubscribe = trace.subscribe((event) => {
+      if (!concernsControllers(event)) return;
+      unsubscribe();
+      sim.spawn('controllers', async () => {
+        const { runControllers } = await sim.load(() => import('./controllers.ts'));
+        runControllers(trace, event, { sim, connect: this.#client.bind(this) });
+      });
+    });
+  }
+
+  /** For programs in containers. */
+  async #serviceNetwork(): Promise<ServiceNetwork> {
+    const { serviceNetwork } = await this.sim.load(() => import('./service-network.ts'));
+    return serviceNetwork(this.sim, this.network);
+  }
+
+  #client(name: string, commonName: string, organizations: readonly string[] = []): ApiClient {
+    return new ApiClient(this.network.opened(name, { commonName, organizations }), name);
+  }
+
+  #kubelet({ name, images = [] }: NodeOptions, index: number, registry: Registry): Kubelet {
+    const { sim, trace } = this;
+    return new Kubelet({
+      sim,
+      trace,
+      client: this.#client(`kubelet/${name}`, `system:node:${name}`, ['system:nodes']),
+      nodeName: name,
+      runtime: new Containerd({
+        sim,
+        trace,
+        nodeName: name,
+        podCidr: podCidrOf(index),
+        address: nodeAddressOf(index),
+        registry,
+        images,
+      }),
+    });
+  }
+}
