@@ -37,7 +37,7 @@ waived:
     - Not always, because the scheduler
     - That's four nodes
     - So the event only reports the
-    - If you open it again
+    - If you run kubectl uncordon, the
     - To find out, run kubectl describe
   direction:
     - The event above is for a Pod

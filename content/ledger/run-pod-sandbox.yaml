@@ -30,7 +30,7 @@ claims:
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: PodSandboxChanged }
 waived:
   said again:
-    - The column NSFS shows the file
+    - The NSFS column shows the file
     - crictl ps lists the containers on
     - But ps already shows a new
     - You can count on pause

@@ -41,4 +41,4 @@ waived:
     - Then create a Pod
     - Look for nginx has to stay
     - When you're done
-    - All policies are evaluated
+    - It evaluates all of them before

@@ -8,7 +8,7 @@ import {
 const MIB = 1024 ** 2;
 const MostMemory: ScorePlugin = {
   name: 'MostMemory',
-  // Memory in MiB, which is far more than 100 points.
+  // Memory in MiB. That’s way over the limit of 100.
   score: (pod, node) =>
     Math.trunc(node.allocatable.memory / MIB),
   normalizeScore: (scores) => defaultNormalizeScore(scores),

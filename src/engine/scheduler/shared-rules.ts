@@ -30,6 +30,6 @@ export function keptRules(swapped: readonly string[]): string[] {
   const sharing = Object.values(sharedRules).filter((plugins) => plugins.some(isSwapped));
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));
   return others.length > 0
-    ? [`Your edits only change this plugin, even where it shares code with ${others.join(' or ')}.`]
+    ? [`Your edits don’t affect the plugins that share code with yours (${others.join(', ')}).`]
     : [];
 }

@@ -30,13 +30,13 @@ test('the table is what the imports of the plugins say', () => {
   );
 });
 
-const unaffected = 'Your edits only change this plugin, even where it shares code with';
+const unaffected = 'Your edits don’t affect the plugins that share code with yours';
 
 test.each([
   [[], []],
   [['NodeName'], []],
-  [['NodeAffinity'], [`${unaffected} TaintToleration or PodTopologySpread.`]],
-  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected} TaintToleration.`]],
+  [['NodeAffinity'], [`${unaffected} (TaintToleration, PodTopologySpread).`]],
+  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected} (TaintToleration).`]],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
@@ -70,6 +70,6 @@ test('the decision says what the plugins beside a swapped one keep', async () =>
     caption: 'Only one node is left (node-1), so there’s nothing to score.',
   });
   expect(await whyOf(['PodTopologySpread'])).toMatchObject({
-    caption: `Only one node is left (node-1), so there’s nothing to score. ${unaffected} TaintToleration or NodeAffinity.`,
+    caption: `Only one node is left (node-1), so there’s nothing to score. ${unaffected} (TaintToleration, NodeAffinity).`,
   });
 });
