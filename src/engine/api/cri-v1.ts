@@ -39,6 +39,8 @@ export interface NamespaceOptions {
   usernsOptions?: Record<'uids' | 'gids', { hostId: number; length: number }[]>;
 }
 
+export type SELinuxOption = Partial<Record<'user' | 'role' | 'type' | 'level', string>>;
+
 export interface PodSandboxConfig {
   metadata: PodSandboxMetadata;
   hostname: string;
@@ -56,6 +58,7 @@ export interface PodSandboxConfig {
       runAsGroup?: { value: string };
       supplementalGroups?: string[];
       privileged?: boolean;
+      selinuxOptions?: SELinuxOption;
     };
     sysctls?: Record<string, string>;
     resources: LinuxContainerResources;
@@ -79,6 +82,9 @@ export interface Mount {
   hostPath: string;
   readonly?: boolean;
   recursiveReadOnly?: boolean;
+  /** The image whose files are mounted, instead of `hostPath`. */
+  image?: ImageSpec;
+  imageSubPath?: string;
   propagation?: 'PROPAGATION_HOST_TO_CONTAINER' | 'PROPAGATION_BIDIRECTIONAL';
 }
 
@@ -113,7 +119,7 @@ export interface ContainerConfig {
       readonlyRootfs?: boolean;
       noNewPrivs?: boolean;
       apparmor?: { profileType: string; localhostRef?: string };
-      selinuxOptions?: { user?: string; role?: string; type?: string; level?: string };
+      selinuxOptions?: SELinuxOption;
     };
   };
 }

@@ -2,6 +2,7 @@
 
 import { networkOf } from '../cni/node-network.ts';
 import { SIGKILL } from '../linux/signals.ts';
+import { ps } from '../runc/rare-commands.ts';
 import { noteExit, noteSandboxExit } from './container-exit.ts';
 import { processesOf } from './container-processes.ts';
 import { kernelOf, runningOn } from './kernel.ts';
@@ -25,6 +26,14 @@ export function powerOff(node: Node): void {
     task.processes?.killAll();
   }
   for (const sandbox of node.sandboxes.values()) noteSandboxExit(node, sandbox, UNKNOWN_EXIT_CODE);
+}
+
+/** containerd has started again, and asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
+export async function recover(node: Node): Promise<void> {
+  for (const owner of runningOn(node)) {
+    if ('sandbox' in owner) owner.isRecovered = true;
+    await ps(node.runc, owner.id);
+  }
 }
 
 /** Everything that the node holds for Pods, one line each. It's empty when all Pods are gone. */

@@ -18,6 +18,7 @@ export async function exitContainer(node: Node, task: Task, exitCode: number): P
     await kill(runc, task.id, SIGKILL, true);
   await kill(runc, task.id, SIGKILL, true);
   await remove(runc, task.id);
+  if (task.isRecovered) await ensureRemoved(runc, task.id);
 }
 
 export function noteExit({ sim, emit }: Node, task: Task, exitCode: number): void {
@@ -46,8 +47,7 @@ export async function exitSandbox({ runc }: Node, { id }: Sandbox): Promise<void
 export async function pauseEnded(node: Node, sandbox: Sandbox, exitCode: number): Promise<void> {
   if (sandbox.state !== 'SANDBOX_READY' || sandbox.stopping) return;
   noteSandboxExit(node, sandbox, exitCode);
-  await kill(node.runc, sandbox.id, SIGKILL, true);
-  await remove(node.runc, sandbox.id);
+  await exitSandbox(node, sandbox);
 }
 
 export function noteSandboxExit({ emit }: Node, sandbox: Sandbox, exitCode: number): void {

@@ -13,6 +13,7 @@ import {
 } from '../api/cri-v1.ts';
 import { type DeepReadonly, deepEqual, deepFreeze } from '../api/object.ts';
 import { Cni, type SandboxNetwork } from '../cni/cni.ts';
+import type { OciSpec } from '../runc/oci-spec.ts';
 import { Runc } from '../runc/runc.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { millis } from '../sim/time.ts';
@@ -93,7 +94,9 @@ export class Containerd implements CriRuntime {
       linux.securityContext.namespaceOptions.network === 'NODE'
         ? undefined
         : { id, netns: `/var/run/netns/cni-${random.uuid()}`, pod, portMappings };
+    const isPlain = !linux.sysctls && deepEqual(linux.securityContext, PLAIN_SANDBOX);
     let image: RegistryImage;
+    let spec: OciSpec;
     try {
       if (network) {
         await sim.sleep(NETNS_MICROS);
@@ -101,12 +104,11 @@ export class Containerd implements CriRuntime {
         network.result = await sim.inStep(18, () => cni.add(network));
       }
       image = images.find(PAUSE_IMAGE) ?? (await images.pull(PAUSE_IMAGE));
+      spec = sandboxSpec(id, config, image.settings, network?.netns);
+      if (!isPlain) spec = (await this.#sandboxSetup()).securedSandboxSpec(id, spec, config);
     } catch (error) {
       throw await (await this.#sandboxSetup()).abandon(this.#node, network, error);
     }
-    const isPlain = !linux.sysctls && deepEqual(linux.securityContext, PLAIN_SANDBOX);
-    let spec = sandboxSpec(id, config, image.settings, network?.netns);
-    if (!isPlain) spec = (await this.#sandboxSetup()).securedSandboxSpec(id, spec, config);
     images.addSnapshot(id);
     await sim.sleep(SNAPSHOT_MICROS);
     await sim.sleep(SHIM_MICROS);

@@ -3,7 +3,8 @@
  * Source: the official images of Debian, busybox and nginx.
  */
 
-import { PASSWD, systemLayer } from '../linux/distributions.ts';
+import { PASSWD } from '../linux/accounts.ts';
+import { systemLayer } from '../linux/distributions.ts';
 import { errnoOf } from '../linux/errno.ts';
 import {
   absolutePath,

@@ -5,6 +5,7 @@ import {
   directory,
   type FileNode,
   file,
+  find,
   liveDirectory,
   makeDirectories,
   nodeAt,
@@ -12,9 +13,10 @@ import {
 } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { MountNamespace } from '../linux/mounts.ts';
+import { overlay } from '../linux/overlay.ts';
 import { procOf } from '../linux/proc.ts';
 import type { OciMount } from '../runc/oci-spec.ts';
-import { imageFiles } from './image-layers.ts';
+import { imageFiles, layersOf } from './image-layers.ts';
 import { cgroupOf, cgroupTree } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
 import { stableDirectory, volatileDirectory } from './oci-spec.ts';
@@ -56,7 +58,10 @@ function typeOf({ type, source }: OciMount): string {
   return /~(secret|projected|downward)|\/shm$/.test(source) ? 'tmpfs' : 'ext4';
 }
 
-function contentOf(node: Node, task: Task, { type, source }: OciMount): FileNode {
+function contentOf(node: Node, task: Task, { type, source, destination }: OciMount): FileNode {
+  const asked = task.config.mounts.find(({ containerPath }) => containerPath === destination);
+  const image = asked?.image && node.images.find(asked.image.image);
+  if (image) return find(layersOf(image).reduce(overlay), asked.imageSubPath ?? '/').node;
   const { maskedPaths, namespaces, devices: listed } = task.spec.linux;
   switch (type) {
     case 'bind':

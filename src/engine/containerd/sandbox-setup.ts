@@ -8,15 +8,22 @@ import type { SandboxNetwork } from '../cni/cni.ts';
 import { forgetNetwork, removeNetwork } from '../cni/remove.ts';
 import type { OciNamespace, OciSpec } from '../runc/oci-spec.ts';
 import { PAUSE_IMAGE, volatileDirectory } from './oci-spec.ts';
-import { idMappings, userOf } from './security-context.ts';
+import { checkLevel, idMappings, userOf } from './security-context.ts';
 import type { Node } from './task.ts';
 
+/** Throws a CriError. */
 export function securedSandboxSpec(
   id: string,
   spec: OciSpec,
   { linux: asked }: DeepReadonly<PodSandboxConfig>,
 ): OciSpec {
   const { namespaceOptions, runAsUser, privileged } = asked.securityContext;
+  const { selinuxOptions } = asked.securityContext;
+  const { user: name = '', role = '', type = '', level } = selinuxOptions ?? {};
+  checkLevel(
+    selinuxOptions,
+    `failed to start sandbox "${id}": failed to generate sandbox container spec: failed to init selinux options &SELinuxOption{User:${name},Role:${role},Type:${type},Level:${level},}`,
+  );
   const { network, pid, ipc } = namespaceOptions;
   const modes: Partial<Record<OciNamespace['type'], string | undefined>> = {
     network,
@@ -40,12 +47,19 @@ export function securedSandboxSpec(
   return {
     ...rest,
     ...(!network && { hostname }),
-    mounts: spec.mounts.map((mount) =>
-      ipc && mount.destination === '/dev/shm' ? { ...mount, source: '/dev/shm' } : mount,
-    ),
+    mounts: spec.mounts.map((mount) => {
+      const { destination, options } = mount;
+      if (ipc && destination === '/dev/shm') return { ...mount, source: destination };
+      return privileged && destination === '/sys' ? { ...mount, options: options.with(-1, 'rw') } : mount;
+    }),
     process: {
       ...spec.process,
-      user: userOf(asked.securityContext, user.uid, runAsUser ? {} : { [user.uid]: user.gid }),
+      // pause doesn't get the Pod's supplemental groups.
+      user: userOf(
+        { ...asked.securityContext, supplementalGroups: [] },
+        user.uid,
+        runAsUser ? {} : { [user.uid]: user.gid },
+      ),
     },
     linux: {
       ...linux,
@@ -68,6 +82,7 @@ export async function abandon(
     // The plugin that failed to add the network may fail again. Its namespace is removed anyway.
     await sim.inStep(18, () => removeNetwork(cni, network)).catch(() => forgetNetwork(cni, id));
   }
+  if (error instanceof CriError && error.message.startsWith('failed to start sandbox')) return error;
   if (error instanceof CriError)
     return new CriError(
       error.code,

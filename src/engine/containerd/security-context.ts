@@ -8,6 +8,7 @@
 import type { LinuxContainerSecurityContext } from '../api/cri-v1.ts';
 import { CriError, type NamespaceOptions } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { systemGroups } from '../linux/accounts.ts';
 import { everyCapability, type SeccompProfile } from '../linux/credentials.ts';
 import { nodeDevices } from '../linux/devices.ts';
 import { diskOf } from '../linux/machine.ts';
@@ -25,7 +26,10 @@ type Asked = DeepReadonly<LinuxContainerSecurityContext>;
 export function securedSpec(node: Node, task: Task): OciSpec {
   const { spec, config, image } = task;
   const asked = config.linux.securityContext;
-  checkLevel(asked.selinuxOptions, `failed to generate container "${task.id}" spec`);
+  checkLevel(
+    asked.selinuxOptions,
+    `failed to generate container "${task.id}" spec: failed to generate spec opts`,
+  );
   if (asked.apparmor && asked.apparmor.profileType !== 'Unconfined')
     throw new CriError(
       'Unknown',
@@ -50,7 +54,10 @@ export function securedSpec(node: Node, task: Task): OciSpec {
       ...(config.tty && { terminal: true }),
       ...process,
       env: environmentOf(node, task),
-      user: userOf(asked, Number.parseInt(image.settings.user ?? '0', 10), image.settings.groups),
+      user: userOf(asked, Number.parseInt(image.settings.user ?? '0', 10), {
+        ...systemGroups,
+        ...image.settings.groups,
+      }),
       capabilities: kept.length > 0 ? { bounding: kept, effective: kept, permitted: kept } : {},
       ...(asked.noNewPrivs && { noNewPrivileges: true }),
     },
@@ -88,7 +95,11 @@ export function userOf(
 ): OciSpec['process']['user'] {
   const uid = Number(runAsUser?.value ?? ofImage);
   const gid = Number(runAsGroup?.value ?? groups?.[uid] ?? 0);
-  return { uid, gid, additionalGids: [...new Set([gid, ...supplementalGroups.map(Number)])] };
+  return {
+    uid,
+    gid,
+    additionalGids: [...new Set([gid, ...supplementalGroups.map(Number)])].sort((a, b) => a - b),
+  };
 }
 
 export function idMappings({
@@ -144,9 +155,12 @@ function namespacesFor({ runc, tasks }: Node, { spec, config, sandbox }: Task): 
   ];
 }
 
+const imageVolumeDirectory = (sandboxId: string, imageId: string): string =>
+  `/run/containerd/io.containerd.grpc.v1.cri/image-volumes/${sandboxId}/${imageId.replace('sha256:', '')}`;
+
 const propagations = { PROPAGATION_HOST_TO_CONTAINER: 'rslave', PROPAGATION_BIDIRECTIONAL: 'rshared' };
 
-function mountsOf({ spec, config }: Task): OciMount[] {
+function mountsOf({ spec, config, sandbox }: Task): OciMount[] {
   const { privileged, readonlyRootfs, namespaceOptions } = config.linux.securityContext;
   return spec.mounts.flatMap((mount) => {
     const { destination, source, type, options } = mount;
@@ -157,6 +171,10 @@ function mountsOf({ spec, config }: Task): OciMount[] {
     const asked = config.mounts.find(({ containerPath }) => containerPath === destination);
     // A volume takes the place of what containerd would mount there.
     if (asked && asked.hostPath !== source) return [];
+    if (asked?.image) {
+      const folder = imageVolumeDirectory(sandbox.id, asked.image.image);
+      return { ...mount, source: asked.imageSubPath ? `${folder}/${asked.imageSubPath}` : folder };
+    }
     if (asked)
       return {
         ...(asked.propagation ? replacing('rprivate', propagations[asked.propagation]) : mount),
@@ -165,7 +183,8 @@ function mountsOf({ spec, config }: Task): OciMount[] {
       };
     if (destination === '/dev/shm' && namespaceOptions.ipc) return { ...mount, source: destination };
     if (type !== 'bind') return privileged ? replacing('ro', 'rw') : mount;
-    return readonlyRootfs && destination.startsWith('/etc/') ? replacing('rw', 'ro') : mount;
+    if (!destination.startsWith('/etc/')) return mount;
+    return { ...(readonlyRootfs ? replacing('rw', 'ro') : mount), ...idMappings(namespaceOptions) };
   });
 }
 

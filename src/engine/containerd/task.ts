@@ -79,6 +79,8 @@ export interface Task {
   reason?: 'OOMKilled' | 'StartError' | 'Unknown';
   /** Why it never started. */
   message?: string;
+  /** It was running when containerd started. containerd cleans up after it as if it had a shim of its own. */
+  isRecovered?: boolean;
   /** A stop signal was sent: the program ends by that. */
   stopping?: boolean;
 }

@@ -18,7 +18,7 @@ export function volumePath(pod: DeepReadonly<Pod>, name: string): string {
   const volume = pod.spec.volumes?.find((candidate) => candidate.name === name);
   if (volume?.hostPath) return volume.hostPath.path;
   const plugin = Object.keys(volume ?? {}).find((key) => key !== 'name') ?? 'emptyDir';
-  return `${podDirectory(pod)}/volumes/kubernetes.io~${plugin.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}/${name}`;
+  return `${podDirectory(pod)}/volumes/kubernetes.io~${plugin.replace(/[AD]/, '-$&').toLowerCase()}/${name}`;
 }
 
 /** `seen` is when the kubelet first saw the pod, in RFC 3339. */

@@ -59,7 +59,7 @@ export async function wishesOf(
         ...(target && { pid: 'TARGET', targetId: target.id }),
       },
     },
-    volumeMounts: volumeMountsOf(context, pod, container, known),
+    volumeMounts: await volumeMountsOf(context, pod, container, known),
   };
 }
 

@@ -58,6 +58,7 @@ export async function stopOrphans(context: WorkerContext): Promise<void> {
 
 export async function collectGarbage(context: WorkerContext): Promise<void> {
   const { sim, cri, pleg, events, nodeName } = context;
+  if (cri.refusal) return events.record(context.node, 'Warning', 'ContainerGCFailed', String(cri.refusal));
   await stopOrphans(context);
   for (const [uid, runtime] of [...pleg.cache]) {
     const all = isGone(context, uid);

@@ -76,7 +76,8 @@ export class Kubelet implements WorkerContext {
       updated: (before, pod) => {
         const isNamesake = before.metadata.uid !== pod.metadata.uid;
         if (isNamesake) this.updates.send({ operation: 'REMOVE', pod: before });
-        this.updates.send({ operation: isNamesake ? 'ADD' : operationOf(before, pod), pod });
+        const operation = isNamesake ? 'ADD' : operationOf(before, pod);
+        if (operation) this.updates.send({ operation, pod });
       },
       deleted: (pod) => this.updates.send({ operation: 'REMOVE', pod }),
     });
@@ -155,15 +156,19 @@ export class Kubelet implements WorkerContext {
   }
 }
 
-/** DELETE is a deletion that has begun; RECONCILE a change of nothing but the status, which the kubelet wrote itself. */
-function operationOf(before: DeepReadonly<Pod>, after: DeepReadonly<Pod>): 'UPDATE' | 'RECONCILE' | 'DELETE' {
-  if (after.metadata.deletionTimestamp)
-    return before.metadata.deletionTimestamp && sameBesideStatus(before, after) ? 'RECONCILE' : 'DELETE';
-  return sameBesideStatus(before, after) ? 'RECONCILE' : 'UPDATE';
+/**
+ * DELETE is a deletion that has begun, and RECONCILE a change of nothing but the status, which the kubelet wrote itself.
+ * Other changes, such as a finalizer's, don't concern it.
+ */
+function operationOf(before: DeepReadonly<Pod>, after: DeepReadonly<Pod>) {
+  if (!deepEqual(wishes(before), wishes(after)))
+    return after.metadata.deletionTimestamp ? 'DELETE' : 'UPDATE';
+  return deepEqual(before.status, after.status) ? undefined : 'RECONCILE';
 }
 
-const sameBesideStatus = (before: DeepReadonly<Pod>, after: DeepReadonly<Pod>): boolean =>
-  deepEqual(before.spec, after.spec) &&
-  deepEqual(before.metadata.labels, after.metadata.labels) &&
-  deepEqual(before.metadata.annotations, after.metadata.annotations) &&
-  before.metadata.deletionGracePeriodSeconds === after.metadata.deletionGracePeriodSeconds;
+const wishes = ({ spec, metadata }: DeepReadonly<Pod>): unknown[] => [
+  spec,
+  metadata.labels,
+  metadata.annotations,
+  metadata.deletionGracePeriodSeconds,
+];

@@ -5,19 +5,20 @@ import type { DeepReadonly } from '../api/object.ts';
 import { errnoOf } from '../linux/errno.ts';
 import { absolutePath, find, makeDirectories, nodeAt, place } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
-import { podDirectory, volumePath } from './container-config.ts';
+import { podDirectory, sandboxConfig, volumePath } from './container-config.ts';
 import { expanded } from './expansion.ts';
 import { StartError } from './start-error.ts';
 import type { WorkerContext } from './worker-context.ts';
 
-/** Throws a StartError if a `subPath` can't be made. */
-export function volumeMountsOf(
-  { sim, nodeName }: WorkerContext,
+/** Rejects with a StartError if a `subPath` can't be made, or the image of a volume can't be pulled. */
+export async function volumeMountsOf(
+  context: WorkerContext,
   pod: DeepReadonly<Pod>,
   { name: container, volumeMounts = [] }: DeepReadonly<Container>,
   variables: ReadonlyMap<string, string>,
-): Mount[] {
-  const disk = diskOf(sim, nodeName);
+): Promise<Mount[]> {
+  const disk = diskOf(context.sim, context.nodeName);
+  const images = await imageVolumes(context, pod);
   /** The kubelet mounts the part at a path of its own. So the container keeps a file that the volume replaces. */
   const mountPart = (volume: string, part: string, index: number): string => {
     const whole = volumePath(pod, volume);
@@ -35,15 +36,34 @@ export function volumeMountsOf(
   };
   return volumeMounts.map(({ name, mountPath, readOnly, mountPropagation, ...mount }, index): Mount => {
     const part = mount.subPath ?? expanded(mount.subPathExpr ?? '', variables);
+    const image = images.get(name);
     return {
       containerPath: absolutePath(mountPath),
-      hostPath: part ? mountPart(name, part, index) : volumePath(pod, name),
+      ...(image
+        ? { hostPath: '', image: { image }, ...(part && { imageSubPath: part }) }
+        : { hostPath: part ? mountPart(name, part, index) : volumePath(pod, name) }),
       ...((readOnly || isAlwaysReadOnly(pod, name)) && { readonly: true }),
       ...(isRecursive(mount) && { recursiveReadOnly: true }),
       ...(mountPropagation === 'HostToContainer' && { propagation: 'PROPAGATION_HOST_TO_CONTAINER' }),
       ...(mountPropagation === 'Bidirectional' && { propagation: 'PROPAGATION_BIDIRECTIONAL' }),
     };
   });
+}
+
+/** The id of each volume's image, by the volume's name. */
+async function imageVolumes(
+  { images, workers }: WorkerContext,
+  pod: DeepReadonly<Pod>,
+): Promise<Map<string, string>> {
+  const ids = new Map<string, string>();
+  const worker = workers.get(pod.metadata.uid ?? '');
+  for (const { name, image } of pod.spec.volumes ?? []) {
+    if (!image || !worker) continue;
+    const { reference = '', pullPolicy = 'IfNotPresent' } = image;
+    const wanted = { name: '', image: reference, imagePullPolicy: pullPolicy };
+    ids.set(name, await images.ensure(worker, wanted, sandboxConfig(pod, '', 0)));
+  }
+  return ids;
 }
 
 const isRecursive = ({ recursiveReadOnly = 'Disabled' }: { readonly recursiveReadOnly?: string }): boolean =>

@@ -2,6 +2,7 @@
  * The files of a Linux system without its kernel, for images and for nodes.
  * Source: `busybox --list`, and the files of Debian's essential packages.
  */
+import { PASSWD } from './accounts.ts';
 import { type Directory, directory, executable, file, link, makeDirectories, place } from './files.ts';
 
 export type Distribution = 'busybox' | 'debian';
@@ -14,13 +15,6 @@ const debian =
 
 export const systemPrograms = (system: Distribution): string[] =>
   (system === 'busybox' ? busybox : debian).split(' ');
-
-export const PASSWD = `root:x:0:0:root:/root:/bin/sh
-bin:x:1:1:bin:/bin:/sbin/nologin
-daemon:x:2:2:daemon:/sbin:/sbin/nologin
-www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
-nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
-`;
 
 const releases = {
   busybox: 'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.22.2\n',

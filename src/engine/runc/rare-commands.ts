@@ -1,4 +1,4 @@
-/** The commands of runc that few runs need: `exec`, `kill` and `delete`. */
+/** The commands of runc that few runs need: `exec`, `kill`, `delete`, `ps` and `update`. */
 import { type Micros, millis } from '../sim/time.ts';
 import type { Runc } from './runc.ts';
 
@@ -34,6 +34,11 @@ export async function remove(runc: Runc, id: string, ...flags: string[]): Promis
 
 /** What containerd runs when a shim has ended. Usually, there's nothing left to delete. */
 export const ensureRemoved = (runc: Runc, id: string): Promise<void> => remove(runc, id, '--force');
+
+/** Lists the container's processes. */
+export async function ps(runc: Runc, id: string): Promise<void> {
+  await runc.run('ps', { id }, ['ps', '--format', 'json', id], KILL_MICROS, lasts(runc, KILL_MICROS));
+}
 
 /** Writes other limits into the container's cgroup. It reads them from standard input. */
 export async function update(runc: Runc, id: string): Promise<void> {

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Container, OciSpec, Pod } from '#engine';
 import { runcStory, steady } from '../kubelet/recording.ts';
+import recordedChanges from './config-changes.json' with { type: 'json' };
+import { changesIn } from './config-changes.ts';
 import { Pods } from './pods.ts';
 
 const recorded = runcStory().containers as unknown as Record<string, { 'config.json': OciSpec }>;
@@ -48,4 +50,25 @@ test.each<[string, string, Partial<Container>, Partial<Pod['spec']>]>([
   expect(comparable(await cluster.containerSpec(pod, 'pause'))).toEqual(
     comparable({ ...pause, process: { ...pause.process, oomScoreAdj: -998 } }),
   );
+});
+
+async function specsOf(container: object, spec: object): Promise<[OciSpec, OciSpec]> {
+  const { cluster } = await new Pods({ nodes: [{ name: 'node-1', memory: '24578788Ki' }] }).run(
+    'oci-pod',
+    { name: 'c', ...container },
+    spec,
+  );
+  return [await cluster.containerSpec('oci-pod', 'c'), await cluster.containerSpec('oci-pod', 'pause')];
+}
+
+/** The recorded containerd wasn't allowed to lower this score. */
+const isAllowed = (line: string): boolean => !line.includes('oomScoreAdj -');
+
+let plain: ReturnType<typeof specsOf> | undefined;
+
+test.each(recordedChanges.pods)('what $name changes', async ({ container, spec, changes, pauseChanges }) => {
+  const [before, pauseBefore] = await (plain ??= specsOf({}, {}));
+  const [after, pauseAfter] = await specsOf(container, spec);
+  expect(changesIn(before, after).filter(isAllowed)).toEqual(changes);
+  expect(changesIn(pauseBefore, pauseAfter)).toEqual(pauseChanges);
 });

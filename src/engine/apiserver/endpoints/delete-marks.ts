@@ -26,8 +26,11 @@ export function markDeleted(
   const metadata = draft.metadata;
   if (deletionTimestamp) {
     if (pending === undefined || asked === undefined || asked >= pending) return object;
-    metadata.deletionTimestamp = shifted(deletionTimestamp, asked - pending);
-    metadata.deletionGracePeriodSeconds = asked;
+    const [end, now] = [shifted(deletionTimestamp, asked - pending), rfc3339(server.sim.now)];
+    // If the shorter period is over already, one second is left, so that the kubelet still does the deleting.
+    const isPast = end <= now;
+    metadata.deletionTimestamp = isPast ? now : end;
+    metadata.deletionGracePeriodSeconds = isPast ? Math.min(asked, 1) : asked;
   } else {
     const grace = resource.gracePeriodSeconds?.(object, asked) ?? 0;
     metadata.deletionTimestamp = shifted(rfc3339(server.sim.now), grace);

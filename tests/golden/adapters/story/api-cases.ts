@@ -25,14 +25,14 @@ interface Write {
 }
 
 /**
- * Left out: heartbeats; a component's write to an object that is just gone, which is a race; and what the recordings have
- * only some of, which is Events that count up and what controllers write besides Pods and Nodes.
+ * Left out: heartbeats; streams, which write nothing; a component's write to an object that is just gone, which is a race; and what the recordings have
+ * only some of, which is Events that count up, ResourceSlices, and what controllers write besides Pods and Nodes.
  */
 const isCompared = ({ user, verb, resource, status }: Omit<Write, 'at'>): boolean =>
   (/^(kubernetes-admin|system:kube-scheduler|system:node:.*)$/.test(user) ||
     (/^(pods|nodes)/.test(resource) && verb !== 'deletecollection' && status !== 409)) &&
   writeVerbs.includes(verb) &&
-  resource !== 'leases' &&
+  !/^(leases|resourceslices|pods\/(exec|attach|portforward))$/.test(resource) &&
   !(resource === 'nodes/status' && verb === 'patch') &&
   !(resource === 'events' && verb === 'patch') &&
   !(status === 404 && user.startsWith('system:'));

@@ -71,7 +71,7 @@ export function withoutReadBackLimits(recording: Recording): Recording {
     }
   }
   const written = recording.timeline.filter(({ id, kind }) => kind === 'etcd-write' && gone.has(id));
-  const timeline = recording.timeline
+  const timeline = withEarlierResources(recording.timeline, gone)
     .filter(({ id }) => !gone.has(id))
     .map((entry) => {
       const { kind, createRevision, version } = entry;
@@ -82,6 +82,27 @@ export function withoutReadBackLimits(recording: Recording): Recording {
       return { ...entry, version: version - before.length };
     });
   return { ...recording, timeline };
+}
+
+/** What the kubelet read back also isn't in the later states of a Pod: they keep the resources from before. */
+function withEarlierResources(timeline: readonly Entry[], gone: ReadonlySet<unknown>): Entry[] {
+  const known = new Map<unknown, { readonly recorded: string; readonly kept: Resources }>();
+  return timeline.map((entry) => {
+    const status = entry['status'] as { resources?: Resources } | undefined;
+    if (entry.kind !== 'watch-event' || !status?.resources) return entry;
+    const { resources } = status;
+    const recorded = JSON.stringify(resources);
+    const before = known.get(entry['name']);
+    const memory = isNoLimit(resources.limits) && before?.kept.limits?.['memory'];
+    const own = memory ? { ...resources, limits: { ...resources.limits, memory } } : resources;
+    const kept = before && (gone.has(entry.id) || before.recorded === recorded) ? before.kept : own;
+    known.set(entry['name'], { recorded, kept });
+    return { ...entry, status: { ...status, resources: kept } };
+  });
+}
+
+interface Resources {
+  readonly limits?: Json;
 }
 
 /**

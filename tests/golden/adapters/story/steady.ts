@@ -47,12 +47,12 @@ export function steadyPatch(patch: unknown): unknown {
 /** Durations and ids in the text of an Event or a status. */
 export const steadyMessage = (message: string): string =>
   message
+    .replace(/[0-9a-f]{64}/g, '(id)')
+    .replace(/[0-9a-f]{8}-[0-9a-f-]{27}/g, '(uid)')
     .replace(/kube-api-access-\w{5}/g, 'kube-api-access-(suffix)')
     .replace(/\b10\.244\.\d+\.\d+:/g, '(address):')
     .replace(/\b(\d+m)?\d+(\.\d+)?(ms|s)\b/g, '(span)')
-    .replace(/Image size: \d+/, 'Image size: (bytes)')
-    .replace(/\([0-9a-f]{8}-[0-9a-f-]{27}\)/g, '((uid))')
-    .replace(/"[0-9a-f]{64}"/g, '"(id)"');
+    .replace(/Image size: \d+/, 'Image size: (bytes)');
 
 /** What a CNI plugin reads and writes: addresses, the names of veths and of namespaces differ. */
 export function steadyNetwork(value: unknown): unknown {

@@ -1,0 +1,15 @@
+/** The users that every system has. Source: passwd(5). */
+
+export const PASSWD = `root:x:0:0:root:/root:/bin/sh
+bin:x:1:1:bin:/bin:/sbin/nologin
+daemon:x:2:2:daemon:/sbin:/sbin/nologin
+www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
+nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
+`;
+
+/** The group of each user, by their ids. */
+export const systemGroups: Readonly<Record<number, number>> = Object.fromEntries(
+  PASSWD.trim()
+    .split('\n')
+    .map((line) => line.split(':').slice(2, 4).map(Number)),
+);
