@@ -4,7 +4,7 @@ const disks: string[] = [];
 const AttachDisk: PreBindPlugin = {
   name: 'AttachDisk',
   preBind(pod, nodeName) {
-    disks.push(`${pod.metadata.name}: disk attached to ${nodeName}`);
+    disks.push(`${pod.metadata.name}: disk on ${nodeName}`);
   },
 };
 
