@@ -15,7 +15,7 @@
   text: A program that the API server checks with before it stores an object. It can reject the object (kubectl then says `admission webhook … denied the request`), and a mutating webhook can also change it.
 - id: alpn
   word: ALPN
-  text: The part of a TLS handshake in which client and server agree on the protocol they’ll use. kubectl and the API server choose HTTP/2, which shows up in the handshake as `h2`.
+  text: The part of a TLS handshake where the client and the server agree on which protocol to use. kubectl and the API server choose HTTP/2, which shows up in the handshake as `h2`.
 - id: audit-log
   word: audit log
   text: A record of who asked the API server for what, and how it answered. It’s off by default; to turn it on, an admin writes an audit policy.
@@ -73,7 +73,7 @@
   text: A stage where the scheduler calls its plugins. At Filter, for example, they rule out nodes, and at Score, they rate the ones that are left.
 - id: feasible
   word: feasible
-  text: "A node is feasible if your Pod can run there: it has enough free memory, for example, and no taint that keeps the Pod away. If no node is feasible, the Pod stays `Pending`, and `kubectl describe pod` says why."
+  text: "A node is feasible if your Pod can run there. For example, the node needs enough free memory, and no taint that keeps the Pod away. If no node is feasible, the Pod stays `Pending`, and `kubectl describe pod` says why."
 - id: field-manager
   word: field manager
   text: The name of the program that set a field, such as `kubectl-run`. The API server remembers it for each field. With `kubectl apply --server-side`, you get an error if you try to overwrite a field that someone else set.
@@ -86,7 +86,7 @@
   text: A way for programs to call each other over HTTP/2, usually with protobuf instead of JSON. The kubelet uses it to talk to containerd, and the API server uses it to talk to etcd.
 - id: hpack
   word: HPACK
-  text: How HTTP/2 compresses headers. When kubectl sends a header for the second time on a connection, it can send a short number instead.
+  text: How HTTP/2 compresses headers. When kubectl sends a header for the second time on a connection, it can send just a small number instead.
 - id: image
   word: image
   unmarked: true
@@ -210,7 +210,7 @@
   text: The identity that programs in a Pod use when they talk to the API server. If you don’t choose one, it’s `default`, and its token is a file in the container.
 - id: shim
   word: shim
-  text: A small process on the node that stays with a Pod’s containers, so they keep running when containerd restarts. `ps` shows it as `containerd-shim-runc-v2`.
+  text: A small process on the node that supervises a Pod’s containers, so they keep running when containerd restarts. `ps` shows it as `containerd-shim-runc-v2`.
 - id: snapshotter
   word: snapshotter
   text: The part of containerd that stacks an image’s layers and adds an empty one for the files your container writes. A restart creates a new container with a new, empty layer, so those files are lost.
@@ -240,7 +240,7 @@
 - id: topology-spread
   word: topology spread
   forms: [topologySpreadConstraints]
-  text: A rule in a Pod’s spec (`topologySpreadConstraints`) that spreads similar Pods over your nodes or zones. That way, a node that fails doesn’t take all of them down.
+  text: A rule in a Pod’s spec (`topologySpreadConstraints`) that spreads similar Pods over your nodes or zones. That way, one failed node doesn’t take down all of those Pods.
 - id: veth
   word: veth
   forms: [veth pair]

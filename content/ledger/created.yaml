@@ -20,7 +20,7 @@ claims:
     - { cell: gate/table.ts, holds: Nominated Node }
 waived:
   said again:
-    - It heard about your Pod even
+    - It picked node-1 before kubectl had
     - kubectl says pod/nginx created
     - The API server stored your Pod
     - So created only means

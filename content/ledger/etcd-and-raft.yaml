@@ -54,5 +54,5 @@ waived:
     - Each of the three machines
   guess:
     - Maybe only the network
-    - If it kept writing too, you'd
+    - If the last member kept writing
     - If you sent a resourceVersion, it

@@ -36,7 +36,7 @@ waived:
     - It finds that node-1 doesn't have
     - Not always, because the scheduler
     - That's four nodes
-    - So the event only reports the
+    - So for each node, the event
     - If you run kubectl uncordon, the
     - To find out, run kubectl describe
   direction:

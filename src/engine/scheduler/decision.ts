@@ -218,7 +218,7 @@ function reasonOf(
 ): string {
   if (failed) return failed.message;
   if (!selected) return '';
-  if (!scored) return `Only one node is left (${selected.node}), so there’s nothing to score.`;
+  if (!scored) return 'Only one node is left, so there’s nothing to score.';
   const equals = scored.totals.filter((total) => total === selected.score).length;
   if (equals === 1) return `${selected.node} has the highest total, ${selected.score}.`;
   return `${equals} nodes have the highest total, ${selected.score}, and ${selected.node} wins the tie.`;

@@ -30,6 +30,8 @@ export function keptRules(swapped: readonly string[]): string[] {
   const sharing = Object.values(sharedRules).filter((plugins) => plugins.some(isSwapped));
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));
   return others.length > 0
-    ? [`Your edits don’t affect the plugins that share code with yours (${others.join(', ')}).`]
+    ? [
+        `Some other plugins have the same rules as yours, and you haven’t changed those: ${others.join(', ')}.`,
+      ]
     : [];
 }

@@ -62,7 +62,7 @@ test('a node that a PreFilter left out is told with the real reason', async () =
     ['tainted', 'refused', 'NodeAffinity'],
   ]);
   expect(decision.node('big')?.refusal?.reasons).toEqual([`node(s) didn't satisfy plugin(s) [NodeAffinity]`]);
-  expect(decision.why).toBe('Only one node is left (small), so there’s nothing to score.');
+  expect(decision.why).toBe('Only one node is left, so there’s nothing to score.');
 });
 
 test('a Pod without a node has the message of its cycle', async () => {

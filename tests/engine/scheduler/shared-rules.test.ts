@@ -30,13 +30,13 @@ test('the table is what the imports of the plugins say', () => {
   );
 });
 
-const unaffected = 'Your edits don’t affect the plugins that share code with yours';
+const unaffected = 'Some other plugins have the same rules as yours, and you haven’t changed those';
 
 test.each([
   [[], []],
   [['NodeName'], []],
-  [['NodeAffinity'], [`${unaffected} (TaintToleration, PodTopologySpread).`]],
-  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected} (TaintToleration).`]],
+  [['NodeAffinity'], [`${unaffected}: TaintToleration, PodTopologySpread.`]],
+  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected}: TaintToleration.`]],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
@@ -67,9 +67,9 @@ test('the decision says what the plugins beside a swapped one keep', async () =>
     return api.scheduler.decision('web')?.view();
   };
   expect(await whyOf([])).toMatchObject({
-    caption: 'Only one node is left (node-1), so there’s nothing to score.',
+    caption: 'Only one node is left, so there’s nothing to score.',
   });
   expect(await whyOf(['PodTopologySpread'])).toMatchObject({
-    caption: `Only one node is left (node-1), so there’s nothing to score. ${unaffected} (TaintToleration, NodeAffinity).`,
+    caption: `Only one node is left, so there’s nothing to score. ${unaffected}: TaintToleration, NodeAffinity.`,
   });
 });
