@@ -31,7 +31,7 @@
   text: A message that the API server sends from time to time during a watch. It includes a `resourceVersion`. If the connection drops, the client can pick up from there instead of listing everything again.
 - id: capability
   word: capabilities
-  text: The pieces that Linux splits root’s privileges into. Even if a container runs as root, it gets only some of them. With `securityContext.capabilities`, you can add more or take some away.
+  text: Linux splits root’s privileges into separate permissions, called capabilities. Even if a container runs as root, it gets only some of them. With `securityContext.capabilities`, you can add more or take some away.
 - id: cgroup
   word: cgroup
   forms: [cgroups]
@@ -45,7 +45,7 @@
 - id: controller
   word: controller
   forms: [controllers]
-  text: A program that compares what you asked for with what’s there, and fixes the difference. If you delete a Pod that belongs to a Deployment, a controller creates a new one.
+  text: A program that compares what you asked for with what’s there, and makes changes until they match. If you delete a Pod that belongs to a Deployment, a controller creates a new one.
 - id: cri
   word: CRI
   text: "The Container Runtime Interface: the requests that a kubelet can send to containerd or another container runtime. On a node, you can send them yourself with `crictl`."
@@ -73,7 +73,7 @@
   text: A stage where the scheduler calls its plugins. At Filter, for example, they rule out nodes, and at Score, they rate the ones that are left.
 - id: feasible
   word: feasible
-  text: "A node is feasible if your Pod can run there. For example, the node needs enough free memory, and no taint that keeps the Pod away. If no node is feasible, the Pod stays `Pending`, and `kubectl describe pod` says why."
+  text: "A node is feasible if your Pod can run there. For example, the node must have room for the Pod's memory request, and it can't have a taint that keeps the Pod away. If no node is feasible, the Pod stays `Pending`, and `kubectl describe pod` says why."
 - id: field-manager
   word: field manager
   text: The name of the program that set a field, such as `kubectl-run`. The API server remembers it for each field. With `kubectl apply --server-side`, you get an error if you try to overwrite a field that someone else set.
@@ -164,7 +164,7 @@
   text: How the API server decides which requests go first when it’s busy. Requests wait in separate queues, so one busy client can’t hold up everyone else.
 - id: private-key
   word: private key
-  text: A secret number that belongs to a certificate. Only its owner can sign data with it, and anyone who has the certificate can check that signature.
+  text: A secret number that goes with a certificate. You need the key to sign data, and anyone who has the certificate can check that signature.
 - id: protobuf
   word: protobuf
   text: A data format that takes less space than JSON. Pods and other built-in objects are stored in etcd this way, but kubectl gets them as JSON.

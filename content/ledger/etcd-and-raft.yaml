@@ -53,6 +53,6 @@ waived:
     - The third machine
     - Each of the three machines
   guess:
-    - Maybe only the network
+    - Maybe it's just a network problem
     - If the last member kept writing
     - If you sent a resourceVersion, it

@@ -30,13 +30,13 @@ test('the table is what the imports of the plugins say', () => {
   );
 });
 
-const unaffected = 'Some other plugins have the same rules as yours, and you haven’t changed those';
+const unaffected = 'Your edits only affect this plugin. Plugins with similar code';
 
 test.each([
   [[], []],
   [['NodeName'], []],
-  [['NodeAffinity'], [`${unaffected}: TaintToleration, PodTopologySpread.`]],
-  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected}: TaintToleration.`]],
+  [['NodeAffinity'], [`${unaffected} (TaintToleration, PodTopologySpread) stay as they are.`]],
+  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected} (TaintToleration) stay as they are.`]],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
@@ -70,6 +70,6 @@ test('the decision says what the plugins beside a swapped one keep', async () =>
     caption: 'Only one node is left, so there’s nothing to score.',
   });
   expect(await whyOf(['PodTopologySpread'])).toMatchObject({
-    caption: `Only one node is left, so there’s nothing to score. ${unaffected}: TaintToleration, NodeAffinity.`,
+    caption: `Only one node is left, so there’s nothing to score. ${unaffected} (TaintToleration, NodeAffinity) stay as they are.`,
   });
 });
