@@ -51,7 +51,7 @@ The class view is at this address. It contains your key, so don’t share it:
 
   http://localhost:${port}/class/#key=${lesson.key}
 
-When people open the book, it asks if they want to take part. Their results are saved in
+When people open the book, it asks if they want to join the class. Their results are saved in
 ${lesson.file}`);
 }
 

@@ -51,7 +51,7 @@ export const bench: Bench = {
           page.setDefaultTimeout(600_000);
           await page.goto(`${address.origin}/1-client/`);
           await page.getByLabel('Name', { exact: true }).fill(`Reader ${index + 1}`);
-          await page.getByRole('button', { name: 'Take part' }).click();
+          await page.getByRole('button', { name: 'Join' }).click();
           await page.getByText(`In the class as Reader ${index + 1}`).waitFor({ state: 'attached' });
           return page;
         }),

@@ -46,9 +46,9 @@ for (const [width, viewport] of oneOfTheDay(Object.entries({ desktop, phone })))
       const person = await browser.newPage({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });
       await chooseEditor(person, 'codemirror');
       await person.goto(pageOf(exercise));
-      const invitation = person.getByRole('form', { name: 'Take part in the class' });
+      const invitation = person.getByRole('form', { name: 'Join the class' });
       await invitation.getByLabel('Name').fill(name);
-      await invitation.getByRole('button', { name: 'Take part' }).click();
+      await invitation.getByRole('button', { name: 'Join' }).click();
       await expect(invitation).toBeHidden();
       return person;
     };
@@ -71,12 +71,14 @@ for (const [width, viewport] of oneOfTheDay(Object.entries({ desktop, phone })))
       await doExercise(cell(person, exercise), byMouse);
       people.push(person);
     }
-    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE - 1} solved`);
+    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE - 1} exercises solved`);
     await expect(projector.getByRole('rowheader', { name: 'Sam' })).toHaveText(['Sam (2)', 'Sam (3)']);
 
     await kim.clock.fastForward('10:00');
     await kim.context().setOffline(false);
-    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE} solved`);
+    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE} exercises solved`);
+    await expect(projector.getByRole('columnheader', { name: /^Step/ })).toHaveText(['Step 14']);
+    if (width === 'desktop') await expect(projector.locator('tbody tr').last()).toBeInViewport();
     const backup = projector.waitForEvent('download');
     await projector.getByRole('button', { name: 'Download a backup' }).click();
     expect(readFileSync(await (await backup).path(), 'latin1')).toMatch(/^SQLite format 3.*Kim/s);

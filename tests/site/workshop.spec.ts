@@ -126,13 +126,16 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   );
   const reader = await open(port);
   await reader.goto(pageOf('handoff/gather.ts'));
-  const invitation = reader.getByRole('form', { name: 'Take part in the class' });
+  const invitation = reader.getByRole('form', { name: 'Join the class' });
   await invitation.getByLabel('Name').fill('<img src=x onerror=alert(1)>');
-  await invitation.getByRole('button', { name: 'Take part' }).click();
+  await invitation.getByRole('button', { name: 'Join' }).click();
   await expect(reader.getByText('In the class as <img')).toBeAttached();
 
   const instructor = await (await browser.newContext()).newPage();
-  await instructor.goto(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+  const classView = /http\S+#key=[\w-]+/.exec(said)?.[0] ?? '';
+  await instructor.goto(classView.replace(/=.*/, '=from-before-a-restart'));
+  await expect(instructor.getByText('This key has expired')).toBeVisible();
+  await instructor.goto(classView);
   const table = instructor.getByRole('region', { name: 'Solved exercises' });
   await expect(table.getByRole('rowheader', { name: '<img src=x onerror=alert(1)>' })).toBeVisible();
   expect(instructor.url()).not.toContain('key');

@@ -28,7 +28,7 @@ async function start(): Promise<void> {
     base: '/',
     isolation: true,
     strictPort: true,
-    beside: new ClassRequests({ store, key: KEY, exercises, now: () => now }),
+    beside: new ClassRequests({ store, key: KEY, exercises, now: () => now, lanAddress: () => '192.0.2.7' }),
   });
 }
 
@@ -90,6 +90,11 @@ describe('a class', () => {
       },
       { number: nobody.number, name: '', joined: first, solved: [] },
     ]);
+  });
+
+  test('the class view is told where people can join', async () => {
+    const { headers } = await call('GET', 'participants', undefined, KEY);
+    expect(headers['one-pod-address']).toBe(`http://192.0.2.7:${server.port}`);
   });
 
   test('thirty who solve at the same time are all seen', async () => {

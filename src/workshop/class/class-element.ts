@@ -2,11 +2,14 @@
  * `<one-pod-class>`: the instructor's view of who has solved what. It asks again every second, and draws only what is
  * another. The key comes in the address's hash, and leaves it at once, since this page may be on the wall.
  */
+
+import { counted } from '../../player/story/count-words.ts';
 import { download } from '../../playground/download.ts';
 import type { Participant } from './class-store.ts';
 
 const KEY = 'one-pod.class-key';
 const TROUBLE = 'one-pod-trouble';
+const ADDRESS = 'one-pod-address';
 const ASKED_AGAIN_MS = 1_000;
 const api = new URL(import.meta.env.DEV ? '/class/api/' : '../class/api/', import.meta.url);
 
@@ -20,6 +23,8 @@ export class ClassElement extends HTMLElement {
     const { signal } = (this.#disconnect = new AbortController());
     this.#key = keyOfAddress();
     this.addEventListener('click', (event) => void this.#press(event.target as Element), { signal });
+    // After a restart of the server, the new address differs only in its key.
+    addEventListener('hashchange', () => keyOfAddress() !== this.#key && location.reload(), { signal });
     void this.#follow();
   }
 
@@ -35,6 +40,7 @@ export class ClassElement extends HTMLElement {
       return this.#stop(response?.status);
     const text = response?.ok && (await response.text().catch(() => undefined));
     if (text) this.#draw(text);
+    this.#showAddress(response?.headers.get(ADDRESS) ?? '');
     if (!text || response?.headers.has(TROUBLE)) {
       this.#say(`${troubleOf(response)} New results will appear when that’s fixed.`);
       this.#drawn = '';
@@ -48,6 +54,15 @@ export class ClassElement extends HTMLElement {
       this.#say('This key has expired. The server’s terminal shows the address with the new one.');
     this.#part('how').hidden = false;
     this.#part('view').hidden = true;
+    this.#showAddress('');
+  }
+
+  /** For people who come late. */
+  #showAddress(address: string): void {
+    const line = this.#part('address');
+    line.hidden = !address;
+    const shown = line.querySelector('b');
+    if (shown && shown.textContent !== address) shown.textContent = address;
   }
 
   #ask(method: string, path: string): Promise<Response | undefined> {
@@ -75,6 +90,7 @@ export class ClassElement extends HTMLElement {
       sum.textContent = String(cells.size);
       const marks = columns.map(({ dataset, title }) => {
         const mark = document.createElement('td');
+        mark.dataset['step'] = dataset['step'];
         if (cells.has(dataset['cell'] ?? '')) {
           mark.textContent = '✓';
           mark.title = `${head.textContent}: ${title}`;
@@ -85,13 +101,21 @@ export class ClassElement extends HTMLElement {
       return row;
     });
     this.querySelector('tbody')?.replaceChildren(...rows);
-    for (const sum of this.querySelectorAll<HTMLElement>('tfoot td[data-cell]'))
+    for (const sum of this.querySelectorAll<HTMLElement>('td[data-cell]'))
       sum.textContent = String(counts.get(sum.dataset['cell'] ?? '') ?? '');
+    // All of the book's exercises are wider than a projector, and a class only gets to a few.
+    const reached = new Set(
+      columns
+        .filter(({ dataset }) => counts.has(dataset['cell'] ?? ''))
+        .map(({ dataset }) => dataset['step']),
+    );
+    for (const part of this.querySelectorAll<HTMLElement>('[data-step]'))
+      part.hidden = !reached.has(part.dataset['step']);
     const solved = [...counts.values()].reduce((sum, count) => sum + count, 0);
     this.#say(
       participants.length === 0
-        ? 'No one has joined yet. When people open the book, it asks them to.'
-        : `${participants.length} ${participants.length === 1 ? 'participant' : 'participants'}, ${solved} solved`,
+        ? 'No one has joined yet.'
+        : `${counted(participants.length, 'participant')}, ${counted(solved, 'exercise')} solved`,
     );
   }
 
@@ -100,8 +124,10 @@ export class ClassElement extends HTMLElement {
     const confirm = this.#part('confirm');
     if (action === 'export') await this.#download('participants.csv', 'csv');
     if (action === 'backup') await this.#download('backup', 'sqlite');
-    if (action === 'delete') confirm.hidden = false;
-    if (action === 'confirm' || action === 'cancel') confirm.hidden = true;
+    if (action === 'delete' || action === 'confirm' || action === 'cancel') {
+      confirm.hidden = action !== 'delete';
+      this.querySelector<HTMLElement>(`[data-action="${confirm.hidden ? 'delete' : 'cancel'}"]`)?.focus();
+    }
     if (action === 'confirm') {
       const response = await this.#ask('DELETE', 'participants');
       if (response?.ok) this.#draw('[]');
@@ -125,7 +151,7 @@ export class ClassElement extends HTMLElement {
 }
 
 const troubleOf = (response: Response | undefined): string =>
-  decodeURIComponent(response?.headers.get(TROUBLE) ?? 'The server doesn’t answer.');
+  decodeURIComponent(response?.headers.get(TROUBLE) ?? 'The server isn’t responding.');
 
 function keyOfAddress(): string {
   const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];

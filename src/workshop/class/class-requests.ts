@@ -34,6 +34,8 @@ export interface ClassOptions {
   readonly key: string;
   /** The book's exercises, as files below content/cells; nothing else counts as solved. */
   readonly exercises: ReadonlySet<string>;
+  /** Where others in the room reach this computer, if it's in a network. */
+  readonly lanAddress?: () => string | undefined;
   /** Milliseconds since 1970. */
   readonly now?: () => number;
   /** How long a request waits while another program has locked the file. */
@@ -44,6 +46,7 @@ interface Answer {
   readonly status: number;
   readonly body?: unknown;
   readonly type?: string;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 const refused = (status: number, error: string): Answer => ({ status, body: { error } });
@@ -71,6 +74,7 @@ export class ClassRequests implements Beside {
       status,
       body,
       type = 'application/json; charset=utf-8',
+      headers,
     } = this.#limit.allows(address, performance.now())
       ? await this.#answerTo(request, path.slice(PATH.length), address)
       : refused(429, 'Too many requests. Try again in a few seconds.');
@@ -86,6 +90,7 @@ export class ClassRequests implements Beside {
       'content-length': Buffer.byteLength(text),
       'content-type': type,
       'x-content-type-options': 'nosniff',
+      ...headers,
       // With a full disk, the instructor's page can still read, and has to learn that results are missing.
       ...(trouble && { 'one-pod-trouble': encodeURIComponent(trouble) }),
       ...(status === 429 && { 'retry-after': '2' }),
@@ -123,7 +128,7 @@ export class ClassRequests implements Beside {
       case 'POST join': {
         if ('status' in body) return body;
         const name = nameIn(body.value);
-        if (name === undefined) return refused(400, `A name can have up to ${NAME_LETTERS_MAX} letters.`);
+        if (name === undefined) return refused(400, `A name can have up to ${NAME_LETTERS_MAX} characters.`);
         const already = this.#joined.get(address) ?? 0;
         if (store.size >= PARTICIPANTS_MAX || already >= PARTICIPANTS_OF_AN_ADDRESS_MAX)
           return refused(503, 'The class is full.');
@@ -133,7 +138,7 @@ export class ClassRequests implements Beside {
       }
       case 'PUT solved': {
         const number = store.numberOf(shown);
-        if (number === undefined) return refused(401, 'The class doesn’t know you. Join it again.');
+        if (number === undefined) return refused(401, 'You’re no longer in the class. Join it again.');
         if ('status' in body) return body;
         const { cells } = body.value;
         if (!Array.isArray(cells))
@@ -147,7 +152,7 @@ export class ClassRequests implements Beside {
       }
       case 'DELETE me': {
         const number = store.numberOf(shown);
-        if (number === undefined) return refused(401, 'The class doesn’t know you.');
+        if (number === undefined) return refused(401, 'You’re no longer in the class.');
         store.leave(number);
         return { status: 204 };
       }
@@ -166,7 +171,11 @@ export class ClassRequests implements Beside {
           return { status: 204 };
         }
         if (path === 'backup') return { status: 200, body: store.backup(), type: 'application/vnd.sqlite3' };
-        if (path === 'participants') return { status: 200, body: store.participants() };
+        if (path === 'participants') {
+          const host = this.#options.lanAddress?.();
+          const headers = host ? { 'one-pod-address': `http://${host}:${request.socket.localPort}` } : {};
+          return { status: 200, body: store.participants(), headers };
+        }
         return { status: 200, body: csvOf(store.participants()), type: 'text/csv; charset=utf-8' };
       }
     }

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { lanAddresses } from '../lan-addresses.ts';
 import { ClassRequests } from './class-requests.ts';
 import { ClassStore } from './class-store.ts';
 import { ServerLock } from './server-lock.ts';
@@ -48,7 +49,8 @@ export async function openClassOf(folder: string): Promise<OpenedClass | NotOpen
       store.close();
       lock.release();
     };
-    return { requests: new ClassRequests({ store, key, exercises }), key, file, lock, close };
+    const requests = new ClassRequests({ store, key, exercises, lanAddress: () => lanAddresses()[0] });
+    return { requests, key, file, lock, close };
   } catch (error) {
     const why = troubleWithFile(error) ?? `${error instanceof Error ? error.message : error}.`;
     return { trouble: `Couldn’t open the class view. ${why}` };

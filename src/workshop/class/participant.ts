@@ -80,7 +80,7 @@ const ask = (
 
 async function reasonOf(response: Response | undefined): Promise<string> {
   const said = (await response?.json().catch(() => undefined)) as { error?: string } | undefined;
-  return said?.error ?? 'The instructor’s computer doesn’t answer.';
+  return said?.error ?? 'The instructor’s computer isn’t responding.';
 }
 
 function say(words: string): void {
@@ -99,17 +99,17 @@ function draw(): void {
 function showInvitation(): void {
   const form = document.createElement('form');
   form.className = 'class-invitation';
-  form.setAttribute('aria-label', 'Take part in the class');
+  form.setAttribute('aria-label', 'Join the class');
   const words = document.createElement('p');
   words.textContent =
-    'If you take part, your instructor sees which exercises you’ve solved. You can add a name. Nothing else leaves your computer.';
+    'Join the class? Your instructor will see the name you enter and which exercises you’ve solved. Nothing else leaves your computer.';
   const label = document.createElement('label');
   const name = Object.assign(document.createElement('input'), { maxLength: 40, autocomplete: 'off' });
-  name.placeholder = 'none';
+  name.placeholder = 'optional';
   label.append('Name ', name);
   const status = document.createElement('p');
   status.setAttribute('role', 'status');
-  const join = button('Take part', () => {});
+  const join = button('Join', () => {});
   join.type = 'submit';
   const decline = button('Not now', () => {
     remember(sessionStorageOrNone(), DECLINED, 'yes');
@@ -130,7 +130,8 @@ function showInvitation(): void {
     }
     status.textContent = await reasonOf(response);
   });
-  document.body.append(form);
+  // Near the top, so that Tab gets there before the text.
+  document.querySelector('.skip')?.after(form);
 }
 
 function showMembership(membership: Membership): void {
