@@ -6,12 +6,16 @@ import { currentCommand, headlineCommand } from './headline-command.ts';
 
 export class TitleElement extends HTMLElement {
   #disconnect = new AbortController();
+  /** What the empty prompt suggests after the run. */
+  #nextCommand = '';
 
   connectedCallback(): void {
     const { signal } = (this.#disconnect = new AbortController());
     const calm = matchMedia('(prefers-reduced-motion: reduce)').matches;
     this.dataset['state'] = calm ? 'all' : 'before';
     const line = this.querySelector('textarea');
+    this.#nextCommand = line?.placeholder ?? '';
+    if (line && !calm) line.placeholder = headlineCommand;
     if (line && !matchMedia('(pointer: coarse)').matches) {
       line.focus({ preventScroll: true });
       line.setSelectionRange(line.value.length, line.value.length);
@@ -36,7 +40,12 @@ export class TitleElement extends HTMLElement {
 
   /** Plays the run if it's the book's command, and the first one here. */
   #start(): void {
-    if (this.dataset['state'] !== 'before' || currentCommand(this) !== headlineCommand) return;
+    const line = this.querySelector('textarea');
+    if (this.dataset['state'] !== 'before' || !line) return;
+    // The page says "Press Enter to find out", even after another command.
+    if (line.value.trim() === '' && line.placeholder === headlineCommand) line.value = headlineCommand;
+    if (currentCommand(this) !== headlineCommand) return;
+    line.placeholder = this.#nextCommand;
     void this.#play();
   }
 
