@@ -76,7 +76,7 @@ export class LabElement extends HTMLElement {
       await change();
       location.reload();
     } catch (error) {
-      this.#say(`Couldn’t change the service worker: ${words(error)}`);
+      this.#say(`Couldn’t add or remove the service worker: ${words(error)}`);
     }
   }
 
@@ -152,7 +152,7 @@ export class LabElement extends HTMLElement {
       parent: this.#part('editor'),
       file: `lab/${file}`,
       value: this.#texts[file] ?? '',
-      label: `Editor of ${file}`,
+      label: `Editor for ${file}`,
       onChange: (value) => this.#change(file, value),
       onRun: () => void this.#run(),
       onLeave: () => this.#button('run').focus(),

@@ -118,9 +118,9 @@ export function inWords(state: OfflineState): string {
     case 'new edition':
       return 'A new version of the book is ready';
     case 'others open':
-      return `Close the book’s other pages first: ${state.count}`;
+      return `Close the book’s ${state.count === 1 ? 'other tab' : `${state.count} other tabs`} first`;
     case 'broken off':
-      return 'Saving for offline was interrupted, and continues on the next page';
+      return 'Saving for offline was interrupted. It will continue on the next page';
   }
 }
 

@@ -45,5 +45,5 @@ export const detailTabs: readonly DetailTab[] = [
       new Set(events.flatMap(({ actor }) => (/^etcd-\d+$/.test(actor) ? [actor] : []))).size < 2,
   },
   { id: 'list', title: 'All events', createView: createListView, isEmpty: () => false },
-  { id: 'keys', title: 'Keys', createView: createKeysView, isEmpty: () => false },
+  { id: 'keys', title: 'Shortcuts', createView: createKeysView, isEmpty: () => false },
 ];

@@ -81,7 +81,7 @@ export function createView(panel: HTMLElement, player: ViewedPlayer): PlayerView
         shown !== 'yours' || !cell?.edited() || !cell.runFrom || position === 0;
       const more = button('more events');
       more.hidden = run.kept === 0;
-      more.textContent = `Get more of ${run.kept} events`;
+      more.textContent = `Load more events (${run.kept} left)`;
       views.get(chosen)?.show();
     },
   };

@@ -35,10 +35,10 @@ function drawEvent(event: TraceEvent, { run, element }: ViewedPlayer): string {
   return [
     `<p class="kind"><code>${event.kind}</code> <span>#${event.id}, ${escapeHtml(momentLine(event))}</span></p>`,
     '<dl class="facts">',
-    fact('Actor', escapeHtml(event.actor)),
+    fact('Component', escapeHtml(event.actor)),
     fact('Step', `${event.step}, ${escapeHtml(step?.title ?? '')}`),
     fact('Source', `<a href="${escapeHtml(source)}">src/engine/${escapeHtml(event.source)}</a>`, 'source'),
-    isConfirmed(event) ? fact('Basis', recorded(element), 'basis') : '',
+    isConfirmed(event) ? fact('Evidence', recorded(element), 'basis') : '',
     bytesFact(event),
     cause ? fact('Cause', jump(cause)) : '',
     effects.length === 0

@@ -27,7 +27,7 @@ export function createView(panel: HTMLElement): PlayerView {
     list.append(pair);
   }
   const note = document.createElement('p');
-  note.textContent = 'These keys work while the focus is in the map.';
+  note.textContent = 'These shortcuts work after you click the map or tab to it.';
   panel.replaceChildren(note, list);
   return { show: () => {} };
 }

@@ -21,7 +21,7 @@ export const keys: readonly KeyHelp[] = [
   { keys: ['e'], action: 'view event', words: 'Show the event' },
   { keys: ['f'], action: 'view list', words: 'Show all events' },
   { keys: ['a'], action: 'all events', words: 'Clear the filter' },
-  { keys: ['?'], action: 'view keys', words: 'Show these keys' },
+  { keys: ['?'], action: 'view keys', words: 'Show these shortcuts' },
   { keys: ['Escape'], action: 'close', words: 'Back to the story' },
 ];
 

@@ -2,9 +2,11 @@
  * A node on the map. The open one shows its kubelet, containerd, CNI and runc, and the Pod with its containers. Closed
  * nodes show what the scheduler thinks of them, and their Pods.
  */
+
 import type { ContainerMoment, Moment, PodMoment } from './moment.ts';
 import type { Box, Places } from './places.ts';
 import { refusalWords } from './refusal-words.ts';
+import { counted } from './story/count-words.ts';
 import { dot, rectangle, shorten, text, wrap } from './svg.ts';
 
 const RUNTIME = ['kubelet', 'containerd', 'cni', 'runc'] as const;
@@ -227,12 +229,10 @@ function verdictWords(
 ): string {
   const verdict = verdicts.get(node);
   const decides = event !== undefined && event.step >= 13 && event.step <= 15;
-  if (all.length > 1 && !decides) return pods.length === 0 ? '' : countOf(pods.length, 'Pod');
+  if (all.length > 1 && !decides) return pods.length === 0 ? '' : counted(pods.length, 'Pod');
   if (verdict === undefined) return '';
   if (verdict === 'refused') return 'ruled out';
   const score = scores.get(node);
-  if (verdict === 'chosen') return score === undefined ? '✓ picked' : `✓ ${countOf(score, 'point')}`;
-  return score === undefined ? 'could run it' : countOf(score, 'point');
+  if (verdict === 'chosen') return score === undefined ? '✓ picked' : `✓ ${counted(score, 'point')}`;
+  return score === undefined ? 'could run it' : counted(score, 'point');
 }
-
-const countOf = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;

@@ -45,7 +45,7 @@ export class PlayerElement extends HTMLElement {
     this.#player ??= import('./player.ts').then(async ({ Player }) => {
       const player = new Player(this);
       const ask = async (): Promise<TraceAnswer> => (await fetch(this.dataset['beginningUrl'] ?? '')).json();
-      player.load(await this.headline(), 'the headline command', Number(this.dataset['position']), { ask });
+      player.load(await this.headline(), 'the run from the text', Number(this.dataset['position']), { ask });
       this.#opened = player;
       return player;
     });

@@ -59,7 +59,7 @@ export function describe(event: TraceEvent): string {
     case 'request.received':
       return `The API server receives a request: ${data.verb} ${data.resource}${data.name ? ` ${data.name}` : ''}`;
     case 'request.authenticated':
-      return `The API server knows who it is: ${data.user}`;
+      return `The API server identifies the user as ${data.user}`;
     case 'request.audited':
       return `The audit log notes ${data.stage}: ${data.user}, ${data.verb} ${data.resource}`;
     case 'request.classified':
@@ -85,7 +85,7 @@ export function describe(event: TraceEvent): string {
         ? 'The object is valid'
         : `The object is invalid: ${data.causes[0]?.field} ${data.causes[0]?.message}`;
     case 'admission.validated':
-      return `${data.hook ?? data.plugin} ${data.allowed ? 'accepts the object' : `refuses the object: ${data.message ?? ''}`}`;
+      return `${data.hook ?? data.plugin} ${data.allowed ? 'accepts the object' : `rejects the object: ${data.message ?? ''}`}`;
     case 'response.sent':
       return `The API server answers with status ${data.status}${data.reason ? ` ${data.reason}` : ''}`;
     case 'watch.opened':

@@ -118,7 +118,7 @@ export class CellElement extends HTMLElement {
   async run(timeoutMs?: number): Promise<void> {
     clearTimeout(this.#busy);
     this.#busy = setTimeout(() => this.say('Running…', 'running'), BUSY_AFTER_MS);
-    this.#run ??= this.load('what runs your program', async () => {
+    this.#run ??= this.load('the code that runs programs', async () => {
       const { CellRun } = await import('./cell-run.ts');
       return new CellRun(this);
     });
@@ -146,7 +146,7 @@ export class CellElement extends HTMLElement {
       parent,
       file: this.file,
       value: this.#code,
-      label: `Editor of ${this.file}`,
+      label: `Editor for ${this.file}`,
       onChange: (value) => {
         this.#code = value;
         this.#forgetMended();
@@ -179,7 +179,7 @@ export class CellElement extends HTMLElement {
       this.#editor.setValue(text);
       this.#showing = false;
     } else {
-      const module = await this.load('your text', () => import('./printed-code.ts'));
+      const module = await this.load('your program', () => import('./printed-code.ts'));
       module?.printCode(this);
     }
     this.#tell(reason);
@@ -187,7 +187,7 @@ export class CellElement extends HTMLElement {
 
   /** Keeps what the reader writes from now on, and shows what was kept; loaded when it is first asked for. */
   async keep(): Promise<KeptCell | undefined> {
-    this.#kept ??= this.load('your saved text', async () =>
+    this.#kept ??= this.load('your saved program', async () =>
       (await import('./kept/kept-cell.ts')).KeptCell.of(this),
     );
     const kept = await this.#kept;
@@ -302,7 +302,7 @@ export class CellElement extends HTMLElement {
   }
 
   async #more(): Promise<void> {
-    const module = await this.load('the other tools', () => import('./cell-tools.ts'));
+    const module = await this.load('the tools', () => import('./cell-tools.ts'));
     if (module) (this.#tools ??= new module.CellTools(this)).toggle();
   }
 

@@ -105,7 +105,7 @@ export class CellRun {
       await this.start();
       return cell.say(`${refused.message} It ran from the beginning instead.`, 'failed');
     }
-    const output = await cell.load('what your program shows', () => complete(() => renderOutputs(outputs)));
+    const output = await cell.load('the output', () => complete(() => renderOutputs(outputs)));
     if (this.#run !== run) return;
     delete cell.dataset['state'];
     if (output === undefined) return;
@@ -114,7 +114,7 @@ export class CellRun {
     cell.area('output').innerHTML = note + output;
     cell.mark(errors);
     if (exitCode === exitCodes.killed) {
-      cell.say(this.#stopped ? 'Stopped' : 'Stopped, because another program runs', 'failed');
+      cell.say(this.#stopped ? 'Stopped' : 'Stopped because you ran another program', 'failed');
     } else if (exitCode !== exitCodes.ok) {
       cell.say('Stopped with an error', 'failed');
     } else {
@@ -161,7 +161,7 @@ export class CellRun {
   async #check(allEvents: () => Promise<readonly TraceEvent[]>): Promise<void> {
     const cell = this.#cell;
     const file = cell.dataset['check'];
-    const check = file && (await cell.load('the check', () => checkOf(file)));
+    const check = file && (await cell.load('the exercise’s checks', () => checkOf(file)));
     if (!check) return;
     const events = await allEvents();
     const results = check(events);

@@ -34,7 +34,7 @@ export class CellTools {
     return [
       this.#opener('Changes', (area, cell) => showChanges(area, cell, 'original')),
       ...(hasSolution
-        ? [this.#opener('Against the solution', (area, cell) => showChanges(area, cell, 'solution'))]
+        ? [this.#opener('Compare with solution', (area, cell) => showChanges(area, cell, 'solution'))]
         : []),
       this.#opener('History', showHistory),
       this.#opener('Copy link', showLink),
@@ -79,6 +79,7 @@ export class CellTools {
       if (input.value === '' || !input.checkValidity()) delete this.#cell.dataset['seed'];
       else this.#cell.dataset['seed'] = input.value;
     });
+    label.title = 'Another seed gives the run other random delays and choices';
     label.append('Seed ', input);
     return label;
   }

@@ -25,7 +25,7 @@ export async function drawDiff(
   texts: { readonly original: string; readonly modified: string; readonly label: string },
 ): Promise<() => void> {
   area.className = 'diff';
-  const module = await cell.load('The view of the changes', () => loadDiff());
+  const module = await cell.load('the comparison', () => loadDiff());
   const view = module?.createDiff({ parent: area, ...texts });
   return () => view?.dispose();
 }

@@ -12,7 +12,7 @@ export interface RuntimeStatus {
 
 export const sandboxWords = 'Programs run on this page, even offline.';
 
-const stillRun = 'Programs still run directly in your browser. The Lab page explains what you can do.';
+const stillRun = 'Programs still run on this page. The Lab page explains what you can do.';
 
 /** Ends when the reader chooses again. */
 let choice = new AbortController();

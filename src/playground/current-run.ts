@@ -116,7 +116,7 @@ export class CurrentRun {
 
   /**
    * Forks the current run: it is done again up to an event, and stands there for the next command. What came after has
-   * not happened. False when the run does not come to that event again.
+   * not happened. False when the run doesn't reach that event again.
    * @param time the cluster's time at that event, in words
    */
   async forkAt(position: number, time: string): Promise<boolean> {
@@ -361,7 +361,7 @@ export class CurrentRun {
     if (this.#current.run) return;
     rememberTypes(text, types);
     const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
-    const run = this.start(program, 'the run in the text', () => {});
+    const run = this.start(program, 'the run from the text', () => {});
     this.#quiet = true;
     await run.exit;
   }

@@ -79,7 +79,7 @@ export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
   // What a call of the engine failed of is the engine's, and a fault of its own if nobody's code is in it.
   if (thrown.calledAt !== undefined) error.kind = 'engine';
   if (thrown.cause instanceof Error && positionOf(thrown.cause.stack, locate).file === undefined)
-    error.hint ??= "This is a mistake in the book's engine, not in your program.";
+    error.hint ??= "This is a bug in the book's engine, not in your program.";
   if (typeof thrown.readerCode === 'string') {
     error.readerCode = thrown.readerCode;
     error.hint ??= `Your code in ${thrown.readerCode} was involved, so check it first.`;

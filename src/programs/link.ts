@@ -122,7 +122,7 @@ function importsOf(module: LinkedModule): readonly ImportStatement[] {
 function unknownImport(specifier: string, program: Program): string {
   if (specifier.startsWith('.')) {
     const others = Object.keys(program.files).filter((file) => file !== program.entry);
-    const known = others.length ? ` There is ${others.map((file) => `'./${file}'`).join(', ')}.` : '';
+    const known = others.length ? ` This program has ${others.map((file) => `'./${file}'`).join(', ')}.` : '';
     return `'${specifier}' doesn't exist. You can import '#engine' and the files next to this one.${known}`;
   }
   return `'${specifier}' isn't available here. You can import '#engine' and the files next to this one.`;

@@ -83,7 +83,7 @@ export async function rewind(
       if (cluster) for (const command of commands) await retype(cluster, command);
     };
     const there = await Promise.race([stretchEnd(position), typed()]);
-    if (!there) throw new Error('The run does not come to that event again.');
+    if (!there) throw new Error('The run doesn’t reach that event this time.');
     before = async () => {};
   }
   unmute();

@@ -229,7 +229,7 @@ function timeoutError(
   if (activity === 'waiting') {
     return {
       name: 'TimedOut',
-      message: `${after}: the program waits for something that never happens.`,
+      message: `${after}: the program is waiting for something that never happens.`,
       hint: 'Check that every promise you await is resolved.',
     };
   }
@@ -244,14 +244,14 @@ function timeoutError(
   if (entered !== undefined) {
     return {
       name: 'TimedOut',
-      message: `${after}: ${entered} doesn't return.`,
+      message: `${after}: ${entered} never returned.`,
       hint: `Look for a loop that never ends in ${entered}.`,
       readerCode: entered,
     };
   }
   return {
     name: 'TimedOut',
-    message: `${after}: the program doesn't end.`,
+    message: `${after}: the program didn't finish.`,
     hint: 'Look for a loop that never ends.',
   };
 }
@@ -259,7 +259,7 @@ function timeoutError(
 /** What a runtime says when a run posts without end. */
 export const floodError: CellError = {
   name: 'OutputCut',
-  message: 'Stopped, because the program sends too many messages.',
+  message: 'Stopped because the program sent too many messages.',
 };
 
 /** Waits for `promise` no longer than the caller wants; the work goes on for others. */

@@ -314,7 +314,7 @@ const differentOutput: Difference = ({ printedBefore, printedAfter }) => {
     if (other !== undefined) return { parts: ["the program doesn't print “", { mark: other }, '”'] };
   }
   const count = Math.max(added.length, gone.length);
-  if (count === 0) return { parts: ['the output has ', { mark: 'another order' }] };
+  if (count === 0) return { parts: ['the output has ', { mark: 'a different order' }] };
   return {
     parts: [
       { mark: `${countOf(count, 'line')} of the output` },

@@ -150,7 +150,7 @@ export class ResultPanel {
       shownOutput.insertAdjacentHTML('beforebegin', head);
     } else {
       const output =
-        outputs.length > 0 ? renderOutputs(outputs) : '<p class="caption">The program shows nothing.</p>';
+        outputs.length > 0 ? renderOutputs(outputs) : '<p class="caption">This program has no output.</p>';
       this.#element.innerHTML = `${head}<div class="output" tabindex="0" role="group" aria-label="Output">${output}${note ? `<p class="caption">${escapeHtml(note)}</p>` : ''}</div>`;
     }
     this.#markStale();

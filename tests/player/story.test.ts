@@ -85,7 +85,7 @@ test('a request that is refused says who said no', async () => {
   await cluster.kubectl('delete pod database');
   await cluster.kubectl('run web --image nginx --as jane');
   const words = wordsOf(storyOf(cluster));
-  expect(words).toContain('keep.example.com refuses the Pod: the database stays');
+  expect(words).toContain('keep.example.com rejects the Pod: the database stays');
   expect(words).toContain("jane isn't allowed to create Pods");
 });
 

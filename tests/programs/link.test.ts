@@ -80,7 +80,7 @@ test('what is wrong with an import is said at its place', () => {
       {
         name: 'ImportError',
         message:
-          "'./c.ts' doesn't exist. You can import '#engine' and the files next to this one. There is './b.ts'.",
+          "'./c.ts' doesn't exist. You can import '#engine' and the files next to this one. This program has './b.ts'.",
         file: 'cell.ts',
         line: 1,
         column: 20,

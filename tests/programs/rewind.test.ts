@@ -78,5 +78,5 @@ test('a fork of a fork, among what was typed: a cell does the same', async () =>
 });
 
 test('a run that does not come to the event again says so', async () => {
-  await expect(rewound([{ commands: [], position: 100_000 }])).rejects.toThrow('does not come to that event');
+  await expect(rewound([{ commands: [], position: 100_000 }])).rejects.toThrow('doesn’t reach that event');
 });

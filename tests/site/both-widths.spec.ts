@@ -75,7 +75,7 @@ for (const [name, options] of oneOfTheDay(widths))
       );
       await rewrite(card, () => 'const answer = 42;\n');
       await run(card);
-      await expect(resultOf(page)).toContainText('The program shows nothing.');
+      await expect(resultOf(page)).toContainText('This program has no output.');
       await rewrite(card, (source) => withScore(source, 500));
       await run(card);
       await resultOf(page).getByRole('button', { name: 'Line 5', exact: true }).click();

@@ -258,7 +258,7 @@ test('output that needs a part of the page that cannot be loaded says so', async
   await page.goto('2-gate/mutating-admission/');
   const card = cell(page, 'gate/add-team.ts');
   await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(outputOf(card)).toContainText("Couldn't load what your program shows.");
+  await expect(outputOf(card)).toContainText("Couldn't load the output.");
   await expect(statusOf(card)).toHaveText("Couldn't load");
   consoleErrors.length = 0;
 });

@@ -102,9 +102,9 @@ for (const kind of oneOfTheDay(kinds, 1))
       await use(card, 'Changes');
       await use(card, 'Changes');
       await expect(card.locator('.panel .diff')).toContainText('mine', { timeout: 20_000 });
-      await use(card, 'Against the solution');
+      await use(card, 'Compare with solution');
       await expect(card.locator('.panel .diff')).toContainText('Math.min', { timeout: 20_000 });
-      await use(card, 'Against the solution');
+      await use(card, 'Compare with solution');
       await expect(card.locator('.panel')).toBeEmpty();
     });
   });

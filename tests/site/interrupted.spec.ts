@@ -37,7 +37,7 @@ test('a cell that is run ends the one that runs', async ({ page }) => {
   await looping.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(looping).toHaveAttribute('data-state', 'running');
   await run(cell(page, 'handoff/scores.ts'));
-  await expect(statusOf(looping)).toHaveText('Stopped, because another program runs');
+  await expect(statusOf(looping)).toHaveText('Stopped because you ran another program');
   await expect(outputOf(cell(page, 'handoff/scores.ts'))).toContainText('397');
 });
 

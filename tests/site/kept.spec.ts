@@ -78,8 +78,8 @@ test('the history has every text with its time: compare, bring back', async ({ p
   await use(card, 'History');
   const entries = card.locator('.history li');
   await expect(entries).toHaveCount(2);
-  await expect(entries.nth(0)).toContainText('reset to the book’s program');
-  await expect(entries.nth(0)).toContainText('what you see');
+  await expect(entries.nth(0)).toContainText('reset to the original');
+  await expect(entries.nth(0)).toContainText('current version');
   await expect(entries.nth(1)).toContainText(/\d:\d\d.*written/);
   await entries
     .nth(1)
@@ -112,7 +112,7 @@ test('two tabs on one cell: the later edit shows in both, the other is in the hi
   await expect(notice).toContainText(/You changed this program in another tab at \d+:\d\d/);
   await use(first, 'History');
   await expect(first.locator('.history li')).toHaveCount(2);
-  await notice.getByRole('button', { name: 'Show mine' }).click();
+  await notice.getByRole('button', { name: 'Back to my version' }).click();
   await expect.poll(() => codeOf(first)).toBe("console.log('first tab');\n");
   await expect.poll(() => codeOf(second)).toBe("console.log('first tab');\n");
 });
@@ -233,7 +233,7 @@ test('a file that is none gets words, and deleting asks first', async ({ page })
   await input.setInputFiles({ name: 'cat.json', mimeType: 'application/json', buffer: Buffer.from('{}') });
   await expect(work).toContainText('save this file');
   await page.getByRole('button', { name: 'Delete all', exact: true }).click();
-  await page.getByRole('button', { name: 'Keep everything' }).click();
+  await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(work.locator('li')).toHaveCount(1);
   await page.getByRole('button', { name: 'Delete all', exact: true }).click();
   await page.getByRole('button', { name: 'Delete all now' }).click();
@@ -257,7 +257,7 @@ test('an exercise stays solved: at its program, in the bar, and in both overview
   await page.reload();
   await expect(card.getByText('✓ solved')).toBeVisible();
   await expect(steps.getByRole('link', { name: 'Step 14: Score, 1 exercise solved' })).toBeVisible();
-  await card.getByRole('button', { name: 'Back to this tab’s version' }).click();
+  await card.getByRole('button', { name: 'Back to my version' }).click();
   await expect(card.getByText('✓ solved')).toBeVisible();
   for (const overview of ['', '3-handoff/']) {
     await page.goto(overview);

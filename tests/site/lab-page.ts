@@ -52,7 +52,7 @@ export class LabPage {
   /** Chooses a program and puts another text in its place. */
   async rewrite(file: string, text: string): Promise<void> {
     await this.page.getByRole('button', { name: file, exact: true }).click();
-    await this.page.getByRole('textbox', { name: `Editor of ${file}` }).focus();
+    await this.page.getByRole('textbox', { name: `Editor for ${file}` }).focus();
     await this.page.keyboard.press('ControlOrMeta+A');
     await this.page.keyboard.insertText(text);
   }

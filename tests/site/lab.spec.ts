@@ -267,7 +267,7 @@ test.describe('on a host that cannot set headers', () => {
     await page.getByRole('radio', { name: 'WebContainer' }).click();
     const notice = page.locator('one-pod-runtime [data-part="notice"]');
     await expect(notice).toContainText(
-      'Programs still run directly in your browser. The Lab page explains what you can do.',
+      'Programs still run on this page. The Lab page explains what you can do.',
     );
     await expect(page.getByRole('radio', { name: 'on this page' })).toBeChecked();
   });
@@ -277,9 +277,7 @@ test.describe('on a host that cannot set headers', () => {
     await page.goto(`${host.url}${pageOf(file)}${await encodeLink({ cell: file, runtime: 'webcontainer' })}`);
     const card = cell(page, file);
     await card.getByRole('button', { name: 'Use a WebContainer' }).click();
-    await expect(card.locator('[data-notice="runtime"]')).toContainText(
-      'Programs still run directly in your browser.',
-    );
+    await expect(card.locator('[data-notice="runtime"]')).toContainText('Programs still run on this page.');
     await run(card);
     await expect(statusOf(card)).toHaveText('Ran');
   });

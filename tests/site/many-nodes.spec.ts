@@ -37,7 +37,7 @@ test('of a long run the page has the beginning, and gets more when asked, until 
   const length = () => player.getByRole('slider').getAttribute('max').then(Number);
   const more = player.getByRole('button', { name: 'Get more' });
   await player.getByRole('button', { name: 'Details', exact: true }).click();
-  await expect(more).toHaveText(/^Get more of \d+ events$/);
+  await expect(more).toHaveText(/^Load more events \(\d+ left\)$/);
   const kept = Number(/\d+/.exec((await more.textContent()) ?? '')?.[0]);
   expect(await length()).toBe(20_000);
   while (await more.isVisible()) {

@@ -164,7 +164,7 @@ test('an update of the first release waits until the reader opens it, and leaves
   await footer(page).click();
   const open = page.getByRole('button', { name: 'Open the new version' });
   await open.click();
-  await expect(page.getByRole('status').getByText('Close the book’s other pages first: 1')).toBeVisible();
+  await expect(page.getByRole('status').getByText('Close the book’s other tab first')).toBeVisible();
   await other.close();
   await Promise.all([page.waitForEvent('load'), open.click()]);
   await page.goto(`${server.url}${post}`);

@@ -262,7 +262,7 @@ test('at an earlier moment of the player reads answer from then, and a write for
   await type(page, 'run other --image nginx');
   await expect(answerOf(page)).toHaveText('pod/other created', { timeout: 20_000 });
   await expect(banner).toBeHidden();
-  await expect(logOf(page)).toContainText(/On the cluster of the run in the text, changed at \d+ ms:/);
+  await expect(logOf(page)).toContainText(/On the cluster of the run from the text, changed at \d+ ms:/);
   await type(page, 'sleep 5s');
   await type(page, 'get pods');
   await expect(answerOf(page)).toContainText(/other +1\/1 +Running/);
@@ -336,6 +336,15 @@ for (const reducedMotion of ['no-preference', 'reduce'] as const)
     await type(page, 'run shop --image nginx');
     await expect(page.locator('one-pod-title .stage svg.wide')).toContainText('shop');
   });
+
+test('on the title page, Enter still plays the run after another command', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('');
+  await type(page, 'get pods');
+  await page.keyboard.press('Enter');
+  await expect(logOf(page)).toContainText('pod/nginx created');
+  await expect(page.locator('.story .told').first()).toBeVisible();
+});
 
 test('what was typed becomes a cell that does the same', async ({ page }) => {
   await page.goto(handoff);

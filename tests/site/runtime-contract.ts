@@ -282,7 +282,7 @@ export const contract: ContractCase[] = [
     { ...cell('console.log("on");', 'for (;;) {}'), timeoutMs: 500 },
     {
       name: 'TimedOut',
-      message: "Stopped after 0.5 s: the program doesn't end.",
+      message: "Stopped after 0.5 s: the program didn't finish.",
       hint: 'Look for a loop that never ends.',
     },
     124,
@@ -292,7 +292,7 @@ export const contract: ContractCase[] = [
     { ...cell('for (;;) await null;'), timeoutMs: 500 },
     {
       name: 'TimedOut',
-      message: "Stopped after 0.5 s: the program doesn't end.",
+      message: "Stopped after 0.5 s: the program didn't finish.",
       hint: 'Look for a loop that never ends.',
     },
     124,
@@ -309,7 +309,7 @@ export const contract: ContractCase[] = [
     },
     {
       name: 'TimedOut',
-      message: "Stopped after 0.5 s: Loops doesn't return.",
+      message: 'Stopped after 0.5 s: Loops never returned.',
       file: 'cell.ts',
       line: 2,
       column: 45,
@@ -322,7 +322,7 @@ export const contract: ContractCase[] = [
     { ...cell('await new Promise(() => {});'), timeoutMs: 500 },
     {
       name: 'TimedOut',
-      message: 'Stopped after 0.5 s: the program waits for something that never happens.',
+      message: 'Stopped after 0.5 s: the program is waiting for something that never happens.',
       hint: 'Check that every promise you await is resolved.',
     },
     124,
@@ -355,7 +355,7 @@ export const contract: ContractCase[] = [
       expect(result.exit).toBe(0);
       expect(result.commands[0]).toEqual({
         stdout: '',
-        stderr: "Stopped after 0.5 s: Late doesn't return.\n",
+        stderr: 'Stopped after 0.5 s: Late never returned.\n',
         exitCode: 124,
       });
       expect(result.commands[1]?.exitCode).toBe(143);

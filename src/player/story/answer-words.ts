@@ -20,13 +20,13 @@ export function answerWords(status: number, message: string, { verb, resource }:
   const denied =
     /^admission webhook "([^"]+)" denied the request(?:: (.*))?/s.exec(message) ??
     /'([^']+)' with binding '[^']+' denied request(?:: (.*))?/s.exec(message);
-  if (denied) return `${denied[1]} refuses the ${kind}${because(denied[2])}`;
+  if (denied) return `${denied[1]} rejects the ${kind}${because(denied[2])}`;
   const failed = /failed calling webhook "([^"]+)"/.exec(message);
-  if (failed) return `The API server refuses the ${kind}, because ${failed[1]} failed`;
+  if (failed) return `The API server rejects the ${kind}, because ${failed[1]} failed`;
   const unreadable = /strict decoding error: (.*)/s.exec(message);
   if (unreadable) return `The API server can't read the ${kind}${because(unreadable[1])}`;
   const owned = /conflict with "([^"]+)"[^:]*: (\S+)/.exec(message);
-  if (owned) return `${owned[2]} belongs to ${owned[1]}, so the change is refused`;
+  if (owned) return `${owned[2]} belongs to ${owned[1]}, so the change is rejected`;
   const missing = /^([a-z]+)\S* "([^"]+)" not found/.exec(message);
   if (missing) return `There's no ${kindOf(missing[1] ?? '')} named ${missing[2]}`;
   const taken = /"([^"]+)" already exists/.exec(message);
@@ -35,9 +35,9 @@ export function answerWords(status: number, message: string, { verb, resource }:
     case 401:
       return "The API server doesn't know who you are";
     case 403:
-      return `The API server refuses the ${kind}${because(/is forbidden: (.*)/s.exec(message)?.[1])}`;
+      return `The API server rejects the ${kind}${because(/is forbidden: (.*)/s.exec(message)?.[1])}`;
     case 409:
-      return `The ${kind} has changed in the meantime, so this change is refused`;
+      return `The ${kind} has changed in the meantime, so this change is rejected`;
     case 422:
       return `The ${kind} is invalid${because(/is invalid: \[?(.*)/s.exec(message)?.[1])}`;
     default:

@@ -6,11 +6,11 @@ import { timeOf } from './kept-cell.ts';
 import type { Reason, Revision } from './revision.ts';
 
 const words: Readonly<Record<Reason, string>> = {
-  typed: 'written',
-  reset: 'reset to the book’s program',
-  solution: 'the solution',
-  undone: 'back again',
-  restored: 'brought back from the history',
+  typed: 'edited',
+  reset: 'reset to the original',
+  solution: 'from the solution',
+  undone: 'after an undo',
+  restored: 'restored',
   link: 'from a link',
 };
 
@@ -36,12 +36,12 @@ export async function showHistory(area: HTMLElement, cell: CellElement): Promise
     when.textContent = `${timeOf(revision.at)}, ${words[revision.reason]}`;
     element.append(when);
     if (revision.text === cell.code) {
-      element.append(Object.assign(document.createElement('em'), { textContent: 'what you see' }));
+      element.append(Object.assign(document.createElement('em'), { textContent: 'current version' }));
       return element;
     }
     const compare = button('Compare', () => void look(element, revision));
     compare.setAttribute('aria-label', `Compare the version from ${timeOf(revision.at)} with this one`);
-    const restore = button('Bring back', async () => {
+    const restore = button('Restore', async () => {
       await cell.show(revision.text, 'restored');
       cell.say(`Restored the version from ${timeOf(revision.at)}`, 'done');
       draw();

@@ -77,7 +77,7 @@ export class KeptCell {
       this.#cell.say('Your program is back', 'done');
     } else {
       await this.#cell.show(this.#cell.original, 'reset');
-      this.#cell.say('Reset to the original. Undo reset brings your program back', 'done');
+      this.#cell.say('Reset to the original', 'done');
     }
   }
 
@@ -148,7 +148,7 @@ export class KeptCell {
     showNotice(this.#cell, 'tab', {
       tone: 'warning',
       words: `You changed this program in another tab at ${timeOf(theirs.at)}, so this tab shows that version. The one from here (${timeOf(mine.at)}) is in the history.`,
-      actions: [{ label: 'Show mine', press: () => void this.#cell.show(mine.text, 'restored') }],
+      actions: [{ label: 'Back to my version', press: () => void this.#cell.show(mine.text, 'restored') }],
     });
   }
 
@@ -169,7 +169,7 @@ export class KeptCell {
     if (!button) return;
     const isReplaced = this.#isReplaced();
     const wasReset = this.#history.at(-1)?.reason === 'reset';
-    button.textContent = wasReset ? 'Undo reset' : isReplaced ? 'Back to this tab’s version' : 'Reset';
+    button.textContent = wasReset ? 'Undo reset' : isReplaced ? 'Back to my version' : 'Reset';
     button.hidden = !isReplaced && this.#cell.code === this.#cell.original;
   }
 }

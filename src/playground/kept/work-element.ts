@@ -1,4 +1,5 @@
 /** `<one-pod-work>`: all that the reader has written, as a list, as a file, and gone. */
+import { counted } from '../../player/story/count-words.ts';
 import { button } from '../notices.ts';
 import { isLooseFile, writeLooseFile } from './loose-files.ts';
 import type { PageWork } from './page-work.ts';
@@ -84,7 +85,7 @@ export class WorkElement extends HTMLElement {
         const details = document.createElement('small');
         details.textContent = [
           ...(newest
-            ? [`${countOf(texts.length, 'version')}, last changed ${new Date(newest.at).toLocaleString()}`]
+            ? [`${counted(texts.length, 'version')}, last changed ${new Date(newest.at).toLocaleString()}`]
             : []),
           ...(solved.some((one) => one.cell === cell) ? ['solved'] : []),
         ].join('; ');
@@ -119,9 +120,7 @@ export class WorkElement extends HTMLElement {
   }
 }
 
-const countOf = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
-
 function sizeOf({ revisions, solved, read }: Contents): string {
   const cells = new Set(revisions.map(({ cell }) => cell)).size;
-  return `${countOf(revisions.length, 'version')} of ${countOf(cells, 'program')}, ${countOf(solved.length, 'solved exercise')}, ${countOf(read.length, 'step')} read`;
+  return `${counted(revisions.length, 'version')} of ${counted(cells, 'program')}, ${counted(solved.length, 'solved exercise')}, ${counted(read.length, 'step')} read`;
 }

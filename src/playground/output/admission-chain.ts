@@ -2,7 +2,9 @@
  * What admission did with an object: first what the reader's own webhooks and policies changed or refused, then the
  * built-in plugins in one line that opens, then the whole object.
  */
+
 import type { ChainLink, View } from '#engine';
+import { counted } from '../../player/story/count-words.ts';
 import { toYaml } from '../../programs/object-text.ts';
 import { escapeHtml } from '../html.ts';
 import { renderObjectDiff } from './object-diff.ts';
@@ -17,20 +19,18 @@ export function renderChain({ links, before, after }: Chain): string {
   const own = links.filter((link) => !isBuiltIn(link));
   const builtIn = links.filter(isBuiltIn);
   const changes = builtIn.reduce((count, { patch = [] }) => count + patch.length, 0);
-  const summary = changes === 0 ? 'Built-in plugins' : `${countOf(changes, 'change')} by built-in plugins`;
+  const summary = changes === 0 ? 'Built-in plugins' : `${counted(changes, 'change')} by built-in plugins`;
   const object = `<details class="aside"><summary>The whole object, before and after</summary>${renderObjectDiff(before, after, { whole: true })}</details>`;
   // Where there's nothing of the reader's, the built-in plugins are what it's about.
   const list = `<details class="aside"${own.length === 0 ? ' open' : ''}><summary>${summary}</summary>${builtInChain(builtIn)}</details>`;
   return `${own.length > 0 ? chain(own) : ''}${list}${object}`;
 }
 
-const countOf = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
-
 const outcomes: Readonly<Record<ChainLink['outcome'], string>> = {
   unchanged: 'changes nothing',
   changed: 'changes the object',
   allowed: 'accepts it',
-  denied: 'refuses it',
+  denied: 'rejects it',
   failed: 'fails',
 };
 

@@ -22,7 +22,7 @@ export function renderObjectDiff(
         shown[above] = true;
       }
     }
-  if (!shown.includes(true)) return '<p class="caption">Both are the same.</p>';
+  if (!shown.includes(true)) return '<p class="caption">There’s no difference.</p>';
   const html = lines.flatMap(({ change, text }, index) => {
     if (!shown[index]) return [];
     const gap = index > 0 && !shown[index - 1] ? ['<span class="gap">⋯</span>'] : [];

@@ -74,7 +74,7 @@ export function renderError(error: CellError): string {
     ? `<button type="button" data-longer="${error.longerMs}">Run it for up to ${error.longerMs / 1000} s</button>`
     : '';
   const chain = error.chain
-    ? `<details class="chain"><summary>How it came to this</summary>${otherViews().traceList(error.chain)}</details>`
+    ? `<details class="chain"><summary>What led to this</summary>${otherViews().traceList(error.chain)}</details>`
     : '';
   const kind = errorKind(error);
   return `<div class="error ${kind}" role="alert"><p><span class="whose">${errorWords[kind]}</span> ${place}<b>${escapeHtml(error.name)}</b> <span class="message">${escapeHtml(error.message)}</span></p>${hint}${longer}${chain}</div>`;

@@ -18,6 +18,7 @@ export async function showLink(area: HTMLElement, cell: CellElement): Promise<()
     area.append(field);
     field.focus();
     field.select();
+    field.scrollLeft = 0;
     const copied = (await copy(link)) ? 'Copied the link.' : 'Copy the selected link.';
     const reach = link.startsWith('file:')
       ? ' It only works on this computer, because you opened the book from a file.'

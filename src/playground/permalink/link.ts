@@ -52,7 +52,7 @@ export async function encodeLink(link: Link): Promise<string> {
   } while (/[_-]$/.test(hash));
   if (hash.length > LINK_CHARS_MAX || text.length > TEXT_BYTES_MAX)
     throw new LinkError(
-      'This program is too long for a link. Save it to a file on the page “Your work”, and send that.',
+      'This program is too long for a link. Go to “Your work”, save it as a file, and send that.',
     );
   return hash;
 }

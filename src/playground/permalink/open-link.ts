@@ -66,7 +66,7 @@ function wordsOf({ code, seed, runtime, place }: Link, hasOwn: boolean): string 
   const what = [
     ...(code === undefined ? ['the book’s program'] : ['a program that someone else wrote']),
     ...(seed === undefined ? [] : [`the seed ${seed}`]),
-    ...(place === undefined ? [] : ['a moment to look at']),
+    ...(place === undefined ? [] : ['a moment on the map']),
     ...(runtime === 'webcontainer' ? ['a run in a WebContainer'] : []),
   ];
   const list = what.length === 1 ? what[0] : `${what.slice(0, -1).join(', ')} and ${what.at(-1)}`;

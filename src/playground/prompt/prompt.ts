@@ -225,7 +225,7 @@ export class Prompt {
     if (!streams || running.interrupted) return running.interrupted ? 'interrupt' : 'go on';
     if (watched >= WATCH_SECONDS_MAX) {
       this.#log.note(
-        `The watch stopped after ${clock(watched)} of the cluster's time. Type the command again to go on.`,
+        `The watch stopped after ${clock(watched)} of the cluster's time. Run the command again to keep watching.`,
       );
       return 'interrupt';
     }

@@ -70,7 +70,7 @@ export async function waitForContainer(
   if (choice.aborted && runtimes.kind === 'webcontainer') return waitForContainer(cell, wanted);
   if (failure && failure !== told && !signal.aborted) {
     told = failure;
-    const words = `${failure} Your program ran directly in your browser.`;
+    const words = `${failure} Your program ran on this page.`;
     showNotice(cell, NOTICE, { words, tone: 'warning' });
   }
   skipped.abort();
@@ -117,6 +117,6 @@ function statusOf(state: ContainerState): Omit<RuntimeStatus, 'kind'> {
       return { words: state.words, canRestart: true };
     case 'late':
     case 'failed':
-      return { words: `${state.words} Until it starts, programs run directly in your browser.` };
+      return { words: `${state.words} Until it starts, programs run on this page.` };
   }
 }
