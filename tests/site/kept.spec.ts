@@ -80,7 +80,7 @@ test('the history has every text with its time: compare, bring back', async ({ p
   await expect(entries).toHaveCount(2);
   await expect(entries.nth(0)).toContainText('reset to the original');
   await expect(entries.nth(0)).toContainText('current version');
-  await expect(entries.nth(1)).toContainText(/\d:\d\d.*written/);
+  await expect(entries.nth(1)).toContainText(/\d:\d\d.*edited/);
   await entries
     .nth(1)
     .getByRole('button', { name: /^Compare/ })
