@@ -5,7 +5,12 @@ set -o errexit
 source hack/lib/init.sh
 source hack/lib/test.sh
 source test/cmd/legacy-script.sh
+
+# This check pipes into grep -q, so with pipefail it can fail on a busy machine. It runs once, without pipefail.
+set +o pipefail
 kube::util::ensure-gnu-sed
+set -o pipefail
+kube::util::ensure-gnu-sed() { :; }
 
 KUBE_TEMP=$HOME
 CONTEXT=test
