@@ -107,7 +107,7 @@
   text: The file that tells kubectl where your clusters are and how to log in. It’s `~/.kube/config`, unless you choose another one with `KUBECONFIG` or `--kubeconfig`.
 - id: kubelet
   word: kubelet
-  text: The program on each node that looks after the node’s Pods. It tells containerd to start their containers, and it reports the status that `kubectl get pods` shows you.
+  text: The program on each node that manages the node’s Pods. It tells containerd to start their containers, and it reports the status that `kubectl get pods` shows you.
 - id: layer
   word: layer
   unmarked: true
@@ -137,7 +137,7 @@
 - id: namespace
   word: namespace
   unmarked: true
-  text: A group of objects in a cluster, which you choose with `kubectl -n`. An object’s name only has to be unique in its namespace. Namespaces don’t separate the network, so by default, a Pod can connect to Pods in any namespace.
+  text: A group of objects in a cluster. You choose a namespace with `kubectl -n`. An object’s name only has to be unique in its namespace. Namespaces don’t separate the network, so by default, a Pod can connect to Pods in any namespace.
 - id: node-authorizer
   word: Node authorizer
   text: The part of the API server that decides what each kubelet is allowed to do. For example, a kubelet can only read the Secrets that Pods on its own node use.
@@ -157,7 +157,7 @@
 - id: pod-worker
   word: pod worker
   forms: [pod workers]
-  text: The part of the kubelet that looks after a single Pod. Each Pod has its own, so if one is slow to start, the others don’t have to wait.
+  text: The part of the kubelet that manages a single Pod. Each Pod has its own worker, so a Pod that’s slow to start doesn’t hold up the others.
 - id: priority-and-fairness
   word: priority and fairness
   forms: [Priority and fairness]

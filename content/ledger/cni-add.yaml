@@ -1,4 +1,6 @@
 claims:
+  no-add-on:
+    - { source: pkg/kubelet/nodestatus/setters.go, function: ReadyCondition }
   empty-namespace:
     - { ledger: c24 }
   ptp:

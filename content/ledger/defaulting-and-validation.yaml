@@ -26,7 +26,7 @@ waived:
   said again:
     - Defaulting only looks at the Pod
     - Start ten Pods
-    - With nginx:1.29, it asks once
+    - "With nginx:1.29, it checks once"
     - The API server only fills in fields
     - If you switch a running Pod
     - That's cheap

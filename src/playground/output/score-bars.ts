@@ -121,5 +121,5 @@ function rest(
   ];
   return items.length === 0
     ? ''
-    : `<details class="aside"><summary>Nodes and plugins without points</summary><ul>${items.join('')}</ul></details>`;
+    : `<details class="aside"><summary>Ruled-out nodes, and plugins that gave no points</summary><ul>${items.join('')}</ul></details>`;
 }
