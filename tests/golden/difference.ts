@@ -25,11 +25,15 @@ function isContainer(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-export function printDifference({ path, expected, actual }: Difference): string {
-  return `    at ${path || '(the whole)'}\n      recorded: ${shorten(expected)}\n      engine:   ${shorten(actual)}`;
-}
+const SHOWN = 600;
 
-function shorten(value: unknown): string {
-  const text = value === undefined ? '(absent)' : JSON.stringify(value);
-  return text.length > 600 ? `${text.slice(0, 600)}…` : text;
+export function printDifference({ path, expected, actual }: Difference): string {
+  const [recorded = '', own = ''] = [expected, actual].map((value) => JSON.stringify(value) ?? '(absent)');
+  let same = 0;
+  while (same < recorded.length && recorded[same] === own[same]) same++;
+  // Long texts are shown from shortly before their first difference.
+  const from = same < SHOWN / 2 ? 0 : same - SHOWN / 6;
+  const shorten = (text: string): string =>
+    (from > 0 ? '…' : '') + text.slice(from, from + SHOWN) + (text.length > from + SHOWN ? '…' : '');
+  return `    at ${path || '(the whole)'}\n      recorded: ${shorten(recorded)}\n      engine:   ${shorten(own)}`;
 }

@@ -59,7 +59,9 @@ export function goJson(value: unknown, indent: string, sorted: boolean): string 
         ']',
       );
     if (!isMap(item)) return jsonScalar(item);
-    const keys = sorted ? sortedKeys(item) : Object.keys(item);
+    // JavaScript puts keys that are numbers first. Only a map can have them.
+    const own = Object.keys(item);
+    const keys = sorted || /^\d/.test(own[0] ?? '') ? own.sort() : own;
     const colon = indent ? ': ' : ':';
     return wrap(
       '{',

@@ -15,21 +15,20 @@ export interface TextResponse {
   readonly body: string;
 }
 
+/** The path and the query of `/api/v1/pods?limit=1`. */
+export function splitTarget(target: string): { path: string; query: Record<string, string> } {
+  const [path = '', search = ''] = target.split('?');
+  const pairs = search.split('&').filter(Boolean);
+  return { path, query: Object.fromEntries(pairs.map((pair) => pair.split('=').map(decodeURIComponent))) };
+}
+
 export async function sendText(
   transport: Transport,
   { method, path, headers, body }: TextRequest,
 ): Promise<TextResponse> {
-  const [plain = '', search = ''] = path.split('?');
-  const query = Object.fromEntries(
-    search
-      .split('&')
-      .filter(Boolean)
-      .map((pair) => pair.split('=').map(decodeURIComponent)),
-  );
   const answer = await transport.roundTrip({
     method: method as ApiRequest['method'],
-    path: plain,
-    query,
+    ...splitTarget(path),
     headers,
     ...(body && { bodyText: body }),
   });

@@ -3,7 +3,8 @@
 import type { ApiRequest } from './client.ts';
 import { goJson } from './go-values.ts';
 
-const escaped = (text: string): string =>
+/** Go's `url.QueryEscape`. */
+export const escapeQuery = (text: string): string =>
   encodeURIComponent(text)
     .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
     .replaceAll('%20', '+');
@@ -12,7 +13,7 @@ const escaped = (text: string): string =>
 export function requestTarget({ path, query, repeatedQuery }: ApiRequest): string {
   const search = Object.entries({ ...query, ...repeatedQuery })
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, values]) => [values].flat().map((value) => `${escaped(name)}=${escaped(value)}`))
+    .flatMap(([name, values]) => [values].flat().map((value) => `${escapeQuery(name)}=${escapeQuery(value)}`))
     .join('&');
   return search ? `${path}?${search}` : path;
 }

@@ -157,7 +157,7 @@ function readsAsString(text: string): boolean {
 
 const reserved = new Set(
   (
-    'y Y yes Yes YES true True TRUE on On ON n N no No NO false False FALSE off Off OFF ~ null Null NULL << ' +
+    'y Y yes Yes YES true True TRUE on On ON n N no No NO false False FALSE off Off OFF ~ null Null NULL ' +
     '.nan .NaN .NAN .inf .Inf .INF +.inf +.Inf +.INF -.inf -.Inf -.INF'
   ).split(' '),
 );

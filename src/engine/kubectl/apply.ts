@@ -26,9 +26,9 @@ import {
   withSource,
 } from './manifests.ts';
 import { getNamed } from './named-object.ts';
-import { cacheOpenApi } from './open-api-client.ts';
+import { cacheOldOpenApi, cacheOpenApi } from './open-api-client.ts';
 import { outputFlags } from './output.ts';
-import { ifFound } from './printed-error.ts';
+import { ifFound, isConflict } from './printed-error.ts';
 import { reportingOf, writeQuery } from './reporting.ts';
 import { apiVersionOf, resourcePath } from './resources.ts';
 import type { Session } from './session.ts';
@@ -55,6 +55,8 @@ export const applyFlags: FlagSpecs = {
   timeout: { kind: 'duration' },
   wait: { kind: 'bool' },
 };
+
+const PATCH_RETRIES_MAX = 5;
 
 interface Applied {
   readonly object: KubeObject;
@@ -223,6 +225,7 @@ async function patchedBy(
   modified: KubeObject,
   dryRun: DryRun,
   resourceVersion?: string,
+  retries = 0,
 ): Promise<Applied> {
   const {
     flags,
@@ -236,8 +239,22 @@ async function patchedBy(
   const patch = await sim.complete(() => threeWayPatch(lastApplied(current), modified, current, schema));
   if (Object.keys(patch).length === 0) return { object: current, outcome: 'unchanged' };
   const info = infoOf(type, current);
+  const failure = (error: unknown, text: string): unknown => {
+    const doing = `applying patch:\n${text}\nto:\n${described(manifest)}\nfor:`;
+    return withSource(withSource(error, 'patching', source), doing, source);
+  };
+  const conflict = flags.changed('overwrite') && !flags.on('overwrite') && conflictOf(patch, current, schema);
+  if (conflict) {
+    // kubectl tries each of its three ways to make a patch.
+    session.stderr += `warning: error calculating patch from openapi v3 spec: ${conflict}\n`;
+    await cacheOldOpenApi(session);
+    session.stderr += `warning: error calculating patch from openapi spec: ${conflict}\n`;
+    const inputs = Object.entries({ original: lastApplied(current), modified, current }).map(
+      ([name, value]) => `${name}:\n${value ? `${goJson(value, '', true)}\n` : ''}\n`,
+    );
+    throw failure(new CommandError(`creating patch with:\n${inputs.join('')}for: ${conflict}`), '');
+  }
   try {
-    if (flags.changed('overwrite') && !flags.on('overwrite')) refuseConflicts(patch, current, schema);
     const object =
       dryRun === 'client'
         ? await (await sim.load(() => import('./patch.ts'))).patchedHere(session, info, 'strategic', patch)
@@ -249,21 +266,26 @@ async function patchedBy(
           );
     return { object, outcome: 'configured' };
   } catch (error) {
+    if (isConflict(error) && !resourceVersion && retries < PATCH_RETRIES_MAX) {
+      if (retries > 0) await sim.sleep('1s');
+      const newer = await session.request<KubeObject>({ method: 'GET', path: pathOf(manifest) });
+      return patchedBy(session, manifest, newer, modified, dryRun, undefined, retries + 1);
+    }
     if (flags.on('force') && error instanceof StatusError && [409, 422].includes(error.status.code))
       return { object: await recreated(session, manifest, current, modified), outcome: 'configured' };
-    const doing = `applying patch:\n${goJson(patch, '', true)}\nto:\n${described(manifest)}\nfor:`;
-    throw withSource(withSource(error, 'patching', source), doing, source);
+    throw failure(error, goJson(patch, '', true));
   }
 }
 
 /** `--overwrite=false`: the patch must not touch what has changed on the server since the last apply. */
-function refuseConflicts(patch: object, current: KubeObject, schema: PatchSchema): void {
+function conflictOf(patch: object, current: KubeObject, schema: PatchSchema): string | undefined {
   const original = lastApplied(current) ?? {};
-  const changed = threeWayPatch(original, current, original, schema);
-  if (patchesConflict(patch, changed, schema))
-    throw new CommandError(
-      `patch:\n${toYaml(patch)}\nconflicts with changes made from original to current:\n${toYaml(changed)}\n`,
-    );
+  const changed = JSON.parse(
+    JSON.stringify(threeWayPatch(original, current, original, schema)),
+    (key, value) => (key.startsWith('$setElementOrder/') ? undefined : value),
+  );
+  if (!patchesConflict(patch, changed, schema)) return undefined;
+  return `patch:\n${toYaml(patch)}\nconflicts with changes made from original to current:\n${toYaml(changed)}\n`;
 }
 
 /** `--force`: what can't be patched is deleted and created again. If that fails, the old object comes back. */

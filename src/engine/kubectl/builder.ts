@@ -8,7 +8,7 @@ import { StatusError } from '../api/status.ts';
 import { targetsOf } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { listed } from './lists.ts';
+import { listError, listed } from './lists.ts';
 import { manifestsOf, visitManifests } from './manifests.ts';
 import { checkNamed, getNamed } from './named-object.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
@@ -173,6 +173,8 @@ export async function readTarget(
   const answer = await listed(session, path, {
     ...(fieldSelector && { fieldSelector }),
     ...(labelSelector && { labelSelector }),
+  }).catch((error: unknown) => {
+    throw error instanceof StatusError ? listError(session, target.type, error) : error;
   });
   const kind = answer.kind.replace(/List$/, '');
   return answer.items.map((item) => ({ ...item, apiVersion: answer.apiVersion, kind }));

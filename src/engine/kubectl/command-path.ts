@@ -23,7 +23,8 @@ const aliases: Readonly<Record<string, string>> = {
 };
 
 export function findCommand(words: readonly string[], parent = ''): CommandPath {
-  const at = verbIndex(words, globalFlags);
+  // cobra doesn't know `--help` yet, so it takes the next word for its value.
+  const at = verbIndex(words, { ...globalFlags, help: { kind: 'string', short: 'h' } });
   const word = words[at];
   if (!word || word.includes(' ')) return { name: parent, rest: words };
   const long = parent === 'create' ? creatable.get(word) : undefined;

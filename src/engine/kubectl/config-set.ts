@@ -233,6 +233,8 @@ const textFields = {
 /** `current-context`, or `contexts.NAME.namespace`; without a field, the whole entry. */
 function withProperty(config: Config, property: string, value: string | undefined): Config {
   if (property === 'current-context') return { ...config, currentContext: value ?? '' };
+  if (value === undefined && /^(clusters|users|contexts)$/.test(property))
+    return { ...config, [property]: new Map() };
   const [, kind, rest = ''] = /^(clusters|users|contexts)\.(.+)$/.exec(property) ?? [];
   if (!kind) throw new CommandError(`unable to parse ${property.split('.')[0]} after [] at api.Config`);
   const list = kind as 'clusters' | 'users' | 'contexts';
@@ -244,6 +246,8 @@ function withProperty(config: Config, property: string, value: string | undefine
   const isSwitch = list === 'clusters' && ['insecure-skip-tls-verify', 'disable-compression'].includes(field);
   if (dot < 0 || !(value === undefined || isSwitch || textFields[list].test(field)))
     throw new CommandError(`can't set a map to a value: ${property}`);
+  if (value === undefined && !entries.has(name))
+    throw new CommandError(`current map key \`${name}\` is invalid`);
   entries.set(name, present({ ...entries.get(name), [field]: isSwitch ? boolOf(value ?? '') : value }));
   return { ...config, [list]: entries } as Config;
 }

@@ -4,9 +4,9 @@
  */
 
 import { base64 } from '../api/base64.ts';
-import { type Config, emptyConfig } from './clientcmd/config-file.ts';
+import type { Config } from './clientcmd/config-file.ts';
 import { configObject } from './clientcmd/config-object.ts';
-import { Files, type Loaded, loadConfig } from './clientcmd/loader.ts';
+import { Files, type Loaded, startingConfig } from './clientcmd/loader.ts';
 import { resolved } from './clientcmd/overrides.ts';
 import { aggregate, CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
@@ -32,7 +32,7 @@ export const getContextsFlags: FlagSpecs = {
 export const currentContextFlags: FlagSpecs = {};
 
 const load = async (session: Session): Promise<Config> =>
-  (await loadConfig(session, new Files(session.environment.files))).config;
+  (await startingConfig(session, new Files(session.environment.files))).config;
 
 export async function view(session: Session): Promise<void> {
   const { flags } = session;
@@ -41,7 +41,7 @@ export async function view(session: Session): Promise<void> {
   if (!flags.on('merge') && !flags.get('kubeconfig'))
     throw new CommandError('if merge==false a precise file must be specified');
   const files = new Files(session.environment.files);
-  const loaded = await loadConfig(session, files);
+  const loaded = await startingConfig(session, files);
   const all = {
     ...loaded.config,
     kept: Object.assign({}, ...loaded.configs.toReversed().map(({ kept }) => kept)),
@@ -98,7 +98,7 @@ function minified(config: Config, name: string): Config {
   const only = <T>(entries: ReadonlyMap<string, T>, wanted = ''): ReadonlyMap<string, T> =>
     new Map([...entries].filter(([entry]) => entry === wanted));
   return {
-    ...emptyConfig,
+    ...config,
     clusters: only(config.clusters, context.cluster),
     users: only(config.users, context.user),
     contexts: only(config.contexts, name),

@@ -10,6 +10,7 @@ import { dryRunNote } from './dry-run.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
 import { forEach } from './for-each.ts';
+import { klog } from './klog.ts';
 import { withSource } from './manifests.ts';
 import { checkNamed } from './named-object.ts';
 import { ask } from './pacing.ts';
@@ -82,6 +83,8 @@ export async function deleteResources(session: Session): Promise<void> {
   });
   if (deleted.length === 0) session.stdout += 'No resources found\n';
   if (dryRun !== 'none' || !flags.on('wait')) return;
+  if (flags.micros('timeout') < 0)
+    klog(session, 'E', 'until.go:159', '"Timeout for context shall not be negative"');
   const deadline = patienceUntil(session, flags.micros('timeout'));
   try {
     for (const subject of deleted) await untilGone(session, subject, deadline);

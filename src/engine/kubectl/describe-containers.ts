@@ -18,7 +18,7 @@ import type {
 import type { DeepReadonly } from '../api/object.ts';
 import { environmentLines } from './describe-environment.ts';
 import { annotationLines, labelLines, longTime } from './describe-object.ts';
-import { selectorText, setText } from './selector-text.ts';
+import { selectorText } from './selector-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 /** What an object with a `spec.template` will make. */
@@ -162,6 +162,13 @@ function probeText(probe: DeepReadonly<Probe>): string {
   return `unknown ${attributes}`;
 }
 
+/** The attributes of a CSI volume, one per line. */
+export const attributesText = (attributes: Readonly<Record<string, string>> = {}): string =>
+  Object.keys(attributes)
+    .sort()
+    .map((key) => `    ${key}=${attributes[key]}`)
+    .join('\n        \t') || '<none>';
+
 export function volumeLines(
   text: TabbedText,
   volumes: readonly DeepReadonly<Volume>[] | undefined,
@@ -175,8 +182,7 @@ export function volumeLines(
     if (volume.downwardAPI) text.line(2, 'Items:');
     for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI?.items ?? [])
       text.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`);
-    if (volume.csi)
-      text.line(2, `VolumeAttributes:\t${setText(volume.csi.volumeAttributes).replaceAll(',', '\n\t')}`);
+    if (volume.csi) text.line(2, `VolumeAttributes:\t${attributesText(volume.csi.volumeAttributes)}`);
   }
 }
 

@@ -1,4 +1,4 @@
-/** `kubectl describe` for Ingresses and network policies. Source: k8s.io/kubectl/pkg/describe/describe.go. */
+/** `kubectl describe` for Ingresses, network policies and the addresses of Services. Source: k8s.io/kubectl/pkg/describe/describe.go. */
 import type { Service } from '../api/core-v1.ts';
 import type {
   Ingress,
@@ -9,9 +9,9 @@ import type {
   NetworkPolicyPort,
 } from '../api/networking-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
-import { annotationLines, labelLines } from './describe-object.ts';
+import { annotationLines, labelLines, longTime } from './describe-object.ts';
 import { endpointText, slicesOf } from './describe-service.ts';
-import type { Described } from './describer.ts';
+import { type Described, tableLines } from './describer.ts';
 import { CommandError } from './errors.ts';
 import { selectorText } from './selector-text.ts';
 
@@ -80,6 +80,40 @@ export async function describeIngressClass(about: Described): Promise<void> {
     about.text.line(1, `Kind:\t${kind}`);
     about.text.line(1, `Name:\t${name}`);
   }
+  about.eventLines(events);
+}
+
+interface ServiceCidr {
+  readonly spec?: { readonly cidrs?: readonly string[] };
+  readonly status?: { readonly conditions?: readonly Readonly<Record<string, string>>[] };
+}
+
+export async function describeServiceCidr(about: Described): Promise<void> {
+  const { spec, status } = about.object as ServiceCidr;
+  const events = await about.events();
+  about.head();
+  about.line('CIDRs', spec?.cidrs?.join(', ') ?? '');
+  const rows = (status?.conditions ?? []).map((each) => [
+    each.type,
+    each.status,
+    longTime(each.lastTransitionTime),
+    each.reason,
+    each.message,
+  ]);
+  if (rows.length > 0) {
+    about.text.line(0, 'Status:\nConditions:');
+    tableLines(about.text, 1, ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], rows);
+  }
+  about.eventLines(events);
+}
+
+export async function describeIpAddress(about: Described): Promise<void> {
+  const { spec } = about.object as { spec?: { parentRef?: Readonly<Record<string, string>> } };
+  const events = await about.events();
+  about.head();
+  about.text.line(0, 'Parent Reference:');
+  for (const title of ['Group', 'Resource', 'Namespace', 'Name'])
+    about.text.line(1, `${title}:\t${spec?.parentRef?.[title.toLowerCase()] ?? ''}`);
   about.eventLines(events);
 }
 

@@ -32,7 +32,7 @@ export async function describeNode(about: Described): Promise<void> {
   const alive = `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`;
   const pods = await about.list<Pod>('/api/v1/pods', { fieldSelector: alive });
   // The controllers give a node's uid for it in events, and the kubelet gives its name.
-  const events = [(await about.events()) ?? [], (await about.events(name)) ?? []].flat();
+  const events = (await about.events())?.concat((await about.events(name)) ?? []) ?? null;
   const slices = await orNothing(
     about.listWhole<ResourceSlice>('/apis/resource.k8s.io/v1/resourceslices', {
       fieldSelector: `spec.nodeName=${name}`,

@@ -11,7 +11,7 @@ import { isDefaultClass } from '../api/default-class.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { CSINode, StorageClass } from '../api/storage-v1.ts';
 import { age } from '../api/tables.ts';
-import { sourceOf } from './describe-containers.ts';
+import { attributesText, sourceOf } from './describe-containers.ts';
 import { longTime } from './describe-object.ts';
 import { type Described, yesOrNo } from './describer.ts';
 import { setText } from './selector-text.ts';
@@ -82,14 +82,13 @@ function persistentSourceOf(spec: DeepReadonly<PersistentVolumeSpec>): [string, 
       ['Path', local.path],
     ];
   if (!csi) return sourceOf({ name: '', ...spec } as DeepReadonly<Volume>);
-  const attributes = Object.entries(csi.volumeAttributes ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
   return [
     ['Type', 'CSI (a Container Storage Interface (CSI) volume source)'],
     ['Driver', csi.driver],
     ['FSType', csi.fsType ?? ''],
     ['VolumeHandle', csi.volumeHandle],
     ['ReadOnly', csi.readOnly ?? false],
-    ['VolumeAttributes', attributes.map(([key, value]) => `${key}=${value}`).join('\n    \t') || '<none>'],
+    ['VolumeAttributes', attributesText(csi.volumeAttributes)],
   ];
 }
 

@@ -5,6 +5,7 @@ import type { DeepReadonly, KubeList, KubeObject } from '../api/object.ts';
 import type { Micros } from '../sim/time.ts';
 import { annotationLines, eventLines, labelLines } from './describe-object.ts';
 import { listed } from './lists.ts';
+import { isFailure } from './printed-error.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import type { TabbedText } from './tabbed-text.ts';
@@ -79,7 +80,7 @@ export class Described {
     return items as unknown as T[];
   }
 
-  /** The events about the object, or `null` if they aren't shown. */
+  /** The events about the object, or `null` if they aren't shown. If they can't be read, there are none. */
   async events(uid = this.object.metadata.uid ?? ''): Promise<Event[] | null> {
     if (!this.#showEvents) return null;
     const { name = '', namespace = '' } = this.object.metadata;
@@ -93,7 +94,10 @@ export class Described {
       .map(([field, value]) => `${field}=${value}`)
       .join(',');
     const path = namespace ? `/api/v1/namespaces/${namespace}/events` : '/api/v1/events';
-    return this.list<Event>(path, { fieldSelector });
+    return this.list<Event>(path, { fieldSelector }).catch((error: unknown) => {
+      if (!isFailure(error)) throw error;
+      return [];
+    });
   }
 
   eventLines(events: readonly DeepReadonly<Event>[] | null): void {

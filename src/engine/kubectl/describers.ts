@@ -7,7 +7,13 @@ import {
   describePodDisruptionBudget,
   describeResourceQuota,
 } from './describe-limits.ts';
-import { describeIngress, describeIngressClass, describeNetworkPolicy } from './describe-network.ts';
+import {
+  describeIngress,
+  describeIngressClass,
+  describeIpAddress,
+  describeNetworkPolicy,
+  describeServiceCidr,
+} from './describe-network.ts';
 import { describeNode } from './describe-node.ts';
 import { describeRole, describeRoleBinding } from './describe-rbac.ts';
 import { describeEndpointSlice, describeEndpoints, describeService } from './describe-service.ts';
@@ -57,6 +63,8 @@ const describers: Readonly<Record<string, Describer>> = {
   'Ingress.networking.k8s.io': describeIngress,
   'IngressClass.networking.k8s.io': describeIngressClass,
   'NetworkPolicy.networking.k8s.io': describeNetworkPolicy,
+  'IPAddress.networking.k8s.io': describeIpAddress,
+  'ServiceCIDR.networking.k8s.io': describeServiceCidr,
   'PodDisruptionBudget.policy': describePodDisruptionBudget,
   'ClusterRole.rbac.authorization.k8s.io': describeRole,
   'ClusterRoleBinding.rbac.authorization.k8s.io': describeRoleBinding,

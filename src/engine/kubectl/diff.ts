@@ -13,8 +13,9 @@ import { describeError } from './error-words.ts';
 import { ExitError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { forEach } from './for-each.ts';
-import { manifestsOf } from './manifests.ts';
-import { isFailure } from './printed-error.ts';
+import { klog } from './klog.ts';
+import { type Manifest, manifestsOf } from './manifests.ts';
+import { isConflict, isFailure } from './printed-error.ts';
 import { prunable } from './prune.ts';
 import type { Session } from './session.ts';
 
@@ -30,6 +31,8 @@ export const diffFlags: FlagSpecs = {
   'show-managed-fields': { kind: 'bool' },
   'show-secrets': { kind: 'bool' },
 };
+
+const ATTEMPTS_MAX = 4;
 
 /** As for the program `diff`, the exit code is 1 for differences and 2 for trouble. */
 export async function diff(session: Session): Promise<void> {
@@ -68,13 +71,31 @@ async function differences(session: Session): Promise<string> {
   };
   const results: KubeObject[] = [];
   await forEach(manifests, [...errors], async (manifest) => {
-    const live = await liveObject(session, manifest);
-    const merged = await applied(session, manifest, live);
+    const [live, merged] = await versionsOf(session, manifest);
     results.push(merged);
     compare(infoOf(manifest.type, merged), live, merged);
   });
   if (flags.on('prune')) for await (const info of prunable(session, results)) compare(info, info.object);
   return texts.sort().join('');
+}
+
+/** The object as it is, and as it would be. After a conflict, kubectl reads it again. */
+async function versionsOf(
+  session: Session,
+  manifest: Manifest,
+): Promise<[KubeObject | undefined, KubeObject]> {
+  const { type, object } = manifest;
+  for (let attempt = 1; ; attempt++) {
+    const live = await liveObject(session, manifest);
+    const what = `${type.group}/${type.version}, Kind=${type.kind}: ${object.metadata.name}`;
+    if (attempt === ATTEMPTS_MAX)
+      klog(session, 'W', 'diff.go:723', `Object (${what}) keeps changing, diffing without lock`);
+    try {
+      return [live, await applied(session, manifest, live)];
+    } catch (error) {
+      if (!isConflict(error) || attempt === ATTEMPTS_MAX) throw error;
+    }
+  }
 }
 
 /** For an object that's created or deleted. */

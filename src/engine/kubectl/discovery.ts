@@ -57,6 +57,8 @@ export async function discoverGroups(
     });
     // An aggregated API server has no core group.
     const answer = await (path === '/api' ? ifFound(asked) : asked);
+    if (typeof answer === 'string')
+      (await session.environment.sim.load(() => import('./json-input.ts'))).jsonOrFault(answer);
     groups.push(...(answer?.items ?? []));
   }
   return groups;
@@ -144,6 +146,8 @@ export async function targetsOf(session: Session, args: readonly string[]): Prom
   if (/^ev(\/|$)/.test(args[0] ?? ''))
     session.stderr +=
       'Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n';
+  // kubectl first takes `events.events.k8s.io` for RESOURCE.VERSION.GROUP, and asks the server if there's no such type.
+  if (/^[^./]+\.(?!v\d)[^./]+\.[^/]/.test(args[0] ?? '')) await typesNow(session, LOOKUPS);
   return withTypes(
     session,
     (types) => parseTargets(args, types),

@@ -51,7 +51,7 @@ export async function events(session: Session): Promise<void> {
   if (flags.on('watch')) {
     if (!environment.terminal && environment.interruptAfter === undefined)
       throw new CommandError(
-        "a watch goes on until it is interrupted: say when, as in cluster.kubectl('events -w', { interruptAfter: '10s' })",
+        "a watch runs until you interrupt it. Say when to stop, as in cluster.kubectl('events -w', { interruptAfter: '10s' })",
       );
     session.streams = true;
     const watch = await session.watch(path, { ...selector, limit: '500' });
@@ -69,6 +69,8 @@ export async function events(session: Session): Promise<void> {
     session.stderr += everywhere
       ? 'No events found.\n'
       : `No events found in ${session.namespace} namespace.\n`;
+  // The printer of names can't print a list, and kubectl ignores its error.
+  else if (flags.get('output') === 'name') return;
   else if (printer)
     session.stdout += printer({
       kind: 'EventList',
@@ -87,6 +89,7 @@ async function selectorOf(session: Session): Promise<Readonly<Record<string, str
   const text = session.flags.get('for');
   if (!text) return {};
   if (!text.includes('/')) throw new CommandError('--for must be in resource/name form');
+  if (text.endsWith('/')) return {};
   const [target] = await targetsOf(session, [text]).catch(withoutPrefix);
   if (!target) return {};
   const { kind, group, version } = target.type;

@@ -76,11 +76,15 @@ export class Flags {
 export const boolOf = (text: string): boolean | undefined =>
   /^(1|t|T|true|True|TRUE)$/.test(text) || (/^(0|f|F|false|False|FALSE)$/.test(text) ? false : undefined);
 
+const INT64_LIMIT = 0x8000_0000_0000_0000;
+
 function faultOf(kind: FlagKind, value: string): string | undefined {
   if (kind === 'bool' && boolOf(value) === undefined)
     return `strconv.ParseBool: parsing ${quote(value)}: invalid syntax`;
   if (kind === 'int' && !/^([-+]?\d+|0x[\da-f]+)$/i.test(value))
     return `strconv.ParseInt: parsing ${quote(value)}: invalid syntax`;
+  if (kind === 'int' && Math.abs(Number(value)) > INT64_LIMIT)
+    return `strconv.ParseInt: parsing ${quote(value)}: value out of range`;
   if (kind !== 'duration') return undefined;
   if (/^[-+]?\d*\.?\d+$/.test(value) && Number(value) !== 0)
     return `time: missing unit in duration ${quote(value)}`;
@@ -89,7 +93,7 @@ function faultOf(kind: FlagKind, value: string): string | undefined {
     parseDuration(value);
     return undefined;
   } catch {
-    const unit = /^[-+]?\d+([^\d.]+)$/.exec(value)?.[1];
+    const unit = /^[-+]?(?:[\d.]+[^\d.]+)*?\d+([^\d.]+)$/.exec(value)?.[1];
     return `time: ${unit ? `unknown unit ${quote(unit)} in` : 'invalid'} duration ${quote(value)}`;
   }
 }

@@ -6,6 +6,7 @@
 import { goJson } from '../api/go-values.ts';
 import type { KubeObject } from '../api/object.ts';
 import { CommandError, ExitError } from './errors.ts';
+import { getNamed } from './named-object.ts';
 import { printerFor } from './output.ts';
 import type { Printable } from './printable.ts';
 import { resourcePath, type Target } from './resources.ts';
@@ -41,7 +42,7 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
     !session.config.timeout
   ) {
     throw new CommandError(
-      "a watch goes on until it is interrupted: say when, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })",
+      "a watch runs until you interrupt it. Say when to stop, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })",
     );
   }
   const printer = await printerFor(session, { forGet: true, sorted: true });
@@ -68,12 +69,8 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
   do {
     const limit = !named && flags.int('chunk-size') > 0 && { limit: flags.get('chunk-size') };
     const query = { ...selection, ...limit, ...(next && { continue: next }) };
-    found = await session.request({
-      method: 'GET',
-      path: resourcePath(target, namespace),
-      accept: kind,
-      query,
-    });
+    const request = { method: 'GET', path: resourcePath(target, namespace), accept: kind, query } as const;
+    found = await getNamed(session, request, named && target.type.namespaced ? namespace : '');
     pages.push(found);
     next = (found as Table).metadata?.continue;
   } while (next);

@@ -4,7 +4,8 @@ import type { KubeList, KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { targetsOf } from './discovery.ts';
 import { aggregate, CommandError, usageError } from './errors.ts';
-import { type FlagSpecs, quote } from './flags.ts';
+import type { FlagSpecs } from './flags.ts';
+import { listError } from './lists.ts';
 import { checkNamed, getNamed } from './named-object.ts';
 import { outputFlags, printerFor } from './output.ts';
 import type { Printable, Printer } from './printable.ts';
@@ -148,23 +149,6 @@ async function fetchAll<T>(
   return fetched;
 }
 
-/** A list that the server refuses says what was asked for. Source: k8s.io/cli-runtime/pkg/resource/selector.go. */
-function listError(
-  { flags }: Session,
-  { group, version, plural }: ResourceType,
-  error: StatusError,
-): StatusError {
-  const { code, reason = '', message, details } = error.status;
-  if (reason !== 'BadRequest' && reason !== 'NotFound') return error;
-  const selectors = [flags.get('selector'), flags.get('field-selector')].map(quote);
-  const what = quote(`${group}/${version}, Resource=${plural}`);
-  const tried =
-    flags.get('selector') || flags.get('field-selector')
-      ? `Unable to find ${what} that match label selector ${selectors[0]}, field selector ${selectors[1]}`
-      : `Unable to list ${what}`;
-  return new StatusError(code, reason, `${tried}: ${message}`, details);
-}
-
 async function fetchPages<T>(
   session: Session,
   target: Target,
@@ -193,7 +177,7 @@ async function fetchPages<T>(
           ...(fieldSelector && { fieldSelector }),
           ...query,
           ...(labelSelector && { labelSelector }),
-          ...(target.name === undefined && limit > 0 && { limit: String(limit) }),
+          ...(target.name === undefined && limit !== 0 && { limit: String(limit) }),
         },
       },
       target.name && target.type.namespaced ? namespace : '',
@@ -253,9 +237,13 @@ function printTables(
     }
   }
   const withKind = flags.on('show-kind') || new Set(groups.map(({ type }) => type)).size > 1;
-  const texts = groups.map(({ type, table, rows }) =>
-    printTable({ ...table, rows: sortedRows(session, rows, sort) }, tableOptions(session, type, withKind)),
-  );
+  // Once a table has had a column for namespaces, the following ones have it, too.
+  let namespaces = false;
+  const texts = groups.map(({ type, table, rows }) => {
+    const options = tableOptions(session, type, withKind);
+    namespaces ||= options.namespaces;
+    return printTable({ ...table, rows: sortedRows(session, rows, sort) }, { ...options, namespaces });
+  });
   const text = texts.filter((part) => part !== '').join(flags.on('no-headers') ? '' : '\n');
   session.stdout += text;
   const failure = aggregate(errors);

@@ -4,6 +4,7 @@
  */
 import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
 import { goText } from '../api/go-values.ts';
+import { escapeQuery } from '../api/request-text.ts';
 
 type Node =
   | { readonly kind: 'text'; readonly text: string }
@@ -178,6 +179,20 @@ const printf = (format: unknown, ...values: readonly unknown[]): string => {
   );
 };
 
+const htmlEscapes: Readonly<Record<string, string>> = {
+  '<': '&lt;',
+  '>': '&gt;',
+  '&': '&amp;',
+  '"': '&#34;',
+  "'": '&#39;',
+};
+
+function itemAt(value: unknown, key: unknown): unknown {
+  if (value === undefined || value === null) throw new Error('index of untyped nil');
+  if (Array.isArray(value) && !(String(key) in value)) throw new Error(`index out of range: ${key}`);
+  return (value as Record<string, unknown>)[String(key)];
+}
+
 const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   and: (...args) => args.at(args.findIndex((arg) => !isTrue(arg))),
   or: (...args) => args.find(isTrue) ?? args.at(-1),
@@ -189,8 +204,13 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   gt: (a, b) => ordered(a, b) > 0,
   ge: (a, b) => ordered(a, b) >= 0,
   len: (arg) => (typeof arg === 'string' || Array.isArray(arg) ? arg.length : Object.keys(arg ?? {}).length),
-  index: (value, ...keys) =>
-    keys.reduce((inner, key) => (inner as Record<string, unknown> | undefined)?.[String(key)], value),
+  index: (value, ...keys) => keys.reduce(itemAt, value),
+  html: (...args) =>
+    args
+      .map(text)
+      .join('')
+      .replace(/[<>&"']/g, (char) => htmlEscapes[char] ?? char),
+  urlquery: (...args) => escapeQuery(args.map(text).join('')),
   exists: (value, ...keys) =>
     keys.reduce((inner, key) => (inner as Record<string, unknown> | undefined)?.[String(key)], value) !==
     undefined,
@@ -271,10 +291,22 @@ class Run {
       const args = rest.map((operand) => this.#operand(operand, dot));
       value =
         first?.kind === 'function'
-          ? functions[first.name]?.(...args, ...(index > 0 ? [value] : []))
+          ? this.#call(first.name, [...args, ...(index > 0 ? [value] : [])])
           : this.#operand(first as Operand, dot);
     });
     return value;
+  }
+
+  /** An error quotes the first call of the function. */
+  #call(name: string, args: readonly unknown[]): unknown {
+    try {
+      return functions[name]?.(...args);
+    } catch (error) {
+      const call = new RegExp(`\\b${name}\\b[^|)}]*?(?=\\s*[|)}])`).exec(this.#text);
+      throw new Error(
+        `template: output:1:${call?.index}: executing "output" at <${call?.[0]}>: error calling ${name}: ${(error as Error).message}`,
+      );
+    }
   }
 
   #operand(operand: Operand, dot: unknown): unknown {

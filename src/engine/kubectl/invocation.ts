@@ -7,6 +7,7 @@ import { CommandError } from './errors.ts';
 import { type FlagSpecs, parseFlags } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
 import { verbose } from './klog.ts';
+import { notHere } from './not-here.ts';
 import { PrintedError } from './printed-error.ts';
 import { accept, acceptOf } from './rest/media-types.ts';
 import type { Session } from './session.ts';
@@ -47,7 +48,9 @@ export async function invocationOf(words: readonly string[], around: CommandOpti
   };
   const flags = parseFlags(rest, specs, command);
   preferred?.setDefaults(flags, specs);
-  const help = flags.on('help') && (await import('./help.ts')).helpOf(name ? name.split(' ') : flags.args);
+  const help =
+    flags.on('help') &&
+    (await import('./help.ts')).helpOf(name ? name.split(' ') : flags.args.filter((word) => notHere(word)));
   const body = async (session: Session): Promise<void> => {
     preferred?.report(session);
     if (help) {

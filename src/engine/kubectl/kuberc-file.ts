@@ -40,11 +40,22 @@ export function readPreference(files: Files, path: string): Preference | undefin
   const text = files.read(path);
   if (text.trim() === '') return undefined;
   try {
-    for (const value of valuesOf(path, text)) if (isPreference(value)) return value;
+    for (const value of valuesOf(path, text)) {
+      const preference = withOptions(value);
+      if (isPreference(preference)) return preference;
+    }
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
   }
   throw new CommandError(`no valid preferences found in ${path}, use --v=5 to see details`);
+}
+
+/** v1alpha1 says `flags` for `options`. */
+function withOptions(value: unknown): unknown {
+  if (!String((value as Preference | null)?.apiVersion).endsWith('v1alpha1')) return value;
+  return JSON.parse(JSON.stringify(value), (_, each) =>
+    each?.flags ? { ...each, options: each.flags } : each,
+  );
 }
 
 const isText = (value: unknown): boolean => typeof value === 'string';

@@ -60,7 +60,7 @@ export async function logs(session: Session): Promise<void> {
           ...pod.spec.containers,
           ...(pod.spec.ephemeralContainers ?? []),
         ].map(({ name }) => ({ pod, container: name }))
-      : [{ pod, container: containerOf(session, pod, container) }],
+      : [{ pod, container: containerOf(session, pod, container, flags.on('all-pods')) }],
   );
   if (!flags.on('follow')) {
     for (const log of found) await print(session, log, query);
@@ -86,9 +86,11 @@ export async function logs(session: Session): Promise<void> {
 
 async function named(session: Session, word: string): Promise<readonly Pod[]> {
   try {
-    const pods = await podsOf(session, await objectNamed(session, word), 'get the logs from');
+    const object = await objectNamed(session, word);
+    const pods = await podsOf(session, object, 'get the logs from');
     const [first] = pods;
-    if (session.flags.on('all-pods') || pods.length === 1) return pods;
+    if (pods.length === 1) return pods;
+    if (session.flags.on('all-pods')) return await podsOf(session, object);
     session.stderr += `Found ${pods.length} pods, using pod/${first.metadata.name}\n`;
     return [first];
   } catch (error) {
@@ -165,6 +167,6 @@ async function print(
     if (body?.output) await showStream(session, body, show);
   } catch (error) {
     if (!(error instanceof StatusError) || !flags.on('ignore-errors')) throw error;
-    session.stderr += `error: ${error.message}\n`;
+    session.stdout += `error: ${error.message}\n`;
   }
 }

@@ -111,6 +111,10 @@ async function sourcesOf(session: Session): Promise<Source[]> {
       sources.push({ source: name === '-' ? 'STDIN' : name, text: textOf(session, name) });
     },
   );
+  if (sources.length === 0)
+    throw new CommandError(
+      `error reading [${names.join(' ')}]: recognized file extensions are [.json .yaml .yml]`,
+    );
   return sources;
 }
 
@@ -136,9 +140,16 @@ function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly u
   );
 }
 
-/** The manifests of a folder, with `-R` those below it, too. Any other name stays as it is. */
+/** The files that match a pattern, or the manifests of a folder, with `-R` those below it, too. */
 function inFolder({ environment, flags }: Session, name: string): readonly string[] {
   const names = Object.keys(environment.files ?? {});
+  if (/[*?]/.test(name) && !names.includes(name)) {
+    const pattern = name
+      .replace(/^\.\//, '')
+      .replace(/\W/g, (char) => ({ '*': '[^/]*', '?': '[^/]' })[char] ?? `\\${char}`);
+    const matches = names.filter((each) => new RegExp(`^${pattern}$`).test(each));
+    return matches.length > 0 ? matches.sort() : [name];
+  }
   const folder = name.replace(/^\.\/?|\/$/g, '');
   if (names.includes(folder) || name === '-') return [name];
   const found = names.filter((each) => {
@@ -149,7 +160,7 @@ function inFolder({ environment, flags }: Session, name: string): readonly strin
       (flags.on('recursive') || !rest.includes('/'))
     );
   });
-  return found.length > 0 ? found.sort() : [name];
+  return found.length > 0 || new Files(environment.files).isFolder(name) ? found.sort() : [name];
 }
 
 /** The text of a file, or of stdin for `-`. */
@@ -192,7 +203,8 @@ async function manifest(
       `the namespace from the provided object ${quote(metadata.namespace)} does not match the namespace ${quote(session.namespace)}. You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
     );
   }
-  const object = { ...value, metadata: { ...metadata, ...(namespace && { namespace }) } };
+  const { namespace: _, ...others } = metadata;
+  const object = { ...value, metadata: { ...others, ...(namespace && { namespace }) } };
   return { source, object: sorted(object) as KubeObject, type, namespace };
 }
 
@@ -203,7 +215,10 @@ function typeOf(
 ): ResourceType {
   const [version, group = ''] = apiVersion.split('/').reverse();
   const found = types.find(
-    (type) => type.kind === kind && type.group === group && (type.version === version || apiVersion === ''),
+    (type) =>
+      [type.kind, type.kind.toLowerCase()].includes(kind) &&
+      type.group === group &&
+      (type.version === version || apiVersion === ''),
   );
   if (found) return found;
   const { name = '', namespace = '' } = metadata;

@@ -17,12 +17,13 @@ import { CommandError } from './errors.ts';
 import { type Flags, quote } from './flags.ts';
 import { jsonOrFault } from './json-input.ts';
 import { jsonPatched } from './json-patched.ts';
+import { apiVersionOf, resourceTypes } from './resources.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
 /** Throws a CommandError for a patch that can't be applied, or whose result is no object of this kind. */
 export function overridden(built: Json, flags: Flags): Json {
-  const type = flags.get('override-type');
+  const type = flags.get('override-type') || 'merge';
   if (!['json', 'merge', 'strategic'].includes(type))
     throw new CommandError(`invalid override type: ${type}`);
   const { kind } = built as unknown as KubeObject;
@@ -30,11 +31,26 @@ export function overridden(built: Json, flags: Flags): Json {
     const patched = patch(built, type, flags.get('overrides'), kind) as Partial<KubeObject>;
     const struct = structOf(patched);
     const printed = printedAs(struct, decodeAs(struct, patched).value, 'whole') as Json;
-    return { ...printed, kind: patched.kind, apiVersion: patched.apiVersion };
+    return {
+      ...(withEmptyLists(printed, patched) as Json),
+      kind: patched.kind,
+      apiVersion: patched.apiVersion,
+    };
   } catch (error) {
     if (error instanceof PatchError || error instanceof DecodeFault) throw new CommandError(error.message);
     throw error;
   }
+}
+
+/** The decoder makes no difference between an empty list and none, but Go prints one as `[]` and the other as null. */
+function withEmptyLists(printed: unknown, given: unknown): unknown {
+  if (printed === null) return Array.isArray(given) ? [] : null;
+  if (typeof printed !== 'object') return printed;
+  const entries = Object.entries(printed).map(([key, each]) => [
+    key,
+    withEmptyLists(each, (given as Json | undefined)?.[key]),
+  ]);
+  return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
 }
 
 function structOf(object: Partial<KubeObject>): NonNullable<ReturnType<typeof kindType>> {
@@ -44,7 +60,8 @@ function structOf(object: Partial<KubeObject>): NonNullable<ReturnType<typeof ki
     throw new CommandError(
       `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${goJson(object, '', false)}'`,
     );
-  const struct = apiVersion === 'v1' && kindType('', String(kind));
+  const type = resourceTypes.find((each) => each.kind === kind && apiVersionOf(each) === apiVersion);
+  const struct = type && kindType(type.group, kind);
   if (struct) return struct;
   throw new CommandError(
     `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "pkg/scheme/scheme.go:28"`,

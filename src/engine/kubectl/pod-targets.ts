@@ -7,7 +7,7 @@ import type { Pod } from '../api/core-v1.ts';
 import type { KubeList, KubeObject } from '../api/object.ts';
 import type { Labels } from '../api/selectors.ts';
 import { targetsOf } from './discovery.ts';
-import { CommandError, ExitError, INTERRUPTED } from './errors.ts';
+import { CommandError, ExitError, INTERRUPTED, usageError } from './errors.ts';
 import { quote } from './flags.ts';
 import { getNamed } from './named-object.ts';
 import { resourcePath } from './resources.ts';
@@ -17,6 +17,11 @@ import type { Session } from './session.ts';
 
 /** What a word names: a Pod, unless it says another type. Without a word, it's what `-f` names. */
 export async function objectNamed(session: Session, word: string | undefined): Promise<KubeObject> {
+  const { flags, command } = session;
+  if (flags.changed('pod-running-timeout') && flags.micros('pod-running-timeout') <= 0) {
+    const why = '--pod-running-timeout must be higher than zero';
+    throw command === 'kubectl logs' ? new CommandError(why) : usageError(command, why);
+  }
   const [target] =
     word === undefined
       ? await (await session.environment.sim.load(() => import('./builder.ts'))).inFiles(session, [], [])

@@ -37,3 +37,6 @@ export async function ifFound<T>(work: Promise<T>): Promise<T | undefined> {
 
 export const isNotFound = (error: unknown): boolean =>
   error instanceof StatusError && error.status.code === 404;
+
+export const isConflict = (error: unknown): boolean =>
+  error instanceof StatusError && error.status.reason === 'Conflict';

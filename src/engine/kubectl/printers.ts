@@ -20,7 +20,8 @@ const templateFormats =
 export function outputPrinter(session: Session, options: PrinterOptions): Printer {
   const output = session.flags.get('output') || 'go-template';
   const [named = '', template = session.flags.get('template')] = output.split(/=(.*)/s);
-  const format = /jsonpath|template|custom/.test(named) ? named : output.toLowerCase();
+  const isIncomplete = output.endsWith('=') && session.flags.get('template');
+  const format = /jsonpath|template|custom/.test(named) && !isIncomplete ? named : output.toLowerCase();
   const lenient =
     session.flags.get('allow-missing-template-keys') === '' ||
     session.flags.on('allow-missing-template-keys');

@@ -22,7 +22,7 @@ export interface Reporting {
 }
 
 /** @param typed the verb knows the object's Go type, so fields that `-o json` prints keep the order of its struct */
-export async function reportingOf(session: Session, typed = false): Promise<Reporting> {
+export async function reportingOf(session: Session, typed = false, notesDryRun = true): Promise<Reporting> {
   const dryRun = await dryRunOf(session);
   const printer = await printerFor(session, { sorted: !typed });
   return {
@@ -31,7 +31,7 @@ export async function reportingOf(session: Session, typed = false): Promise<Repo
       const printable = object as unknown as Printable;
       session.stdout += printer
         ? printer(printable)
-        : `${nameOf(printable)} ${operation}${dryRunNote[dryRun]}\n`;
+        : `${nameOf(printable)} ${operation}${notesDryRun ? dryRunNote[dryRun] : ''}\n`;
     },
   };
 }

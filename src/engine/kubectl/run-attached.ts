@@ -6,6 +6,7 @@
 import type { Pod } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
+import { recorded } from './change-cause.ts';
 import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
 import { CommandError, ExitError } from './errors.ts';
@@ -55,7 +56,9 @@ export async function exposeAndAttach(
   try {
     await follow(session, pod);
   } finally {
-    if (flags.on('rm')) for (const object of created) await remove(session, object);
+    // Ctrl-C leaves the Pod of the real kubectl behind. The prompt's Stop button is meant to end everything.
+    const cleansUp = !session.interrupted || session.environment.terminal;
+    if (flags.on('rm') && cleansUp) for (const object of created) await remove(session, object);
   }
 }
 
@@ -65,13 +68,13 @@ async function expose(session: Session, dryRun: DryRun): Promise<KubeObject> {
   const port = parsePort(flags.get('port'));
   const labels = flags.get('labels') && parseLabels(flags.get('labels'));
   const namespace = flags.get('namespace');
-  const service = {
+  const service = recorded(session, {
     kind: 'Service',
     apiVersion: 'v1',
     metadata: { name, ...(dryRun === 'client' && namespace && { namespace }), ...(labels && { labels }) },
     spec: { ports: [{ protocol: 'TCP', port, targetPort: port }], selector: labels || { run: name } },
     status: { loadBalancer: {} },
-  };
+  });
   if (dryRun === 'client') return service;
   const fieldManager = flags.get('field-manager');
   return session.request<KubeObject>({
@@ -138,7 +141,6 @@ function endAs(session: Session, { metadata, status }: Pod): void {
 async function remove(session: Session, { kind, metadata }: KubeObject): Promise<void> {
   const { name, namespace } = metadata;
   const path = `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
-  // Stop ends the session, but kubectl still cleans up.
   session.interrupted = false;
   try {
     await session.request({ method: 'GET', path });
@@ -151,5 +153,6 @@ async function remove(session: Session, { kind, metadata }: KubeObject): Promise
       session.stdout += `${kind.toLowerCase()} "${name}" deleted from ${namespace} namespace\n`;
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
+    if (error.status.code === 404) session.stdout += 'No resources found\n';
   }
 }

@@ -105,7 +105,7 @@ export function oddDryRun(session: Session, value: string): DryRun {
       session,
       'W',
       `helpers.go:${truth ? 733 : 736}`,
-      `--dry-run=${truth} is deprecated (boolean value) and can be replaced with --dry-run=${strategy}.`,
+      `--dry-run=${value} is deprecated (boolean value) and can be replaced with --dry-run=${strategy}.`,
     );
     return strategy;
   }

@@ -8,6 +8,10 @@ const PADDING = 3;
 
 /** Lines of cells as text. A watch gives each time the same `widths`, which only grow. */
 export function alignColumns(lines: readonly (readonly string[])[], widths: number[] = []): string {
+  // After a cell with a line break, the columns start again.
+  const end = lines.findIndex((cells) => cells.at(-1)?.includes('\n')) + 1;
+  if (end > 0 && end < lines.length)
+    return alignColumns(lines.slice(0, end), widths) + alignColumns(lines.slice(end), widths);
   for (const cells of lines) {
     cells.slice(0, -1).forEach((cell, column) => {
       widths[column] = Math.max(widths[column] ?? WIDTH_MIN, Array.from(cell).length + PADDING);

@@ -49,7 +49,7 @@ export async function taint(session: Session): Promise<void> {
     );
   if (names.length === 0 && !flags.on('all') && !flags.get('selector'))
     throw new CommandError("at least one resource name must be specified since 'all' parameter is not set");
-  const { dryRun, report } = await reportingOf(session, true);
+  const { dryRun, report } = await reportingOf(session, true, false);
   const { infos, errors } = await infosOf(session, ['nodes', ...names]);
   await forEach(infos, errors, async (info) => {
     const { taints, operation } = changed(info, added, removed, flags.on('overwrite'));

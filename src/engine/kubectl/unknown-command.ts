@@ -12,7 +12,9 @@ import type { Verb } from './verb.ts';
 /** kubectl itself, or a group of commands such as `rollout`. It prints its help. */
 export function group(name: string, rest: readonly string[]): Verb {
   const word = rest[verbIndex(rest, globalFlags)];
-  const isKnown = word === undefined || word === 'help' || isCommand(word);
+  // Here, kubectl takes the value of a flag for the command.
+  const asksForHelp = rest.find((each) => !each.startsWith('-')) === 'help';
+  const isKnown = word === undefined || (word === 'help' ? asksForHelp : isCommand(word));
   if (!name && !isKnown) throw unknownCommand(word, rest);
   return {
     flags: {},
@@ -22,7 +24,7 @@ export function group(name: string, rest: readonly string[]): Verb {
       if (lacking) throw new CommandError(lacking);
       if (name && word) throw usageError(command, `unknown command ${quote(flags.args.join(' '))}`);
       if (name) {
-        session.stderr += helpOf(name.split(' '));
+        session[name === 'rollout' ? 'stdout' : 'stderr'] += helpOf(name.split(' '));
         throw new ExitError(1);
       }
       const topic = word === 'help' ? flags.args.slice(1) : flags.args;

@@ -37,8 +37,8 @@ export async function upgrade<T>(
     });
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    // The API server only asked the kubelet once the WebSocket was open.
-    if (error.status.code === 500) throw new CommandError(error.message);
+    // For exec and attach, the API server only asks the kubelet once the WebSocket is open.
+    if (error.status.code === 500 && webSocket === channels[0]) throw new CommandError(error.message);
   }
   return wrapped(
     'unable to upgrade connection: ',

@@ -1,7 +1,7 @@
 /** `kubectl apply view-last-applied`. Source: k8s.io/kubectl/pkg/cmd/apply/apply_view_last_applied.go. */
 import { toYaml } from '../api/yaml.ts';
 import { fileFlags, infosOf } from './builder.ts';
-import { aggregate, CommandError, usageError } from './errors.ts';
+import { aggregate, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { lastApplied } from './last-applied.ts';
 import type { Session } from './session.ts';
@@ -19,12 +19,8 @@ export async function viewLastApplied(session: Session): Promise<void> {
   const { infos, errors } = await infosOf(session, flags.args);
   const failure = aggregate(errors);
   if (failure) throw failure;
-  const applied = infos.map(({ name, object }) => {
-    const last = lastApplied(object);
-    if (!last)
-      throw new CommandError(`no last-applied-configuration annotation found on resource: ${name}\n`);
-    return last;
-  });
+  // kubectl says nothing about an object without the annotation.
+  const applied = infos.flatMap(({ object }) => lastApplied(object) ?? []);
   if (output !== 'yaml' && output !== 'json')
     throw usageError(
       command,

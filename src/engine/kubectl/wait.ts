@@ -5,7 +5,7 @@
 
 import { goText } from '../api/go-values.ts';
 import type { KubeObject } from '../api/object.ts';
-import { StatusError } from '../api/status.ts';
+import { notFound, StatusError } from '../api/status.ts';
 import { type Micros, millis } from '../sim/time.ts';
 import {
   fileFlags,
@@ -20,6 +20,7 @@ import {
 import { targetsOf } from './discovery.ts';
 import { aggregate, CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { eventsOf } from './informer.ts';
 import { JsonPath, relaxed, splitOutsideQuotes } from './jsonpath.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
@@ -188,7 +189,7 @@ async function untilCreated(
     }
     const timedOut = 'timed out waiting for the condition';
     if (deadline === undefined) throw new CommandError(timedOut);
-    if (sim.now + CREATE_POLL_MICROS > deadline.until)
+    if (sim.now + CREATE_POLL_MICROS >= deadline.until)
       throw deadline.isOver(
         `${targets.map(({ type, name }) => `${type.plural}/${name}`).join(', ')} doesn't exist yet`,
         timedOut,
@@ -208,13 +209,14 @@ async function untilMet(
     if (condition(now)) return now;
     throw new CommandError(`condition not met for ${shown(subject)}`);
   }
-  return follow(
-    session,
-    subject,
-    deadline,
-    (change, now) => ['ADDED', 'MODIFIED'].includes(change) && condition(now),
-    () => "doesn't meet the condition",
-  );
+  let exists = false;
+  const isMet = (change: string, now: KubeObject): boolean => {
+    if (change === 'BOOKMARK' && !exists)
+      throw notFound({ group: subject.type.group, resource: subject.type.plural }, subject.name);
+    exists = true;
+    return ['ADDED', 'MODIFIED'].includes(change) && condition(now);
+  };
+  return follow(session, subject, deadline, isMet, () => "doesn't meet the condition");
 }
 
 /** Waits until this very object is gone: another of the same name is not it. */
@@ -268,25 +270,11 @@ async function follow(
   done: (change: string, object: KubeObject) => boolean,
   state: () => string,
 ): Promise<KubeObject> {
-  const { sim, explain } = session.environment;
-  while (sim.now < patience.until) {
-    const watch = await session.watch(resourcePath({ type: subject.type }, subject.namespace), {
-      allowWatchBookmarks: 'true',
-      fieldSelector: `metadata.name=${subject.name}`,
-      resourceVersionMatch: 'NotOlderThan',
-      sendInitialEvents: 'true',
-      timeoutSeconds: String(300 + sim.random('kubectl').below(300)),
-    });
-    const cancel = sim.after((patience.until - sim.now) as Micros, () => watch.events.close());
-    try {
-      for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
-        if (event.type !== 'ERROR' && done(event.type, event.object)) return event.object;
-      }
-    } finally {
-      cancel();
-      watch.stop();
-    }
-  }
+  const { explain } = session.environment;
+  const path = resourcePath({ type: subject.type }, subject.namespace);
+  const informed = { path, name: subject.name, goType: '*unstructured.Unstructured' } as const;
+  for await (const { type, object } of eventsOf(session, informed, patience.until))
+    if (done(type, object)) return object;
   const why = await explain?.(subject.type.plural, subject.namespace, subject.name);
   const more = why ? `\n${why}` : '';
   throw patience.isOver(

@@ -95,12 +95,14 @@ test(`${LINES} random command lines end with an exit code, and with a message if
     const config = (await cluster.kubectl('config view --raw -o json')).stdout;
     for (const line of lines.slice(first, first + LINES_PER_CLUSTER)) {
       try {
+        const startedAt = cluster.now;
         // A line may break the kubeconfig, so each one starts with the original.
         const { stdout, stderr, exitCode } = await cluster.kubectl(line, {
           files: { ...files, '~/.kube/config': config },
           interruptAfter: '2s',
         });
-        const maySayNothing = exitCode === 0 || exitCode === 130 || /--watch|--quiet|>/.test(line);
+        const wasInterrupted = cluster.now - startedAt >= 2_000_000;
+        const maySayNothing = exitCode === 0 || wasInterrupted || /--watch|--quiet|>/.test(line);
         if (!Number.isInteger(exitCode) || !(stdout || stderr || maySayNothing))
           faults.push(`${line}: no message`);
       } catch (error) {

@@ -267,7 +267,7 @@ describe('kubectl get', () => {
     ],
     [
       'get pods -w',
-      "error: a watch goes on until it is interrupted: say when, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })\n",
+      "error: a watch runs until you interrupt it. Say when to stop, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })\n",
       1,
     ],
   ])('%s', async (line, stderr, exitCode) => {

@@ -149,6 +149,9 @@ test('view-last-applied shows the manifest, and not what the server has added', 
   expect(stdout).toBe(
     'apiVersion: v1\ndata:\n  a: b\nkind: ConfigMap\nmetadata:\n  annotations: {}\n  name: one\n  namespace: default\n',
   );
-  const { stderr } = await cluster.kubectl('apply view-last-applied ns/default');
-  expect(stderr).toBe('error: no last-applied-configuration annotation found on resource: default\n');
+  expect(await cluster.kubectl('apply view-last-applied ns/default')).toEqual({
+    stdout: '',
+    stderr: '',
+    exitCode: 0,
+  });
 });

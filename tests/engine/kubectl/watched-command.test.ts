@@ -45,18 +45,18 @@ test('a run is the same whoever watches a command, and how long it takes them', 
   expect(await run({ terminal: slow })).toEqual(await run({}));
 });
 
-test('what waits is interrupted too, and ends as a shell says it', async () => {
+test('what waits is interrupted too: a watch ends with 1, and anything else as a shell says it', async () => {
   const cluster = new Cluster();
   await cluster.kubectl(RUN);
-  for (const line of [
-    'wait --for=delete pod/nginx --timeout=1h',
-    'wait --for=create pod/other --timeout=1h',
-  ]) {
+  for (const [line, exitCode] of [
+    ['wait --for=delete pod/nginx --timeout=1h', 1],
+    ['wait --for=create pod/other --timeout=1h', 130],
+  ] as const) {
     const before = cluster.now;
     expect(await cluster.kubectl(line, { interruptAfter: '20s' })).toEqual({
       stdout: '',
       stderr: '',
-      exitCode: 130,
+      exitCode,
     });
     expect(cluster.now - before).toBeLessThan(21_000_000);
   }

@@ -5,7 +5,6 @@
 
 import type { Kubeconfig } from '../kubeconfig.ts';
 import type { Session } from '../session.ts';
-import { Files, loadConfig } from './loader.ts';
 
 /** The flags that change how kubectl connects, and what it says about that. */
 const overriding =
@@ -17,17 +16,9 @@ const overriding =
  */
 export async function clientConfig(session: Session): Promise<(() => Kubeconfig) | undefined> {
   const { environment, flags } = session;
-  const files = new Files(environment.files);
-  try {
-    const loaded = await loadConfig(session, files);
-    const isBuiltIn = loaded.names.length === 1 && !loaded.names.some((name) => files.has(name));
-    if (isBuiltIn && !flags.names.some((name) => overriding.test(name))) return undefined;
-    const { restConfig } = await environment.sim.load(() => import('./rest-config.ts'));
-    return () => restConfig(session, files, loaded);
-  } catch (error) {
-    // A command that needs no kubeconfig doesn't mind a wrong one.
-    return () => {
-      throw error;
-    };
-  }
+  const { sim, files = {}, env, kubeconfig } = environment;
+  const overrides = flags.names.some((name) => overriding.test(name));
+  const mayDiffer = flags.get('kubeconfig') || env?.KUBECONFIG || Object.keys(files).length > 0;
+  if (kubeconfig.context && !overrides && !mayDiffer) return undefined;
+  return (await sim.load(() => import('./rest-config.ts'))).ownConfig(session, overrides);
 }

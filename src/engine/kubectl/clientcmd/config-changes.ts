@@ -8,7 +8,7 @@ import { toYaml } from '../../api/yaml.ts';
 import type { Session } from '../session.ts';
 import { type Config, emptyConfig } from './config-file.ts';
 import { configObject } from './config-object.ts';
-import { absolute, Files, loadConfig, shownPath } from './loader.ts';
+import { absolute, Files, shownPath, startingConfig } from './loader.ts';
 import { pathFields } from './overrides.ts';
 
 const kinds = ['clusters', 'users', 'contexts'] as const;
@@ -23,7 +23,7 @@ export interface ChangeableConfig {
 export async function changeableConfig(session: Session): Promise<ChangeableConfig> {
   const { environment, flags } = session;
   const files = new Files(environment.files);
-  const { names, configs, config } = await loadConfig(session, files);
+  const { names, configs, config } = await startingConfig(session, files);
   const listed = (environment.env?.KUBECONFIG ?? '').split(':').filter(Boolean);
   const target =
     flags.get('kubeconfig') || listed.find((name) => files.has(name)) || listed.at(-1) || '~/.kube/config';
@@ -52,8 +52,10 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
             return { [kind]: entries };
           });
         }
+      const given = Object.keys(environment.files ?? {});
+      const asGiven = (name: string) => given.find((each) => absolute(each) === absolute(name)) ?? name;
       session.files = Object.fromEntries(
-        Array.from(written, ([name, each]) => [name, toYaml(configObject(each))]),
+        Array.from(written, ([name, each]) => [asGiven(name), toYaml(configObject(each))]),
       );
     },
   };

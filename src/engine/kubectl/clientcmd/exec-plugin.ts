@@ -55,6 +55,9 @@ export async function pluginCredentials(
   const info = `${JSON.stringify({ kind: 'ExecCredential', apiVersion, spec })}\n`;
   const variables = [...(exec.env ?? []), { name: 'KUBERNETES_EXEC_INFO', value: info }];
   const isScript = command.includes('/') && new Files(environment.files).has(command);
+  // Files have no modes here, so only those that begin like a script count as executable.
+  if (isScript && !new Files(environment.files).read(command).startsWith('#!'))
+    throw failed(`exec: fork/exec ${command}: permission denied`);
   const words = [
     'env',
     ...variables.map(({ name, value }) => `${name}=${value}`),

@@ -72,7 +72,6 @@ function userFlags({ flags }: Session): AuthInfo {
   for (const name of ['as', 'as-uid', 'token', 'username', 'password', 'client-certificate', 'client-key'])
     if (flags.get(name)) user[name] = flags.get(name);
   for (const name of ['client-certificate', 'client-key']) if (user[name]) user[`${name}-data`] = '';
-  if (user.token) user.tokenFile = '';
   if (flags.changed('as-group')) user['as-groups'] = flags.all('as-group');
   const extra = new Map<string, string[]>();
   for (const pair of flags.all('as-user-extra')) {

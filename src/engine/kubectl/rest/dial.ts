@@ -6,6 +6,7 @@ import { rfc3339 } from '../../sim/time.ts';
 import { isPem, subjectOf } from '../clientcmd/certificate-text.ts';
 import { quote } from '../flags.ts';
 import { verbose } from '../klog.ts';
+import { PORT_MAX } from '../local-ports.ts';
 import type { ServerCertificate } from '../machine.ts';
 import type { Session } from '../session.ts';
 import { machineOf } from './local-machine.ts';
@@ -24,10 +25,13 @@ const wantsTls: ApiResponse = {
 
 /** Rejects with a TransportError. Returns a response if the server gives the same one to every request. */
 export async function checkServer(session: Session): Promise<ApiResponse | undefined> {
-  const { server, proxy, tls = {} } = session.config;
+  const { server, proxy, headers, tls = {} } = session.config;
   const url = parseServer(server);
   if (!/^https?$/.test(url.scheme))
     throw new TransportError(`unsupported protocol scheme ${quote(url.scheme)}`);
+  // A token that was pasted with a line break.
+  if (/[\r\n]/.test(headers?.authorization ?? ''))
+    throw new TransportError('net/http: invalid header field value for "Authorization"');
   if (proxy) await reach(session, parseServer(proxy), 'proxyconnect tcp: ');
   const listener = await reach(session, proxy && url.scheme === 'http' ? parseServer(proxy) : url);
   if (url.scheme === 'http') return listener === 'http' ? undefined : wantsTls;
@@ -39,6 +43,8 @@ export async function checkServer(session: Session): Promise<ApiResponse | undef
 }
 
 async function reach(session: Session, url: ServerUrl, prefix = ''): Promise<ServerCertificate | 'http'> {
+  if (Number(url.port) > PORT_MAX)
+    throw new TransportError(`${prefix}dial tcp: address ${url.port}: invalid port`);
   const { servers } = machineOf(session);
   const address = addressOf(url);
   const listener = servers[address];

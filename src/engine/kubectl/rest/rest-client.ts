@@ -12,6 +12,7 @@ import type { Client, KubectlRequest, Session } from '../session.ts';
 import { within } from './deadline.ts';
 import { cacheOf } from './local-machine.ts';
 import { accept, PROTOBUF } from './media-types.ts';
+import { REDIRECTS_MAX, redirected } from './redirect.ts';
 import { parseServer } from './server-url.ts';
 
 export class RestClient implements Client {
@@ -63,7 +64,7 @@ export class RestClient implements Client {
       const watch = await transport.watch(this.#authorized(sent));
       done?.({ status: 200, headers: {}, body: undefined });
       const { timeout } = session.config;
-      if (timeout) this.#sim.after(timeout, () => watch.stop());
+      if (timeout && timeout > 0) this.#sim.after(timeout, () => watch.stop());
       return watch;
     } catch (error) {
       throw (await this.#unexpected()).unanswered(session, sent, error as Error);
@@ -95,7 +96,7 @@ export class RestClient implements Client {
       headers,
       ...(bodyBytes && { bodyBytes }),
       ...(repeatedHeaders && { repeatedHeaders }),
-      ...(timeout && timeout > 0 && { query: { ...request.query, timeout: formatDuration(timeout) } }),
+      ...(timeout && { query: { ...request.query, timeout: formatDuration(timeout) } }),
     };
   }
 
@@ -144,7 +145,14 @@ export class RestClient implements Client {
 
   async #send(request: ApiRequest): Promise<ApiResponse> {
     const transport = await this.#connected();
-    return 'status' in transport ? transport : transport.roundTrip(this.#authorized(request));
+    if ('status' in transport) return transport;
+    for (let sent = request, count = 1; ; count++) {
+      const response = await transport.roundTrip(this.#authorized(sent));
+      const next = redirected(sent, response, this.#session.config.server);
+      if (!next) return response;
+      if (count === REDIRECTS_MAX) throw new TransportError(`stopped after ${REDIRECTS_MAX} redirects`);
+      sent = next;
+    }
   }
 
   #authorized(request: ApiRequest): ApiRequest {

@@ -3,7 +3,7 @@ import type { KubectlCase } from './recording.ts';
 
 /** The random time limits of watches, and the order of the terms that select events. */
 export const steadyTarget = (target: string): string =>
-  (target.includes('sendInitialEvents')
+  (target.includes('allowWatchBookmarks')
     ? target.replace(/(timeout(?:Seconds)?=)[^&"]*/g, '$1<random>')
     : target
   ).replace(/(?<=fieldSelector=)involvedObject[^&"]*/, (terms) => terms.split('%2C').sort().join('%2C'));

@@ -1,0 +1,126 @@
+/** Watches one object as client-go's informers do. Source: k8s.io/client-go/tools/cache/reflector.go. */
+
+import type { Watch } from '../api/client.ts';
+import type { WatchEvent } from '../api/object.ts';
+import { StatusError } from '../api/status.ts';
+import { formatDuration, type Micros, millis, seconds } from '../sim/time.ts';
+import { ExitError } from './errors.ts';
+import { quote } from './flags.ts';
+import { klog } from './klog.ts';
+import { accept } from './rest/media-types.ts';
+import type { Session } from './session.ts';
+
+export interface Informed {
+  /** The path of the collection. */
+  readonly path: string;
+  readonly name: string;
+  /** A typed client asks for protobuf, and tells the server its time limit twice. */
+  readonly goType: '*v1.Pod' | '*unstructured.Unstructured';
+}
+
+/** Where the next watch goes on. */
+interface Place {
+  resourceVersion: string;
+  hasListed: boolean;
+}
+
+const REFLECTOR = 'k8s.io/client-go/tools/watch/informerwatcher.go:162';
+const named = ({ goType }: Informed): string => `reflector="${REFLECTOR}" type="${goType}"`;
+
+const BACKOFF_MICROS = { first: millis(1_200), longest: seconds(45) };
+
+/**
+ * The object as it is, a bookmark, and then each change. If the server refuses, it logs that and tries again. The events
+ * end at `until`. Ctrl-C ends kubectl with 1 (source: k8s.io/kubectl/pkg/util/interrupt).
+ */
+export async function* eventsOf(
+  session: Session,
+  informed: Informed,
+  until: Micros,
+): AsyncGenerator<WatchEvent> {
+  const { sim } = session.environment;
+  let pause: number = BACKOFF_MICROS.first;
+  const backOff = async (): Promise<void> => {
+    await sim.sleep(Math.max(0, Math.min(pause, until - sim.now)) as Micros);
+    pause = Math.min(2 * pause, BACKOFF_MICROS.longest);
+  };
+  const goesOn = (): boolean => sim.now < until && !session.interrupted;
+  const place: Place = { resourceVersion: '', hasListed: false };
+  while (goesOn()) {
+    const watch = await tryWatch(session, informed, place);
+    if (!watch) {
+      place.hasListed = false;
+      await tryList(session, informed);
+      await backOff();
+      continue;
+    }
+    const startedAt = sim.now;
+    let changes = 0;
+    const cancel = sim.after(Math.max(0, until - sim.now) as Micros, () => watch.events.close());
+    try {
+      for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
+        if (event.type === 'ERROR') {
+          Object.assign(place, { resourceVersion: '', hasListed: false });
+          break;
+        }
+        if (place.hasListed) changes++;
+        place.resourceVersion = event.object.metadata.resourceVersion ?? '';
+        place.hasListed ||= event.type === 'BOOKMARK';
+        yield event;
+      }
+    } finally {
+      cancel();
+      watch.stop();
+    }
+    if (changes > 0 || sim.now - startedAt >= seconds(1) || !goesOn()) continue;
+    const why = `very short watch: ${REFLECTOR}: Unexpected watch close - watch lasted less than a second and no items received`;
+    klog(
+      session,
+      'I',
+      'reflector.go:664',
+      `"Warning: watch ended with error" ${named(informed)} err="${why}"`,
+    );
+    place.hasListed = false;
+    await backOff();
+  }
+  if (session.interrupted) throw new ExitError(1);
+}
+
+async function tryWatch(
+  session: Session,
+  { path, name, goType }: Informed,
+  { resourceVersion, hasListed }: Place,
+): Promise<Watch | undefined> {
+  const timeout = 300 + session.environment.sim.random('kubectl').below(300);
+  const isTyped = goType === '*v1.Pod';
+  const query = {
+    allowWatchBookmarks: 'true',
+    fieldSelector: `metadata.name=${name}`,
+    ...(resourceVersion && { resourceVersion }),
+    ...(!hasListed && { resourceVersionMatch: 'NotOlderThan', sendInitialEvents: 'true' }),
+    ...(isTyped && { timeout: formatDuration(seconds(timeout)) }),
+    timeoutSeconds: String(timeout),
+  };
+  try {
+    return await session.watch(path, query, isTyped ? accept.protobuf : session.accept);
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    return undefined;
+  }
+}
+
+async function tryList(session: Session, informed: Informed): Promise<void> {
+  const { path, name, goType } = informed;
+  try {
+    await session.request({
+      method: 'GET',
+      path,
+      query: { fieldSelector: `metadata.name=${name}`, limit: '500', resourceVersion: '0' },
+      ...(goType === '*v1.Pod' && { accept: accept.protobuf }),
+    });
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    const why = quote(`failed to list ${goType}: ${error.message}`);
+    klog(session, 'E', 'reflector.go:227', `"Failed to watch" err=${why} ${named(informed)}`);
+  }
+}
