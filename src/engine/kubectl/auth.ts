@@ -8,7 +8,7 @@ import { CommandError, ExitError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { apiPathOf } from './open-api-client.ts';
 import { outputFlags, printerFor } from './output.ts';
-import { isFailure } from './printed-error.ts';
+import { isFailure, isNotFound } from './printed-error.ts';
 import { apiVersionOf, findType, type ResourceType } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
@@ -257,6 +257,8 @@ export async function whoAmI(session: Session): Promise<void> {
       },
     })
     .catch((error: unknown) => {
+      if (isNotFound(error))
+        throw new CommandError('the selfsubjectreviews API is not enabled in the cluster');
       if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
       throw new CommandError(
         'the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it',

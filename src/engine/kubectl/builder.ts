@@ -10,7 +10,7 @@ import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { listError, listed } from './lists.ts';
 import { manifestsOf, visitManifests } from './manifests.ts';
-import { checkNamed, getNamed } from './named-object.ts';
+import { checkNamed, getNamed, labelSelectorOf } from './named-object.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import type { Session } from './session.ts';
 
@@ -157,7 +157,7 @@ export async function readTarget(
   every = false,
 ): Promise<KubeObject[]> {
   const { flags } = session;
-  const labelSelector = flags.get('selector');
+  const labelSelector = labelSelectorOf(session);
   const fieldSelector = flags.get('field-selector');
   const selects = every || labelSelector || fieldSelector || flags.on('all');
   if (target.name === undefined && !selects)

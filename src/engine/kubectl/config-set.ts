@@ -59,6 +59,7 @@ const present = <T extends object>(fields: T): T =>
 export async function useContext(session: Session): Promise<void> {
   const [name = ''] = await wordsOf(session, 1);
   const { config, write } = await changeableConfig(session);
+  if (!name) throw new CommandError('empty context names are not allowed');
   if (!config.contexts.has(name)) throw new CommandError(`no context exists with the name: ${quote(name)}`);
   write({ ...config, currentContext: name });
   session.stdout += `Switched to context ${quote(name)}.\n`;
@@ -115,6 +116,7 @@ export async function setCluster(session: Session): Promise<void> {
     }),
     ...insecure,
     ...authority,
+    ...(flags.get('certificate-authority') && { 'insecure-skip-tls-verify': false }),
     ...(flags.changed('proxy-url') && { 'proxy-url': flags.get('proxy-url') }),
   };
   write({ ...config, clusters: withEntry(config.clusters, name, present(entry)) });
@@ -248,6 +250,8 @@ function withProperty(config: Config, property: string, value: string | undefine
     throw new CommandError(`can't set a map to a value: ${property}`);
   if (value === undefined && !entries.has(name))
     throw new CommandError(`current map key \`${name}\` is invalid`);
+  if (isSwitch && value !== undefined && boolOf(value) === undefined)
+    throw new CommandError(`strconv.ParseBool: parsing ${quote(value)}: invalid syntax`);
   entries.set(name, present({ ...entries.get(name), [field]: isSwitch ? boolOf(value ?? '') : value }));
   return { ...config, [list]: entries } as Config;
 }

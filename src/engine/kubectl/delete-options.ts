@@ -2,19 +2,24 @@
 
 import type { DryRun } from './dry-run.ts';
 import { CommandError } from './errors.ts';
-import { boolOf } from './flags.ts';
+import { boolOf, type Flags } from './flags.ts';
 import type { Session } from './session.ts';
-export function propagationOf(session: Session): string {
-  const given = session.flags.get('cascade');
+
+export function policyOf(flags: Flags): string {
+  const given = flags.get('cascade');
   const truth = boolOf(given);
-  const cascade = truth === undefined ? given : truth ? 'background' : 'orphan';
-  if (truth !== undefined)
-    session.stderr += `warning: --cascade=${given} is deprecated (boolean value) and can be replaced with --cascade=${cascade}.\n`;
-  const policy = ['Background', 'Foreground', 'Orphan'].find((name) => name.toLowerCase() === cascade);
+  if (truth !== undefined) return truth ? 'Background' : 'Orphan';
+  const policy = ['Background', 'Foreground', 'Orphan'].find((name) => name.toLowerCase() === given);
   if (policy) return policy;
-  throw new CommandError(
-    `invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`,
-  );
+  throw new CommandError(`invalid cascade value (${given}). Must be "background", "foreground", or "orphan"`);
+}
+
+/** The same, with a warning about `true` and `false`. */
+export function propagationOf(session: Session): string {
+  const [given, policy] = [session.flags.get('cascade'), policyOf(session.flags)];
+  if (boolOf(given) !== undefined)
+    session.stderr += `warning: --cascade=${given} is deprecated (boolean value) and can be replaced with --cascade=${policy.toLowerCase()}.\n`;
+  return policy;
 }
 
 /** The body of a DELETE, its fields in the order of `metav1.DeleteOptions`. */

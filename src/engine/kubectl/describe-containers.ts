@@ -18,7 +18,7 @@ import type {
 import type { DeepReadonly } from '../api/object.ts';
 import { environmentLines } from './describe-environment.ts';
 import { annotationLines, labelLines, longTime } from './describe-object.ts';
-import { selectorText } from './selector-text.ts';
+import { selectorText, setText } from './selector-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 /** What an object with a `spec.template` will make. */
@@ -109,6 +109,9 @@ function describeContainer(
     const path = subPath ? `,path=${JSON.stringify(subPath)}` : '';
     text.line(3, `${mountPath} from ${name} (${readOnly ? 'ro' : 'rw'}${path})`);
   }
+  if (container.volumeDevices?.length) text.line(2, mounts.length > 0 ? 'Devices:' : 'Devices:\t<none>');
+  for (const { devicePath, name } of container.volumeDevices ?? [])
+    text.line(3, `${devicePath} from ${name}`);
 }
 
 function stateLines(text: TabbedText, title: string, state: DeepReadonly<ContainerState> | undefined): void {
@@ -131,14 +134,18 @@ function stateLines(text: TabbedText, title: string, state: DeepReadonly<Contain
   }
 }
 
-function resourceLines(text: TabbedText, resources: DeepReadonly<ResourceRequirements> | undefined): void {
+export function resourceLines(
+  text: TabbedText,
+  resources: DeepReadonly<ResourceRequirements> | undefined,
+  level = 2,
+): void {
   for (const [title, list] of [
     ['Limits', resources?.limits],
     ['Requests', resources?.requests],
   ] as const) {
     const names = Object.keys(list ?? {}).sort();
-    if (names.length > 0) text.line(2, `${title}:`);
-    for (const name of names) text.line(3, `${name}:\t${list?.[name]}`);
+    if (names.length > 0) text.line(level, `${title}:`);
+    for (const name of names) text.line(level + 1, `${name}:\t${list?.[name]}`);
   }
 }
 
@@ -154,7 +161,9 @@ function probeText(probe: DeepReadonly<Probe>): string {
   if (probe.exec) return `exec [${(probe.exec.command ?? []).join(' ')}] ${attributes}`;
   if (probe.httpGet) {
     const { scheme = 'HTTP', host = '', port, path = '' } = probe.httpGet;
-    return `http-get ${scheme.toLowerCase()}://${host}:${port}${path} ${attributes}`;
+    // Go takes a query for a part of the path.
+    const escaped = encodeURI(path.replace(/^(?=[^/])/, '/')).replace(/[?#]/g, encodeURIComponent);
+    return `http-get ${scheme.toLowerCase()}://${host}:${port}${escaped} ${attributes}`;
   }
   if (probe.tcpSocket)
     return `tcp-socket ${probe.tcpSocket.host ?? ''}:${probe.tcpSocket.port} ${attributes}`;
@@ -182,8 +191,23 @@ export function volumeLines(
     if (volume.downwardAPI) text.line(2, 'Items:');
     for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI?.items ?? [])
       text.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`);
+    if (volume.ephemeral) claimTemplateLines(text, volume.ephemeral);
     if (volume.csi) text.line(2, `VolumeAttributes:\t${attributesText(volume.csi.volumeAttributes)}`);
   }
+}
+
+function claimTemplateLines(
+  text: TabbedText,
+  { volumeClaimTemplate }: NonNullable<DeepReadonly<Volume>['ephemeral']>,
+): void {
+  const { metadata, spec } = volumeClaimTemplate ?? {};
+  text.line(2, `StorageClass:\t${spec?.storageClassName ?? ''}`);
+  text.line(2, `Volume:\t${spec?.volumeName ?? ''}`);
+  text.line(2, `Labels:\t    ${setText(metadata?.labels)}`);
+  text.line(2, `Annotations:\t    ${setText(metadata?.annotations)}`);
+  text.line(2, 'Capacity:\t');
+  text.line(2, 'Access Modes:\t');
+  text.line(2, `VolumeMode:\t${spec?.volumeMode ?? ''}`);
 }
 
 /** What a volume is made from, by title. */
@@ -235,6 +259,13 @@ export function sourceOf(volume: DeepReadonly<Volume>): [string, unknown][] {
       ['ReadOnly', csi.readOnly ?? false],
     ];
   if (downwardAPI) return [['Type', 'DownwardAPI (a volume populated by information about the pod)']];
+  if (volume.ephemeral)
+    return [
+      [
+        'Type',
+        'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
+      ],
+    ];
   if (volume.image)
     return [
       ['Type', 'Image (a container image or OCI artifact)'],

@@ -3,7 +3,13 @@ import type { Container, ContainerStatus, Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { age } from '../api/tables.ts';
 import type { Micros } from '../sim/time.ts';
-import { containerLines, spreadLines, tolerationLines, volumeLines } from './describe-containers.ts';
+import {
+  containerLines,
+  resourceLines,
+  spreadLines,
+  tolerationLines,
+  volumeLines,
+} from './describe-containers.ts';
 import { annotationLines, labelLines, longTime } from './describe-object.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
@@ -38,6 +44,8 @@ export function describePod(text: TabbedText, pod: DeepReadonly<Pod>, now: Micro
   const controller = metadata.ownerReferences?.find((owner) => owner.controller);
   if (controller) line('Controlled By', `${controller.kind}/${controller.name}`);
   if (status.nominatedNodeName) line('NominatedNodeName', status.nominatedNodeName);
+  if (spec.resources) text.line(0, 'Resources:');
+  resourceLines(text, spec.resources, 1);
   const containers = (
     title: string,
     described: readonly DeepReadonly<Container>[] | undefined,

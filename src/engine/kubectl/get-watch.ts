@@ -5,6 +5,7 @@
 
 import { goJson } from '../api/go-values.ts';
 import type { KubeObject } from '../api/object.ts';
+import type { ApiStatus } from '../api/status.ts';
 import { CommandError, ExitError } from './errors.ts';
 import { getNamed } from './named-object.ts';
 import { printerFor } from './output.ts';
@@ -90,9 +91,13 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
   // The watch of one object begins with the object itself, which has been printed.
   let skips = named;
   for (let event = await events.events.receive(); event; event = await events.events.receive()) {
-    if (event.type === 'ERROR')
-      throw new CommandError(String((event.object as { message?: string }).message));
-    if (!skips) print(event.type, event.object);
+    if (event.type === 'ERROR' && !printer) {
+      const { status = '', reason = '', message = '' } = event.object as Partial<ApiStatus>;
+      session.stdout += alignColumns([
+        ['STATUS', 'REASON', 'MESSAGE'],
+        [status, reason, message],
+      ]);
+    } else if (!skips) print(event.type, event.object);
     skips = false;
   }
   if (session.interrupted) throw new ExitError(1);

@@ -3,7 +3,7 @@
  * the functions that kubectl has. Source: text/template; k8s.io/cli-runtime/pkg/printers/template.go.
  */
 import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
-import { goText } from '../api/go-values.ts';
+import { goText, goType } from '../api/go-values.ts';
 import { escapeQuery } from '../api/request-text.ts';
 
 type Node =
@@ -78,6 +78,7 @@ class Parser {
   }
 
   #block(kind: 'if' | 'range' | 'with', condition: string): Node {
+    if (!condition.trim()) throw new Error(`template: output:1: missing value for ${kind}`);
     const pipeline = this.#pipelineOf(condition);
     const { nodes: body, end } = this.#nodes();
     if (end === undefined) throw new Error('template: output:1: unexpected EOF');
@@ -159,6 +160,29 @@ const isTrue = (value: unknown): boolean =>
 const text = (value: unknown): string =>
   value === undefined || value === null ? '<no value>' : goText(value);
 
+const typeOf = (value: unknown): string => goType(value).replace('int64', 'int');
+
+function areEqual(a: unknown, b: unknown): boolean {
+  if ((a ?? null) !== null && (b ?? null) !== null && typeof a !== typeof b)
+    throw new Error(`incompatible types for comparison: ${typeOf(a)} and ${typeOf(b)}`);
+  return a === b;
+}
+
+function lengthOf(value: unknown): number {
+  if (value === undefined || value === null)
+    throw new Error('reflect: call of reflect.Value.Type on zero Value');
+  return typeof value === 'string' ? value.length : Object.keys(value).length;
+}
+
+/** `print` puts a space between two values if neither is a string. */
+const sprint = (...args: unknown[]): string =>
+  args
+    .map(
+      (arg, at) =>
+        (at > 0 && typeof arg !== 'string' && typeof args[at - 1] !== 'string' ? ' ' : '') + text(arg),
+    )
+    .join('');
+
 const ordered = (a: unknown, b: unknown): number => ((a as number) < (b as number) ? -1 : a === b ? 0 : 1);
 
 /** `%s`, `%-10s`, `%d`, `%v`, `%q` and `%%`. */
@@ -171,6 +195,7 @@ const printf = (format: unknown, ...values: readonly unknown[]): string => {
       if (rest.length === 0) return `%!${verb}(MISSING)`;
       const value = rest.shift();
       if (!'sdvqft'.includes(verb)) return whole;
+      if (typeof value === { d: 'string', s: 'number' }[verb]) return `%!${verb}(${typeOf(value)}=${value})`;
       const digits = precision === undefined ? undefined : Number(precision);
       const plain = verb === 'f' ? Number(value).toFixed(digits ?? 6) : text(value).slice(0, digits);
       const shown = verb === 'q' ? JSON.stringify(plain) : plain;
@@ -197,13 +222,13 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   and: (...args) => args.at(args.findIndex((arg) => !isTrue(arg))),
   or: (...args) => args.find(isTrue) ?? args.at(-1),
   not: (arg) => !isTrue(arg),
-  eq: (first, ...others) => others.some((other) => other === first),
-  ne: (a, b) => a !== b,
+  eq: (first, ...others) => others.some((other) => areEqual(first, other)),
+  ne: (a, b) => !areEqual(a, b),
   lt: (a, b) => ordered(a, b) < 0,
   le: (a, b) => ordered(a, b) <= 0,
   gt: (a, b) => ordered(a, b) > 0,
   ge: (a, b) => ordered(a, b) >= 0,
-  len: (arg) => (typeof arg === 'string' || Array.isArray(arg) ? arg.length : Object.keys(arg ?? {}).length),
+  len: lengthOf,
   index: (value, ...keys) => keys.reduce(itemAt, value),
   html: (...args) =>
     args
@@ -214,7 +239,7 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   exists: (value, ...keys) =>
     keys.reduce((inner, key) => (inner as Record<string, unknown> | undefined)?.[String(key)], value) !==
     undefined,
-  print: (...args) => args.map(text).join(''),
+  print: sprint,
   println: (...args) => `${args.map(text).join(' ')}\n`,
   printf,
   slice: (value, from, to) =>

@@ -1,7 +1,7 @@
 /** Watches one object as client-go's informers do. Source: k8s.io/client-go/tools/cache/reflector.go. */
 
 import type { Watch } from '../api/client.ts';
-import type { WatchEvent } from '../api/object.ts';
+import type { KubeList, WatchEvent } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { formatDuration, type Micros, millis, seconds } from '../sim/time.ts';
 import { ExitError } from './errors.ts';
@@ -49,14 +49,19 @@ export async function* eventsOf(
   while (goesOn()) {
     const watch = await tryWatch(session, informed, place);
     if (!watch) {
-      place.hasListed = false;
-      await tryList(session, informed);
-      await backOff();
+      const list = place.hasListed ? undefined : await tryList(session, informed);
+      Object.assign(place, {
+        resourceVersion: list?.metadata.resourceVersion ?? '',
+        hasListed: list !== undefined,
+      });
+      if (list) yield* initialEvents(list);
+      else await backOff();
       continue;
     }
     const startedAt = sim.now;
     let changes = 0;
-    const cancel = sim.after(Math.max(0, until - sim.now) as Micros, () => watch.events.close());
+    const held: WatchEvent[] = [];
+    const cancel = sim.after(Math.max(0, until - sim.now) as Micros, () => watch.stop());
     try {
       for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
         if (event.type === 'ERROR') {
@@ -66,7 +71,9 @@ export async function* eventsOf(
         if (place.hasListed) changes++;
         place.resourceVersion = event.object.metadata.resourceVersion ?? '';
         place.hasListed ||= event.type === 'BOOKMARK';
-        yield event;
+        // Nothing counts until the list is complete.
+        held.push(event);
+        if (place.hasListed) yield* held.splice(0);
       }
     } finally {
       cancel();
@@ -109,10 +116,19 @@ async function tryWatch(
   }
 }
 
-async function tryList(session: Session, informed: Informed): Promise<void> {
+/** A list as a watch would send it. Its items don't say what they are. */
+function initialEvents({ apiVersion, kind, metadata, items }: KubeList): WatchEvent[] {
+  const type = { apiVersion, kind: kind.replace(/List$/, '') };
+  return [
+    ...(items ?? []).map((item) => ({ type: 'ADDED', object: { ...item, ...type } }) as const),
+    { type: 'BOOKMARK', object: { ...type, metadata } },
+  ];
+}
+
+async function tryList(session: Session, informed: Informed): Promise<KubeList | undefined> {
   const { path, name, goType } = informed;
   try {
-    await session.request({
+    return await session.request({
       method: 'GET',
       path,
       query: { fieldSelector: `metadata.name=${name}`, limit: '500', resourceVersion: '0' },
@@ -122,5 +138,6 @@ async function tryList(session: Session, informed: Informed): Promise<void> {
     if (!(error instanceof StatusError)) throw error;
     const why = quote(`failed to list ${goType}: ${error.message}`);
     klog(session, 'E', 'reflector.go:227', `"Failed to watch" err=${why} ${named(informed)}`);
+    return undefined;
   }
 }

@@ -7,7 +7,9 @@ import { StatusError } from '../api/status.ts';
 import { EPOCH_SECONDS, type Micros, parseDuration, parseRfc3339, rfc3339, seconds } from '../sim/time.ts';
 import { CommandError, ExitError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
+import { listError } from './lists.ts';
 import { containerOf, objectNamed, podsOf } from './pod-targets.ts';
+import { findType } from './resources.ts';
 import type { Session } from './session.ts';
 import { showStream } from './streaming.ts';
 
@@ -76,7 +78,7 @@ export async function logs(session: Session): Promise<void> {
   const failures: unknown[] = [];
   const followers = found.map((log) =>
     sim.spawn('kubectl logs', () =>
-      print(session, log, query).catch((error: unknown) => void failures.push(error)),
+      follow(session, log, query).catch((error: unknown) => void failures.push(error)),
     ),
   );
   for (const follower of followers) await sim.join(follower);
@@ -102,11 +104,15 @@ async function named(session: Session, word: string): Promise<readonly Pod[]> {
 }
 
 async function selected(session: Session, labelSelector: string): Promise<readonly Pod[]> {
-  const { items } = await session.request<KubeList<Pod>>({
-    method: 'GET',
-    path: `/api/v1/namespaces/${session.namespace}/pods`,
-    query: { labelSelector },
-  });
+  const { items } = await session
+    .request<KubeList<Pod>>({
+      method: 'GET',
+      path: `/api/v1/namespaces/${session.namespace}/pods`,
+      query: { labelSelector },
+    })
+    .catch((error: unknown) => {
+      throw error instanceof StatusError ? listError(session, findType('pods'), error) : error;
+    });
   if (items.length === 0) session.stderr += `No resources found in ${session.namespace} namespace.\n`;
   return items;
 }
@@ -136,6 +142,12 @@ function queryOf({ flags }: Session, container: string): Readonly<Record<string,
 function inUtc(text: string): string {
   const [, local = text, sign = '+', hours = 0, minutes = 0] =
     /^(.*)(?:Z|([-+])(\d\d):(\d\d))$/.exec(text) ?? [];
+  const fields = /^\d{4}-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(text)?.slice(1) ?? [];
+  const [tooLarge] =
+    Object.entries({ month: 12, day: 31, hour: 23, minute: 59, second: 59 }).find(
+      ([, max], index) => Number(fields[index]) > max,
+    ) ?? [];
+  if (tooLarge) throw new CommandError(`parsing time ${quote(text)}: ${tooLarge} out of range`);
   const at = local === text ? undefined : parseRfc3339(`${local}Z`);
   if (at !== undefined)
     return rfc3339((seconds(at - EPOCH_SECONDS) - parseDuration(`${sign}${hours}h${minutes}m`)) as Micros);
@@ -143,6 +155,22 @@ function inUtc(text: string): string {
   throw new CommandError(
     `parsing time ${quote(text)} as "2006-01-02T15:04:05Z07:00": cannot parse ${quote(rest)} as "${part}"`,
   );
+}
+
+/** While the server refuses, as it does before a container has started, kubectl tries again every second. */
+async function follow(session: Session, log: Log, query: Readonly<Record<string, string>>): Promise<void> {
+  const { sim } = session.environment;
+  const deadline = sim.now + session.flags.micros('pod-running-timeout');
+  while (sim.now < deadline) {
+    try {
+      return await print(session, log, query);
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      session.stderr += `${error.message}\n`;
+    }
+    await sim.sleep('1s');
+  }
+  throw new CommandError('context deadline exceeded');
 }
 
 async function print(

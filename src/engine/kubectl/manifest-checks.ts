@@ -68,7 +68,7 @@ export async function checkSupport(
     if (isServed && (builtIn.length === 0 || builtIn.some((type) => type.kind === kind))) return;
     const old = () => wrapped('failed to download openapi: ', cacheOldOpenApi(session));
     if (isServed !== false) await old();
-    if (kind === 'List') return;
+    if (kind === 'List' || (isServed === undefined && builtIn.some((type) => type.kind === kind))) return;
     const definitions = session.request({ method: 'GET', path: DEFINITIONS, accept: accept.json });
     await wrapped('failed to check CRD: failed to list CRDs: ', definitions);
     await old();

@@ -11,6 +11,7 @@ import { knownTypes, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { forEach } from './for-each.ts';
+import { labelSelectorOf } from './named-object.ts';
 import { isFailure, wrapped } from './printed-error.ts';
 import { type ResourceType, resourcePath, resourceTypes, UnknownTypeError } from './resources.ts';
 import type { Session } from './session.ts';
@@ -79,7 +80,8 @@ export async function* visitManifests(
       for (const value of valuesOf(source, text)) {
         if (value === null) continue;
         checkKind(source, value, validates);
-        if (validates) await checkSupport(session, source, value as KubeObject);
+        if (validates && objectsOf(value as KubeObject).length > 0)
+          await checkSupport(session, source, value as KubeObject);
         for (const object of objectsOf(value as KubeObject)) {
           const found = await read(source, object).catch(note);
           if (found && (selector?.matches(found.object.metadata.labels ?? {}) ?? true)) yield found;
@@ -103,6 +105,8 @@ async function sourcesOf(session: Session): Promise<Source[]> {
     return [{ source: folder, text: await kustomized(session, folder) }];
   }
   if (names.length === 0) throw new CommandError('must specify one of -f and -k');
+  if (names.indexOf('-') !== names.lastIndexOf('-'))
+    throw new CommandError('standard input cannot be used for multiple arguments');
   const sources: Source[] = [];
   await forEach(
     names.flatMap((name) => inFolder(session, name)),
@@ -118,8 +122,9 @@ async function sourcesOf(session: Session): Promise<Source[]> {
   return sources;
 }
 
-async function selectorOf({ flags, environment }: Session): Promise<Selector | undefined> {
-  const text = flags.get('selector');
+async function selectorOf(session: Session): Promise<Selector | undefined> {
+  const { environment } = session;
+  const text = labelSelectorOf(session);
   if (!text) return undefined;
   const { parseLabelSelector } = await environment.sim.load(() => import('../api/parse-label-selector.ts'));
   try {
@@ -168,7 +173,9 @@ export function textOf({ environment }: Session, file: string): string {
   if (file === '-') return environment.stdin ?? '';
   const files = new Files(environment.files);
   if (/^https?:/.test(file))
-    throw new CommandError(`unable to read URL ${quote(file)}: this kubectl has no network`);
+    throw new CommandError(
+      `unable to read URL ${quote(file)}: this kubectl can't reach the internet. Open the URL in another tab, and paste the manifest here.`,
+    );
   if (!files.has(file)) throw new CommandError(`the path ${quote(file)} does not exist`);
   return files.read(file);
 }

@@ -4,9 +4,16 @@ import { CommandError } from './errors.ts';
 import { isNotFound } from './printed-error.ts';
 import type { Target } from './resources.ts';
 import type { KubectlRequest, Session } from './session.ts';
+
+/** `-l`. The `--selector` of `expose` is for the new Service. */
+export const labelSelectorOf = ({ command, flags }: Session): string =>
+  command === 'kubectl expose' ? '' : flags.get('selector');
+
 /** A name doesn't go with flags that choose objects. */
-export function checkNamed({ flags }: Session, { type }: Target): void {
-  if (flags.get('selector') || flags.get('field-selector') || flags.on('all'))
+export function checkNamed(session: Session, { type }: Target): void {
+  const { command, flags } = session;
+  const selectsAll = flags.on('all') && !/ (label|annotate)$/.test(command);
+  if (labelSelectorOf(session) || flags.get('field-selector') || selectsAll)
     throw new CommandError('name cannot be provided when a selector is specified');
   if (type.namespaced && flags.on('all-namespaces'))
     throw new CommandError('a resource cannot be retrieved by name across all namespaces');

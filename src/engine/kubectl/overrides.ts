@@ -60,6 +60,8 @@ function structOf(object: Partial<KubeObject>): NonNullable<ReturnType<typeof ki
     throw new CommandError(
       `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${goJson(object, '', false)}'`,
     );
+  if (String(apiVersion).split('/').length > 2)
+    throw new CommandError(`unexpected GroupVersion string: ${apiVersion}`);
   const type = resourceTypes.find((each) => each.kind === kind && apiVersionOf(each) === apiVersion);
   const struct = type && kindType(type.group, kind);
   if (struct) return struct;

@@ -48,7 +48,7 @@ export async function patch(session: Session): Promise<void> {
   // What looks like a JSON object is sent as it is, even if it has a mistake.
   const bodyText = /^\s*\{/.test(given) ? given : undefined;
   const body = bodyText === undefined ? sorted(parsed(given)) : jsonIfValid(given);
-  const { dryRun, report } = await reportingOf(session);
+  const { dryRun, report } = await reportingOf(session, false, false);
   const { infos, errors } = await infosOf(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to patch');
   await forEach(infos, errors, async (info) => {

@@ -120,7 +120,7 @@ export async function untilFree(session: Session, manifest: Manifest): Promise<v
     if (sim.now + seconds(1) > patience.until)
       throw patience.isOver(
         `${manifest.type.plural}/${manifest.object.metadata.name} is still there`,
-        'timed out waiting for the condition',
+        'context deadline exceeded',
       );
     await sim.sleep(seconds(1));
   }

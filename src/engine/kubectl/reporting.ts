@@ -21,7 +21,10 @@ export interface Reporting {
   report(object: KubeObject, operation: string): void;
 }
 
-/** @param typed the verb knows the object's Go type, so fields that `-o json` prints keep the order of its struct */
+/**
+ * @param typed the verb knows the object's Go type, so fields that `-o json` prints keep the order of its struct
+ * @param notesDryRun false for the verbs that leave out `(dry run)`
+ */
 export async function reportingOf(session: Session, typed = false, notesDryRun = true): Promise<Reporting> {
   const dryRun = await dryRunOf(session);
   const printer = await printerFor(session, { sorted: !typed });

@@ -8,7 +8,7 @@ import type { ApiRequest, ApiResponse } from '../api/client.ts';
 import { goJson } from '../api/go-values.ts';
 import { requestBody, requestTarget } from '../api/request-text.ts';
 import { statusText } from '../api/status-text.ts';
-import type { Micros } from '../sim/time.ts';
+import { formatDuration, type Micros } from '../sim/time.ts';
 import { quote } from './flags.ts';
 import { logged, verbose } from './klog.ts';
 import { accept } from './rest/media-types.ts';
@@ -52,6 +52,12 @@ export function logRequest(session: Session, request: ApiRequest): (response?: A
   };
 }
 
+export function logRetry(session: Session, request: ApiRequest, delay: Micros, attempt: number): void {
+  const url = quote(parseServer(session.config.server).origin + requestTarget(request));
+  const what = `delay="${formatDuration(delay)}" attempt=${attempt} url=${url}`;
+  verbose(session, 4, 'with_retry.go:234', `"Got a Retry-After response" ${what}`);
+}
+
 export function logRequestBody(session: Session, request: KubectlRequest, sent: ApiRequest): void {
   logBody(session, request, 'Request Body', sent.bodyBytes ?? requestBody(sent) ?? '');
 }
@@ -87,7 +93,8 @@ function callerOf(
   session: Session,
   { method, path, client, accept: kind = session.accept }: KubectlRequest,
 ): string {
-  if (client === 'discovery') return `discovery_client.go:${{ '/api': 255, '/version': 667 }[path] ?? 318}`;
+  if (client === 'discovery')
+    return `discovery_client.go:${{ '/api': 255, '/apis': 318, '/version': 667 }[path] ?? 413}`;
   if (path.endsWith('/log')) return 'logs.go:497';
   const isList = method === 'GET' && path.replace(/^\/apis\/[^/]+/, '/api').split('/').length % 2 === 0;
   const [helper, generated] = callers[isList ? 'LIST' : method] ?? [];

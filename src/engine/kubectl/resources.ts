@@ -112,7 +112,7 @@ const findTypes = (word: string, types: Types): ResourceType[] => [
   ...new Set(
     word
       .split(',')
-      .flatMap((part) => (part ? inCategory(part, types) : []))
+      .flatMap((part) => (word ? inCategory(part, types) : []))
       .map((part) => findType(part, types)),
   ),
 ];
@@ -120,6 +120,8 @@ const findTypes = (word: string, types: Types): ResourceType[] => [
 export function parseTargets(args: readonly string[], types: Types = resourceTypes): Target[] {
   const [first = '', ...names] = args;
   if (args.some((arg) => arg.includes('/'))) return args.map((arg) => slashed(arg, types));
+  if (names.length > 0 && inCategory(first, types).length > 1)
+    throw new CommandError('you must specify only one resource');
   return findTypes(first, types).flatMap((found) =>
     names.length > 0 ? names.map((name) => ({ type: found, name })) : [{ type: found }],
   );

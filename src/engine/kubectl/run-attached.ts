@@ -7,6 +7,7 @@ import type { Pod } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { recorded } from './change-cause.ts';
+import { policyOf } from './delete-options.ts';
 import type { DryRun } from './dry-run.ts';
 import { dryRunNote } from './dry-run.ts';
 import { CommandError, ExitError } from './errors.ts';
@@ -139,6 +140,7 @@ function endAs(session: Session, { metadata, status }: Pod): void {
 
 /** `--rm`. */
 async function remove(session: Session, { kind, metadata }: KubeObject): Promise<void> {
+  const propagationPolicy = policyOf(session.flags);
   const { name, namespace } = metadata;
   const path = `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
   session.interrupted = false;
@@ -147,7 +149,7 @@ async function remove(session: Session, { kind, metadata }: KubeObject): Promise
     await session.request({
       method: 'DELETE',
       path,
-      body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' },
+      body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy },
     });
     if (!session.flags.on('quiet'))
       session.stdout += `${kind.toLowerCase()} "${name}" deleted from ${namespace} namespace\n`;

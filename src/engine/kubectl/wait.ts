@@ -54,7 +54,9 @@ type Condition = (object: KubeObject) => boolean;
 export async function wait(session: Session): Promise<void> {
   const { flags } = session;
   if (flags.args.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
-  const conditions = flags.all('for').map(conditionOf);
+  const conditions = (flags.changed('for') && !flags.all('for').length ? [''] : flags.all('for')).map(
+    conditionOf,
+  );
   if (conditions.length === 0) throw new CommandError('unrecognized condition: []');
   const deletes = conditions.includes('delete');
   const printer = await printerFor(session, { sorted: true });
@@ -114,7 +116,7 @@ function conditionOf(text: string): Condition | 'delete' | 'create' {
   const lower = text.toLowerCase();
   if (lower === 'delete' || lower === 'create') return lower;
   if (text.startsWith('condition=')) {
-    const [type = '', status = 'true'] = text.slice('condition='.length).split('=');
+    const [type = '', status = 'true'] = text.slice('condition='.length).split(/=(.*)/s);
     return (object) => conditionStatus(object, type)?.toLowerCase() === status.toLowerCase();
   }
   if (text.startsWith('jsonpath=')) return jsonPathCondition(text.slice('jsonpath='.length));

@@ -33,11 +33,12 @@ export class ResponseHeaders {
         etag: etag(body),
         vary: 'Accept',
       }),
-      // A request is classified after it's authenticated.
-      ...(status !== 401 && {
-        'x-kubernetes-pf-flowschema-uid': this.#uid('FlowSchema', flow?.flowSchema),
-        'x-kubernetes-pf-prioritylevel-uid': this.#uid('PriorityLevelConfiguration', flow?.priorityLevel),
-      }),
+      // A request is classified after it's authenticated. A request for a log never is.
+      ...(status !== 401 &&
+        !/\/pods\/[^/]+\/log$/.test(exchange.request.path) && {
+          'x-kubernetes-pf-flowschema-uid': this.#uid('FlowSchema', flow?.flowSchema),
+          'x-kubernetes-pf-prioritylevel-uid': this.#uid('PriorityLevelConfiguration', flow?.priorityLevel),
+        }),
       ...headers,
     };
   }

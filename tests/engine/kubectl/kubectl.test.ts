@@ -70,6 +70,12 @@ const nginx = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'nginx', namesp
 const echo: Answer = ({ body }) => body;
 const pods = '/api/v1/namespaces/default/pods';
 
+/** Follows the objects that exist when a watch begins. */
+const listEnd = {
+  type: 'BOOKMARK',
+  object: { apiVersion: 'v1', kind: 'Pod', metadata: { resourceVersion: '9' } } as KubeObject,
+} as const;
+
 const podWith = (phase: string, ready: string): KubeObject =>
   ({ ...nginx, status: { phase, conditions: [{ type: 'Ready', status: ready }] } }) as KubeObject;
 
@@ -278,6 +284,7 @@ describe('kubectl get', () => {
 describe('kubectl wait', () => {
   const becomesReady = [
     { type: 'ADDED', object: podWith('Pending', 'False') },
+    listEnd,
     { type: 'MODIFIED', object: podWith('Running', 'True') },
   ] as const;
 
@@ -293,7 +300,7 @@ describe('kubectl wait', () => {
   test('gives up on the virtual clock', async () => {
     const server = new FakeServer(
       { [`GET ${pods}/nginx`]: () => podWith('Pending', 'False') },
-      becomesReady.slice(0, 1),
+      becomesReady.slice(0, 2),
     );
     expect(await server.run('wait --for=condition=Ready pod/nginx')).toEqual({
       stdout: '',
@@ -316,12 +323,7 @@ describe('kubectl delete', () => {
   test('is done when the pod went before the watch began', async () => {
     const server = new FakeServer(
       { [`DELETE ${pods}/nginx`]: () => nginx, [`GET ${pods}/nginx`]: () => nginx },
-      [
-        {
-          type: 'BOOKMARK',
-          object: { apiVersion: 'v1', kind: 'Pod', metadata: { resourceVersion: '9' } } as KubeObject,
-        },
-      ],
+      [listEnd],
     );
     expect(await server.run('delete pod nginx')).toMatchObject({ exitCode: 0, stderr: '' });
     expect(server.sim.now).toBe(1_090_000);
@@ -330,7 +332,11 @@ describe('kubectl delete', () => {
   test('waits until the pod is gone', async () => {
     const server = new FakeServer(
       { [`DELETE ${pods}/nginx`]: () => nginx, [`GET ${pods}/nginx`]: () => nginx },
-      [{ type: 'DELETED', object: nginx as KubeObject }],
+      [
+        { type: 'ADDED', object: nginx as KubeObject },
+        listEnd,
+        { type: 'DELETED', object: nginx as KubeObject },
+      ],
     );
     expect(await server.run('delete pod nginx --grace-period=5')).toEqual({
       stdout: 'pod "nginx" deleted from default namespace\n',
@@ -338,7 +344,7 @@ describe('kubectl delete', () => {
       exitCode: 0,
     });
     expect(server.requests[0]?.body).toEqual({ gracePeriodSeconds: 5, propagationPolicy: 'Background' });
-    expect(server.sim.now).toBe(1_090_000);
+    expect(server.sim.now).toBe(3_090_000);
   });
 });
 

@@ -40,6 +40,8 @@ export const subjectOf = (text: string): string | undefined =>
 /** A key fits any certificate, unless it says whose it is: `key=CN=jane`. */
 export function keyPairFault(certificate: string, key: string): string | undefined {
   const subject = subjectOf(certificate);
+  if (!subject && /^key *=/.test(certificate))
+    return 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched';
   if (!subject && !isPem(certificate)) return 'tls: failed to find any PEM data in certificate input';
   const [owner = subject] = attributes(/^key *=(.+)$/m.exec(key)?.[1] ?? '', 'CN');
   return owner === subject ? undefined : 'tls: private key does not match public key';

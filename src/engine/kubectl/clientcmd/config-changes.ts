@@ -44,7 +44,10 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
         for (const name of new Set([...config[kind].keys(), ...changed[kind].keys()])) {
           const entry = changed[kind].get(name);
           if (deepEqual(entry, config[kind].get(name))) continue;
-          const file = fileWith((each) => each[kind].has(name));
+          // A renamed entry stays in its file.
+          const file = fileWith(
+            (each) => each[kind].has(name) || [...each[kind].values()].some((old) => old === entry),
+          );
           change(file, (old) => {
             const entries = new Map<string, object>(old[kind]);
             if (entry) entries.set(name, relativeTo(file, entry));

@@ -22,6 +22,8 @@ export function identityOf(session: Session, server: string, chosen: Chosen, fil
   if (!server.startsWith('https://')) return impersonated;
   const authorization = authorizationOf(user, files);
   const tls = tlsOf(cluster, files);
+  if (session.environment.env?.DISABLE_HTTP2)
+    klog(session, 'I', 'http.go:136', 'HTTP2 has been explicitly disabled');
   let credentials = certificateOf(session, user, files);
   const { exec } = user;
   if (exec) {

@@ -5,7 +5,7 @@ import type { DiskCache, Machine, ServerCertificate } from '../machine.ts';
 import type { Session } from '../session.ts';
 import { addressOf, parseServer } from './server-url.ts';
 
-const apiServerCertificate: ServerCertificate = {
+export const apiServerCertificate: ServerCertificate = {
   issuer: 'kubernetes',
   names:
     'kubernetes kubernetes.default kubernetes.default.svc localhost control-plane 10.96.0.1 172.18.0.2 127.0.0.1'.split(

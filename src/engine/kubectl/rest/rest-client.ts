@@ -36,6 +36,7 @@ export class RestClient implements Client {
       const unexpected = isFine ? undefined : await this.#unexpected();
       const wait = unexpected?.retryAfter(sent, outcome, attempt);
       if (wait !== undefined) {
+        log?.logRetry(session, sent, wait, attempt + 1);
         await this.#sim.sleep(wait);
         continue;
       }

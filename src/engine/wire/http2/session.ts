@@ -170,7 +170,9 @@ export class Http2Session {
   }
 
   #response(stream: number, { status, headers, date, body }: ResponseStep): void {
-    const fits = body !== undefined && body.length <= RESPONSE_BUFFER_BYTES;
+    // The OpenAPI documents are served like files, whose length is known.
+    const isFile = headers.some(([name]) => name === 'accept-ranges');
+    const fits = body !== undefined && (isFile || body.length <= RESPONSE_BUFFER_BYTES);
     const length: Header[] =
       fits && ![204, 304].includes(status) ? [['content-length', String(body.length)]] : [];
     this.#headers(

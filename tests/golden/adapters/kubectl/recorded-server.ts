@@ -86,7 +86,11 @@ export class RecordedServer implements Transport {
   }
 
   async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
-    const { status, responseBody, responseBodyDecoded, chunks = [], closedBy } = this.#take(request);
+    const recorded = this.#take(request);
+    const { status, responseBody, responseBodyDecoded } = recorded;
+    // An injected answer is in one piece.
+    const whole = { chunks: [{ data: String(responseBody ?? '') }] as readonly Chunk[], closedBy: 'server' };
+    const { chunks = [], closedBy } = responseBody ? whole : recorded;
     if (status >= 400) throw statusError(json(String(responseBody ?? responseBodyDecoded)));
     const events = new Channel<WatchEvent<T>>(this.#sim, 'recorded watch');
     for (const { data, decoded = '', afterRequest = 0 } of chunks)

@@ -3,6 +3,8 @@ import type { ApiRequest, Wire } from '#engine';
 import { parseCertificate } from '../../../../src/engine/kubectl/clientcmd/certificate-text.ts';
 import { kubeconfig } from '../../../../src/engine/kubectl/kubeconfig.ts';
 import { kubectl } from '../../../../src/engine/kubectl/kubectl.ts';
+import type { Machine } from '../../../../src/engine/kubectl/machine.ts';
+import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
 import { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { micros, seconds } from '../../../../src/engine/sim/time.ts';
 import { Trace } from '../../../../src/engine/trace/trace.ts';
@@ -27,6 +29,13 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
   const env = Object.fromEntries((recording.env ?? []).map((pair) => pair.split(/=(.*)/s)));
   const { certificate, serverName, token } = kubeconfigOf(first);
 
+  const { host } = new URL(server);
+  const machine: Machine = {
+    servers: { [host]: apiServerCertificate },
+    roots: [apiServerCertificate.issuer],
+    cache: { discovered: new Set([host]), responses: await apiServer.cachedResponses() },
+  };
+
   const runKubectl = () => {
     const flags = [
       discoveryCacheWarm ? '' : '--cache-dir=/tmp/empty',
@@ -38,6 +47,7 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
       sim,
       trace,
       env,
+      machine,
       kubeconfig: { ...kubeconfig, server },
       connect: (used) => network.dial('kubectl', certificate, { ...used, env }),
       shell: () => Promise.reject(new Error('Every word is quoted, so no line needs a shell.')),

@@ -14,12 +14,14 @@ import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { micros } from '../../../../src/engine/sim/time.ts';
 import type { RequestHandler } from '../../../../src/engine/wire/connection.ts';
+import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 import { framesOf, groupFrames, type RecordedConnection, type RecordedFrame } from './recording.ts';
 
 export interface RecordedMessage {
   readonly us: number;
   readonly headers: Readonly<Record<string, string>>;
-  readonly warnings: readonly string[];
+  /** With those that are there more than once. */
+  readonly allHeaders: readonly Header[];
   readonly data: readonly RecordedFrame[];
   /** Undefined if it was too long to be recorded, or isn't text. */
   readonly body: string | undefined;
@@ -44,7 +46,7 @@ function joined(frames: readonly RecordedFrame[]): RecordedMessage {
   return {
     us: frames[0]?.us ?? 0,
     headers: Object.fromEntries(headers),
-    warnings: headers.flatMap(([name, value]) => (name === 'warning' ? value : [])),
+    allHeaders: headers,
     data,
     body: data.every(({ body }) => body !== undefined) ? data.map(({ body }) => body).join('') : undefined,
   };
@@ -69,21 +71,41 @@ export class RecordedServer implements RequestHandler {
     const recorded = this.#take(request);
     const own = await this.#sim.load(() => this.#cluster.request({ ...request, managedFields: true }));
     if (!recorded || recorded.headers['content-type']?.includes('APIGroupDiscoveryList')) return own;
-    const { headers, warnings, body, data } = recorded;
+    const { headers, allHeaders, body, data } = recorded;
+    const sent: Record<string, string[]> = {};
+    for (const [name, value] of allHeaders)
+      if (!addedByTheWire.test(`${name}: ${value}`)) (sent[name] ??= []).push(value);
     const isJson = body?.startsWith('{') && headers['content-type']?.includes('json');
     const response = {
       status: Number(headers[':status']),
-      headers: {
-        ...Object.fromEntries(
-          Object.entries(headers).filter((header) => !addedByTheWire.test(header.join(': '))),
-        ),
-        ...(warnings.length > 0 && { warning: warnings }),
-      },
-      body: body && isJson ? JSON.parse(body) : (body ?? own.body),
+      headers: sent,
+      body: body && isJson ? JSON.parse(body) : (body ?? this.#standIn(request, own.body)),
     };
     const length = data.reduce((sum, frame) => sum + (frame.length ?? 0), 0);
     this.#sentBodies.set(response, body ?? new Uint8Array(length));
     return response;
+  }
+
+  /** For a list that was too long to be recorded. The watch that follows shows which version it had. */
+  #standIn({ path }: ApiRequest, own: unknown): unknown {
+    const next = this.#left
+      .map(({ request }) => request.headers[':path'])
+      .find((each) => each?.startsWith(`${path}?`));
+    const resourceVersion = new URLSearchParams(next?.slice(path.length)).get('resourceVersion');
+    return resourceVersion ? { ...(own as object), metadata: { resourceVersion } } : own;
+  }
+
+  /** What kubectl had in its cache. Only the requests that ask whether it's still good show that. */
+  async cachedResponses(): Promise<Map<string, ApiResponse>> {
+    const responses = new Map<string, ApiResponse>();
+    for (const { request } of this.#left) {
+      const { ':path': target = '', accept = '', 'if-none-match': etag } = request.headers;
+      const [path = ''] = target.split('?');
+      if (!etag) continue;
+      const { body } = await this.#cluster.request({ method: 'GET', path, headers: { accept } });
+      responses.set(path, { status: 200, headers: { etag }, body });
+    }
+    return responses;
   }
 
   /** Once kubectl has read the objects, the responses get their recorded bytes, or at least as many. */
