@@ -1,0 +1,45 @@
+/** The certificates that the format's README describes. */
+import { mock } from 'node:test';
+import {
+  authorityIn,
+  clientCertificate,
+  createAuthority,
+  type KeyPair,
+  serverCertificate,
+} from '../../../src/cli/server/certificates.ts';
+
+export interface Keys {
+  /** The files in `~/.kube/pki`, by name. */
+  readonly clients: Readonly<Record<string, KeyPair>> & { readonly ca: KeyPair; readonly admin: KeyPair };
+  /** By port. */
+  readonly servers: Readonly<Record<string, KeyPair>>;
+}
+
+/** A certificate that ended on January 1, 2021. */
+async function expired(issue: () => Promise<KeyPair>): Promise<KeyPair> {
+  mock.timers.enable({ apis: ['Date'], now: new Date('2020-01-02T00:00:00Z') });
+  return issue().finally(() => mock.timers.reset());
+}
+
+/** `folder` has the API server's CA. */
+export async function createKeys(folder: string): Promise<Keys> {
+  const [ca, other] = [await authorityIn(folder), await createAuthority('other-ca')];
+  const admin = (authority: KeyPair) => clientCertificate(authority, 'kubernetes-admin', ['system:masters']);
+  const server = () => serverCertificate(ca, ['127.0.0.1']);
+  return {
+    clients: {
+      ca,
+      'other-ca': other,
+      admin: await admin(ca),
+      jane: await clientCertificate(ca, 'jane', ['dev']),
+      'old-admin': await expired(() => admin(ca)),
+      stranger: await admin(other),
+    },
+    servers: {
+      6443: await server(),
+      8443: await server(),
+      8444: await expired(server),
+      8445: await serverCertificate(ca, ['10.96.0.1', '172.18.0.2', 'kubernetes']),
+    },
+  };
+}

@@ -1,0 +1,373 @@
+# What's in the cluster for every case.
+always:
+  - &namespace { apiVersion: v1, kind: Namespace, metadata: { name: team-a } }
+  - { <<: *namespace, metadata: { name: empty } }
+  - { <<: *namespace, metadata: { name: quota } }
+  - { <<: *namespace, metadata: { name: limited } }
+  - {
+      <<: *namespace,
+      metadata: { name: restricted, labels: { pod-security.kubernetes.io/enforce: restricted } },
+    }
+  - { <<: *namespace, metadata: { name: warned, labels: { pod-security.kubernetes.io/warn: restricted } } }
+  - &account { apiVersion: v1, kind: ServiceAccount, metadata: { name: default } }
+  - { <<: *account, metadata: { name: default, namespace: team-a } }
+  - { <<: *account, metadata: { name: default, namespace: quota } }
+  - { <<: *account, metadata: { name: default, namespace: limited } }
+  - { <<: *account, metadata: { name: default, namespace: restricted } }
+  - { <<: *account, metadata: { name: default, namespace: warned } }
+  - apiVersion: v1
+    kind: ResourceQuota
+    metadata: { name: small, namespace: quota }
+    spec: { hard: &hard { pods: "1", requests.cpu: "1" } }
+    status: { hard: *hard, used: { pods: "0", requests.cpu: "0" } }
+  - apiVersion: v1
+    kind: LimitRange
+    metadata: { name: limits, namespace: limited }
+    spec:
+      {
+        limits:
+          [
+            {
+              type: Container,
+              max: { cpu: "1" },
+              default: { cpu: 500m, memory: 128Mi },
+              defaultRequest: { cpu: 100m },
+            },
+          ],
+      }
+  - &role {
+      apiVersion: rbac.authorization.k8s.io/v1,
+      kind: Role,
+      metadata: { name: read, namespace: team-a },
+      rules: [{ apiGroups: [""], resources: [pods, pods/log], verbs: [get, list, watch] }],
+    }
+  - {
+      <<: *role,
+      metadata: { name: ci, namespace: team-a },
+      rules: [{ apiGroups: [""], resources: [pods], verbs: [create, get, delete] }],
+    }
+  - &binding {
+      apiVersion: rbac.authorization.k8s.io/v1,
+      kind: RoleBinding,
+      metadata: { name: jane, namespace: team-a },
+      roleRef: { kind: Role, name: read },
+      subjects: [{ kind: User, name: jane }],
+    }
+  - {
+      <<: *binding,
+      metadata: { name: ci, namespace: team-a },
+      roleRef: { kind: Role, name: ci },
+      subjects: [{ kind: User, name: ci }],
+    }
+  - apiVersion: v1
+    kind: Node
+    metadata:
+      { name: node-1, labels: { kubernetes.io/hostname: node-1, node-role.kubernetes.io/control-plane: "" } }
+    spec: { podCIDR: 10.244.0.0/24 }
+    status:
+      capacity: &capacity { cpu: "4", memory: 8Gi, pods: "110", ephemeral-storage: 100Gi, hugepages-2Mi: "0" }
+      allocatable: *capacity
+      addresses: [{ type: InternalIP, address: 172.18.0.2 }, { type: Hostname, address: node-1 }]
+      daemonEndpoints: { kubeletEndpoint: { Port: 10250 } }
+      conditions:
+        [
+          {
+            type: Ready,
+            status: "True",
+            reason: KubeletReady,
+            message: ready,
+            lastHeartbeatTime: 1 min ago,
+            lastTransitionTime: 90 min ago,
+          },
+        ]
+      nodeInfo: { kubeletVersion: v1.36.4, osImage: Debian, operatingSystem: linux, architecture: amd64 }
+  - { apiVersion: v1, kind: Node, metadata: { name: node-2 }, spec: { unschedulable: true } }
+
+# What a case can ask for. Those from `pending` to `gated` are all the Pod nginx.
+objects:
+  pending: &pod
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: nginx, labels: { run: nginx } }
+    spec: { containers: [&nginx { name: nginx, image: nginx }] }
+  unschedulable:
+    <<: *pod
+    status:
+      {
+        conditions:
+          [{ type: PodScheduled, status: "False", reason: Unschedulable, message: 0/2 nodes are available. }],
+      }
+  creating: &bound
+    <<: *pod
+    spec: &spec { nodeName: node-1, containers: [*nginx] }
+    status:
+      startTime: 20 min ago
+      conditions: [{ type: Ready, status: "False", reason: ContainersNotReady }]
+      containerStatuses: [{ <<: *nginx, state: { waiting: { reason: ContainerCreating } } }]
+  running: &running
+    <<: *bound
+    status: &runs
+      phase: Running
+      startTime: 20 min ago
+      hostIP: 172.18.0.2
+      podIP: 10.244.0.2
+      conditions: [{ type: Initialized, status: "True" }, { type: Ready, status: "True" }]
+      containerStatuses:
+        [
+          &ready {
+            <<: *nginx,
+            ready: true,
+            containerID: "containerd://1",
+            state: { running: { startedAt: 19 min ago } },
+          },
+        ]
+  crashing:
+    <<: *bound
+    status:
+      <<: *runs
+      conditions: [{ type: Ready, status: "False" }]
+      containerStatuses:
+        - <<: *nginx
+          restartCount: 4
+          state: { waiting: { reason: CrashLoopBackOff, message: back-off 1m20s } }
+          lastState:
+            {
+              terminated:
+                {
+                  exitCode: 137,
+                  signal: 9,
+                  reason: OOMKilled,
+                  message: "no\nmemory",
+                  startedAt: 13 min ago,
+                  finishedAt: 12 min ago,
+                },
+            }
+  completed:
+    <<: *bound
+    status:
+      {
+        phase: Succeeded,
+        containerStatuses: [{ <<: *nginx, state: { terminated: { exitCode: 0, reason: Completed } } }],
+      }
+  failed:
+    <<: *bound
+    status:
+      {
+        phase: Failed,
+        containerStatuses:
+          [{ <<: *nginx, state: { terminated: { exitCode: 3, reason: Error, message: Oh no } } }],
+      }
+  evicted: { <<: *bound, status: { phase: Failed, reason: Evicted, message: The node was low on memory. } }
+  held: { <<: *running, metadata: { name: nginx, finalizers: [example.com/hold] } }
+  applied:
+    <<: *pod
+    metadata:
+      name: nginx
+      labels: { app: web, old: label }
+      annotations:
+        kubectl.kubernetes.io/last-applied-configuration: |
+          {"apiVersion":"v1","kind":"Pod","metadata":{"annotations":{},"labels":{"app":"web","old":"label"},"name":"nginx","namespace":"default"},"spec":{"containers":[{"image":"nginx","name":"nginx"}]}}
+  two:
+    <<: *running
+    spec:
+      {
+        <<: *spec,
+        initContainers: [{ name: setup, image: busybox }],
+        containers: [*nginx, { name: helper, image: busybox }],
+      }
+    status:
+      <<: *runs
+      initContainerStatuses:
+        [{ name: setup, image: busybox, state: { terminated: { exitCode: 0, reason: Completed } } }]
+      containerStatuses: [*ready, { <<: *ready, name: helper }]
+  rich:
+    <<: *running
+    metadata:
+      name: nginx
+      annotations: { kubectl.kubernetes.io/default-container: proxy, note: "two\nlines", empty: "" }
+      ownerReferences: [{ apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: "1", controller: true }]
+    spec:
+      <<: *spec
+      nodeSelector: { disk: ssd, zone: a }
+      readinessGates: [{ conditionType: example.com/ok }]
+      securityContext: { seccompProfile: { type: Localhost, localhostProfile: a.json } }
+      tolerations: [{ operator: Exists }, { key: a, value: b, effect: NoSchedule }]
+      topologySpreadConstraints:
+        [
+          {
+            maxSkew: 1,
+            topologyKey: zone,
+            whenUnsatisfiable: DoNotSchedule,
+            labelSelector: { matchLabels: { a: b } },
+          },
+        ]
+      initContainers:
+        [{ name: sidecar, image: envoy, restartPolicy: Always, startupProbe: { grpc: { port: 9000 } } }]
+      containers:
+        - <<: *nginx
+          command: [sh, -c]
+          args: ["echo a\necho b"]
+          ports: [{ name: http, containerPort: 80 }, { containerPort: 53, hostPort: 53, protocol: UDP }]
+          resources:
+            { requests: { cpu: "0.25", memory: 64Mi }, limits: { memory: 1Gi, example.com/gpu: "1" } }
+          livenessProbe: { httpGet: { path: /healthz, port: http, scheme: HTTPS } }
+          readinessProbe: { exec: { command: [cat, /tmp/ok] } }
+          envFrom:
+            [{ prefix: A_, configMapRef: { name: settings } }, { secretRef: { name: login, optional: true } }]
+          env:
+            - { name: NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: MEMORY, valueFrom: { resourceFieldRef: { resource: limits.memory, divisor: 1Mi } } }
+            - { name: KEY, valueFrom: { secretKeyRef: { name: login, key: user } } }
+          volumeMounts:
+            [{ name: tmp, mountPath: /tmp, subPath: a }, { name: host, mountPath: /host, readOnly: true }]
+        - { name: proxy, image: envoy, livenessProbe: { tcpSocket: { port: 81 } } }
+      volumes:
+        - { name: tmp, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
+        - { name: host, hostPath: { path: /var } }
+        - { name: claim, persistentVolumeClaim: { claimName: data } }
+        - { name: nfs, nfs: { server: nas, path: /a } }
+        - { name: info, downwardAPI: { items: [{ path: labels, fieldRef: { fieldPath: metadata.labels } }] } }
+        - { name: image, image: { reference: nginx } }
+        - { name: csi, csi: { driver: example.com, volumeAttributes: { a: b } } }
+  initializing:
+    <<: *bound
+    spec:
+      {
+        <<: *spec,
+        initContainers:
+          [{ name: setup, image: busybox, command: ["false"], resources: { requests: { cpu: 1500m } } }],
+      }
+    status:
+      initContainerStatuses:
+        - {
+            name: setup,
+            image: busybox,
+            restartCount: 2,
+            state: { terminated: { exitCode: 1 } },
+            lastState: { terminated: { exitCode: 1, reason: Error } },
+          }
+      containerStatuses: [{ <<: *nginx, state: { waiting: { reason: PodInitializing } } }]
+  nominated:
+    <<: *pod
+    metadata:
+      {
+        name: nginx,
+        labels: { b: "", a.b/c: d },
+        annotations:
+          {
+            long: "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty twenty-one",
+          },
+      }
+    spec:
+      priorityClassName: system-node-critical
+      hostNetwork: true
+      automountServiceAccountToken: false
+      resources: { limits: { cpu: "2" } }
+      containers:
+        - <<: *nginx
+          ports: [{ containerPort: 80 }]
+          env:
+            [
+              { name: TEXT, value: "a\nb" },
+              { name: EMPTY },
+              { name: IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } },
+              { name: CPU, valueFrom: { resourceFieldRef: { resource: limits.cpu } } },
+              { name: COLOR, valueFrom: { configMapKeyRef: { name: settings, key: color, optional: true } } },
+            ]
+          volumeDevices: [{ name: block, devicePath: /dev/a }]
+          securityContext: { seccompProfile: { type: RuntimeDefault } }
+          startupProbe: { httpGet: { port: 80, host: a, path: "x?y=1" }, failureThreshold: 30 }
+      volumes:
+        - { name: block, persistentVolumeClaim: { claimName: a, readOnly: true } }
+        - { name: secret, secret: { secretName: login, optional: true } }
+        - { name: map, configMap: { name: settings } }
+        - {
+            name: all,
+            projected:
+              {
+                sources:
+                  [{ secret: { name: login } }, { serviceAccountToken: { path: t, expirationSeconds: 600 } }],
+              },
+          }
+        - {
+            name: scratch,
+            ephemeral:
+              {
+                volumeClaimTemplate:
+                  { spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } },
+              },
+          }
+        - { name: host, hostPath: { path: /a, type: Directory } }
+    status: { nominatedNodeName: node-1, podIPs: [{ ip: 10.244.0.2 }, { ip: "fd00::2" }], podIP: 10.244.0.2 }
+  gated: { <<: *pod, spec: { schedulingGates: [{ name: a }, { name: b }], containers: [*nginx] } }
+  others:
+    - { <<: *running, metadata: { name: web, labels: { app: web, env: prod } } }
+    - { <<: *pod, metadata: { name: waiting, labels: { app: waiting, env: dev } } }
+    - { <<: *running, metadata: { name: api, namespace: team-a, labels: { app: api } } }
+  deployment:
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: { name: web }
+      spec:
+        {
+          replicas: 2,
+          selector: { matchLabels: &web { app: web } },
+          template: { metadata: { labels: *web }, spec: { containers: [*nginx] } },
+        }
+    - { <<: *running, metadata: { name: web-1, labels: *web } }
+    - { <<: *bound, metadata: { name: web-2, labels: *web } }
+  service:
+    {
+      apiVersion: v1,
+      kind: Service,
+      metadata: { name: nginx },
+      spec: { type: NodePort, selector: { run: nginx }, ports: [{ port: 80 }] },
+    }
+  settings:
+    - { apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { color: blue, text: "a\nb\n" } }
+    - { apiVersion: v1, kind: Secret, metadata: { name: login }, stringData: { user: jane } }
+  events:
+    - &event {
+        apiVersion: v1,
+        kind: Event,
+        metadata: { name: nginx.1 },
+        involvedObject: { apiVersion: v1, kind: Pod, namespace: default, name: nginx },
+        type: Normal,
+        reason: Pulled,
+        message: Pulled the image,
+        source: { component: kubelet, host: node-1 },
+        count: 1,
+        firstTimestamp: 14 min ago,
+        lastTimestamp: 14 min ago,
+      }
+    - {
+        <<: *event,
+        metadata: { name: nginx.2 },
+        type: Warning,
+        reason: BackOff,
+        message: "Back-off\nagain ",
+        count: 7,
+        lastTimestamp: 11 min ago,
+        involvedObject: { kind: Pod, namespace: default, name: nginx, fieldPath: "spec.containers{nginx}" },
+      }
+    - {
+        apiVersion: v1,
+        kind: Event,
+        metadata: { name: nginx.3 },
+        involvedObject: { kind: Pod, namespace: default, name: nginx },
+        type: Normal,
+        reason: Scheduled,
+        action: Binding,
+        eventTime: "25 min ago, exactly",
+        reportingComponent: default-scheduler,
+        reportingInstance: one,
+        series: { count: 3, lastObservedTime: "16 min ago, exactly" },
+      }
+    - {
+        <<: *event,
+        metadata: { name: node-1.1 },
+        involvedObject: { kind: Node, name: node-1, uid: node-1 },
+        reason: Starting,
+        firstTimestamp: 200 min ago,
+        lastTimestamp: 200 min ago,
+      }
