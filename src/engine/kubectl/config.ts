@@ -6,7 +6,8 @@
 import { base64 } from '../api/base64.ts';
 import type { Config } from './clientcmd/config-file.ts';
 import { configObject } from './clientcmd/config-object.ts';
-import { Files, type Loaded, startingConfig } from './clientcmd/loader.ts';
+import { Files, type Loaded } from './clientcmd/loader.ts';
+import { startingConfig } from './clientcmd/missing-files.ts';
 import { resolved } from './clientcmd/overrides.ts';
 import { aggregate, CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';

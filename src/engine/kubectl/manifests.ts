@@ -7,6 +7,7 @@ import type { KubeObject } from '../api/object.ts';
 import { type Selector, SelectorError } from '../api/selectors.ts';
 import { StatusError } from '../api/status.ts';
 import { Files } from './clientcmd/loader.ts';
+import { isFolder } from './clientcmd/missing-files.ts';
 import { knownTypes, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
@@ -146,7 +147,8 @@ function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly u
 }
 
 /** The files that match a pattern, or the manifests of a folder, with `-R` those below it, too. */
-function inFolder({ environment, flags }: Session, name: string): readonly string[] {
+function inFolder(session: Session, name: string): readonly string[] {
+  const { environment, flags } = session;
   const names = Object.keys(environment.files ?? {});
   if (/[*?]/.test(name) && !names.includes(name)) {
     const pattern = name
@@ -165,7 +167,7 @@ function inFolder({ environment, flags }: Session, name: string): readonly strin
       (flags.on('recursive') || !rest.includes('/'))
     );
   });
-  return found.length > 0 || new Files(environment.files).isFolder(name) ? found.sort() : [name];
+  return found.length > 0 || isFolder(session, name) ? found.sort() : [name];
 }
 
 /** The text of a file, or of stdin for `-`. */

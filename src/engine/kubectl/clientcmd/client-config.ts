@@ -5,6 +5,7 @@
 
 import type { Kubeconfig } from '../kubeconfig.ts';
 import type { Session } from '../session.ts';
+import { Files, type Loaded, loadConfig } from './loader.ts';
 
 /** The flags that change how kubectl connects, and what it says about that. */
 const overriding =
@@ -16,9 +17,12 @@ const overriding =
  */
 export async function clientConfig(session: Session): Promise<(() => Kubeconfig) | undefined> {
   const { environment, flags } = session;
-  const { sim, files = {}, env, kubeconfig } = environment;
-  const overrides = flags.names.some((name) => overriding.test(name));
-  const mayDiffer = flags.get('kubeconfig') || env?.KUBECONFIG || Object.keys(files).length > 0;
-  if (kubeconfig.context && !overrides && !mayDiffer) return undefined;
-  return (await sim.load(() => import('./rest-config.ts'))).ownConfig(session, overrides);
+  const files = new Files(environment.files);
+  // A command that needs no kubeconfig doesn't mind a wrong one.
+  const loaded = await loadConfig(session, files).catch((error: Error) => error);
+  const { names = [] } = loaded as Partial<Loaded>;
+  const isBuiltIn = names.length === 1 && !names.some((name) => files.has(name));
+  if (isBuiltIn && !flags.names.some((name) => overriding.test(name))) return undefined;
+  const { restConfig } = await environment.sim.load(() => import('./rest-config.ts'));
+  return () => restConfig(session, files, loaded);
 }

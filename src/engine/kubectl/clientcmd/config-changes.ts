@@ -8,7 +8,8 @@ import { toYaml } from '../../api/yaml.ts';
 import type { Session } from '../session.ts';
 import { type Config, emptyConfig } from './config-file.ts';
 import { configObject } from './config-object.ts';
-import { absolute, Files, shownPath, startingConfig } from './loader.ts';
+import { absolute, Files, shownPath } from './loader.ts';
+import { startingConfig } from './missing-files.ts';
 import { pathFields } from './overrides.ts';
 
 const kinds = ['clusters', 'users', 'contexts'] as const;

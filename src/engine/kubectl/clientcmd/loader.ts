@@ -25,16 +25,8 @@ export class Files {
     return this.#texts.has(absolute(path));
   }
 
-  isFolder(path: string): boolean {
-    const prefix = `${absolute(path)}/`.replace('//', '/');
-    return [`${WORKING_DIRECTORY}/`, `${HOME}/.kube/`, ...this.#texts.keys()].some((each) =>
-      each.startsWith(prefix),
-    );
-  }
-
   /** Throws a CommandError for a file that is not there. */
   read(path: string): string {
-    if (this.isFolder(path)) throw new CommandError(`read ${path}: is a directory`);
     const text = this.#texts.get(absolute(path));
     if (text === undefined) throw new CommandError(`open ${path}: no such file or directory`);
     return text;
@@ -68,13 +60,6 @@ export interface Loaded {
  * are passed over; else it is `~/.kube/config`. Throws a CommandError.
  */
 export async function loadConfig({ environment, flags }: Session, files: Files): Promise<Loaded> {
-  const folder = (flags.get('kubeconfig') || environment.env?.KUBECONFIG || '')
-    .split(':')
-    .find((name) => name && files.isFolder(name));
-  if (folder)
-    throw new CommandError(
-      `error loading config file "${shownPath(folder)}": read ${shownPath(folder)}: is a directory`,
-    );
   // region: precedence
   const explicit = flags.get('kubeconfig');
   if (explicit && !files.has(explicit) && !isAtHome(explicit))
@@ -91,13 +76,6 @@ export async function loadConfig({ environment, flags }: Session, files: Files):
     configs.push(config);
   }
   return { names, configs, config: merge(configs) };
-}
-
-/** For `kubectl config`, to which a missing file is an empty one. Source: config.go, `GetStartingConfig`. */
-export async function startingConfig(session: Session, files: Files): Promise<Loaded> {
-  const explicit = session.flags.get('kubeconfig');
-  const isMissing = explicit && !files.has(explicit) && !files.isFolder(explicit) && !isAtHome(explicit);
-  return isMissing ? { names: [], configs: [], config: merge([]) } : loadConfig(session, files);
 }
 
 async function readConfig(

@@ -9,7 +9,8 @@ import type { Session } from '../session.ts';
 import type { Config } from './config-file.ts';
 import { identityOf } from './identity.ts';
 import { inCluster, logInCluster } from './in-cluster.ts';
-import { Files, type Loaded, loadConfig, shownPath } from './loader.ts';
+import { type Files, type Loaded, shownPath } from './loader.ts';
+import { refuseFolders } from './missing-files.ts';
 import { choose, defaultServer, flagOf } from './overrides.ts';
 import { checkUsable } from './validation.ts';
 
@@ -29,26 +30,10 @@ const gates = {
   WatchListClient: true,
 };
 
-/** As `clientConfig`. `overrides` is true if flags change the kubeconfig. */
-export async function ownConfig(
-  session: Session,
-  overrides: boolean,
-): Promise<(() => Kubeconfig) | undefined> {
-  const files = new Files(session.environment.files);
-  try {
-    const loaded = await loadConfig(session, files);
-    const isBuiltIn = loaded.names.length === 1 && !loaded.names.some((name) => files.has(name));
-    return isBuiltIn && !overrides ? undefined : () => restConfig(session, files, loaded);
-  } catch (error) {
-    // A command that needs no kubeconfig doesn't mind a wrong one.
-    return () => {
-      throw error;
-    };
-  }
-}
-
 /** Throws a CommandError in kubectl's words for what can't be used. */
-function restConfig(session: Session, files: Files, loaded: Loaded): Kubeconfig {
+export function restConfig(session: Session, files: Files, loaded: Loaded | Error): Kubeconfig {
+  refuseFolders(session);
+  if (loaded instanceof Error) throw loaded;
   const { names, config } = loaded;
   for (const name of names)
     verbose(session, 6, 'loader.go:407', `Config loaded from file:  ${shownPath(name)}`);

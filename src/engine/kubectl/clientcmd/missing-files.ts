@@ -1,0 +1,28 @@
+/** Names of kubeconfigs that aren't files. Source: k8s.io/client-go/tools/clientcmd, loader.go and config.go. */
+
+import { CommandError } from '../errors.ts';
+import type { Session } from '../session.ts';
+import { emptyConfig } from './config-file.ts';
+import { absolute, type Files, type Loaded, loadConfig, shownPath } from './loader.ts';
+
+export function isFolder({ environment }: Session, path: string): boolean {
+  const prefix = `${absolute(path)}/`.replace('//', '/');
+  return ['./file', '~/.kube/file', ...Object.keys(environment.files ?? {})].some((name) =>
+    absolute(name).startsWith(prefix),
+  );
+}
+
+/** Throws a CommandError if `--kubeconfig` or KUBECONFIG names a folder. */
+export function refuseFolders(session: Session): void {
+  const names = session.flags.get('kubeconfig') || session.environment.env?.KUBECONFIG || '';
+  const folder = shownPath(names.split(':').find((name) => name && isFolder(session, name)) ?? '');
+  if (folder) throw new CommandError(`error loading config file "${folder}": read ${folder}: is a directory`);
+}
+
+/** For `kubectl config`, to which a missing file is an empty one. */
+export async function startingConfig(session: Session, files: Files): Promise<Loaded> {
+  refuseFolders(session);
+  const explicit = session.flags.get('kubeconfig');
+  const isMissing = explicit && !files.has(explicit) && absolute(explicit) !== absolute('~/.kube/config');
+  return isMissing ? { names: [], configs: [], config: emptyConfig } : loadConfig(session, files);
+}
