@@ -95,20 +95,29 @@ export const processesOf = (node: Node, owner: Sandbox | Task): ProcessGroup =>
   'sandbox' in owner ? runProgram(node, owner) : runPause(node, owner);
 
 /** Runs a process that runc has started. Returns its exit code. */
-export const runToEnd = (process: LinuxProcess): Promise<number> =>
-  process.run(async () => {
-    const began = process.group.now;
-    let exitCode: number;
-    try {
-      exitCode = await execute(process);
-    } catch (error) {
-      if (!(error instanceof NotExecutable)) throw error;
-      await process.complain(`exec ${process.name}: ${error.message.toLowerCase()}`);
-      exitCode = 255;
-    }
-    await process.sleep(micros(Math.max(0, began + LIFE_MICROS_MIN - process.group.now)));
-    return exitCode;
+export async function runToEnd(process: LinuxProcess): Promise<number> {
+  const { group, sim } = process;
+  const began = group.now;
+  const timeLeft = () => micros(Math.max(0, began + LIFE_MICROS_MIN - group.now));
+  const exitCode = await process.run(async () => {
+    const status = await executeOrComplain(process);
+    if (process === group.main) await process.sleep(timeLeft());
+    return status;
   });
+  // Another process is done by now, even if it has made the container end, as `nginx -s quit` does.
+  if (process !== group.main) await sim.sleep(timeLeft());
+  return exitCode;
+}
+
+async function executeOrComplain(process: LinuxProcess): Promise<number> {
+  try {
+    return await execute(process);
+  } catch (error) {
+    if (!(error instanceof NotExecutable)) throw error;
+    await process.complain(`exec ${process.name}: ${error.message.toLowerCase()}`);
+    return 255;
+  }
+}
 
 /** Runs what runs in a sandbox's containers, so that it can be reached. */
 export function runPrograms(node: Node, sandbox: Sandbox): void {

@@ -81,7 +81,8 @@ export async function attach(node: Node, task: Task): Promise<CriResponse<'Attac
       if (task.config.stdinOnce) stream.endInput();
       stream.end(0);
     };
-    group.whenOver.push((exitCode) => stream.end(exitCode));
+    // Unlike exec, attach doesn't report how the program ended.
+    group.whenOver.push(() => stream.end(0));
     return stream;
   });
 }

@@ -7,7 +7,7 @@ import type { ContainerStats } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { wholePodTotals } from '../api/pod-totals.ts';
 import { quantityValue } from '../api/quantities.ts';
-import { type FileNode, nodeAt } from '../linux/files.ts';
+import { type FileNode, nodeAt, sizeOf } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { seconds } from '../sim/time.ts';
 import { isCritical } from './admission.ts';
@@ -53,7 +53,7 @@ export class EvictionManager {
     const { sim, nodeName } = this.#context;
     const full = worker.pod.spec.volumes?.find(({ name, emptyDir }) => {
       const limit = quantityValue(emptyDir?.sizeLimit ?? 0);
-      return limit > 0 && sizeOf(nodeAt(diskOf(sim, nodeName), volumePath(worker.pod, name))) > limit;
+      return limit > 0 && bytesIn(nodeAt(diskOf(sim, nodeName), volumePath(worker.pod, name))) > limit;
     });
     if (full)
       await this.#evict(
@@ -103,8 +103,8 @@ function lowOnMemory(worker: Worker, stats: Stats, available: number): string {
   return `The node was low on resource: memory. Threshold quantity: ${THRESHOLD}, available: ${shown(available)}. ${offenders.join('')}`;
 }
 
-function sizeOf(node: FileNode | undefined): number {
+function bytesIn(node: FileNode | undefined): number {
   if (node?.kind === 'directory')
-    return [...node.entries.values()].reduce((sum, entry) => sum + sizeOf(entry), 0);
-  return node?.kind === 'file' ? node.text.length : 0;
+    return [...node.entries.values()].reduce((sum, entry) => sum + bytesIn(entry), 0);
+  return node ? sizeOf(node) : 0;
 }

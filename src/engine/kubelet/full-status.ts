@@ -47,6 +47,12 @@ const RESTARTING_ALL = {
   message: 'The container is removed because RestartAllContainers in place',
 };
 
+const VANISHED = {
+  exitCode: 137,
+  reason: 'ContainerStatusUnknown',
+  message: 'The container could not be located when the pod was deleted.  The container used to be Running',
+};
+
 export const isTerminal = (phase: PodStatus['phase']): boolean => phase === 'Succeeded' || phase === 'Failed';
 
 export const isTrue = ({ conditions = [] }: DeepReadonly<PodStatus>, type: string): boolean =>
@@ -103,6 +109,10 @@ function withHistory(container: Spec, { pod, runtime, reasons, previous }: Statu
   } else {
     if (pod.spec.initContainers?.length) status.state = { waiting: { reason: 'PodInitializing' } };
     status.restartCount = old?.restartCount ?? 0;
+    if (old?.state?.running && !old.lastState?.terminated) {
+      status.lastState = { terminated: { ...VANISHED, ...NO_TIMES } };
+      if (!pod.metadata.deletionTimestamp) status.restartCount++;
+    }
   }
   const failure = reasons.get(container.name);
   if (failure && !pod.metadata.deletionTimestamp && isDue(pod, container, runtime)) {

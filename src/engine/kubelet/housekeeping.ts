@@ -1,7 +1,7 @@
 /** What a kubelet does every so often, whether or not anything happens. Loads ten seconds after its start. */
 import { objectKey } from '../api/object.ts';
 import { createStatusPatch } from '../api/strategic-patch.ts';
-import type { Duration } from '../sim/time.ts';
+import { type Duration, millis } from '../sim/time.ts';
 import { EvictionManager } from './eviction.ts';
 import { isTerminal } from './full-status.ts';
 import { collectGarbage } from './garbage.ts';
@@ -25,7 +25,9 @@ export function keepHouse(context: WorkerContext): void {
   const evictions = new EvictionManager(context);
   every('5s', 'runtime status', () => checkNetwork(context));
   every('10s', 'heartbeat', heartbeat(context));
-  every('10s', 'eviction manager', () => evictions.check());
+  // Its rounds aren't in step with PLEG's.
+  const offset = millis(sim.random(`${context.name} evictions`).below(1_000));
+  every('10s', 'eviction manager', () => evictions.check(), offset);
   every('60s', 'garbage collector', () => collectGarbage(context), '50s');
   every('10s', 'pods', async () => {
     correctStatuses(context);

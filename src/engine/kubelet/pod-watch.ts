@@ -109,7 +109,9 @@ export class PodWatch implements Watch {
    */
   report(isStopped = false): boolean {
     const { sim, statuses, pleg, hostIP, events, workers } = this.#context;
-    const { pod, ending } = this;
+    const { pod } = this;
+    // An eviction only shows once the containers have stopped.
+    const ending = isStopped || this.ending === DEADLINE ? this.ending : undefined;
     const previous = statuses.get(pod);
     if (isTerminal(previous.phase) || !workers.has(this.#worker.uid)) return true;
     const runtime = pleg.status(this.#worker.uid);
@@ -121,7 +123,7 @@ export class PodWatch implements Watch {
     status.phase = ending ? 'Failed' : podPhase(input, status, isStopped);
     if (ending === DEADLINE) events.record(pod, 'Normal', ending.reason, ending.message);
     this.probes.amend(status);
-    this.allocation.amend(status);
+    this.allocation.amend(status, previous);
     status.conditions = [
       ...(isStopped ? this.#disruption(previous) : this.allocation.conditions),
       ...podConditions(pod, status, previous, sim.now),
@@ -189,8 +191,10 @@ export class PodWatch implements Watch {
   async #removeAll(runtime: RuntimeStatus): Promise<void> {
     for (const { name } of containersOf(this.pod).reverse())
       for (const { id, state } of containersNamed(runtime, name)) {
-        if (state === 'CONTAINER_RUNNING')
+        if (state === 'CONTAINER_RUNNING') {
           await killContainer(this.#context, this.pod, { id, name, message: 'killing', graceSeconds: 0 });
+          await this.#context.pleg.relist(this.#worker.uid);
+        }
         await this.#context.cri.call('RemoveContainer', { containerId: id });
       }
     this.#worker.update('update');

@@ -6,7 +6,7 @@ import type { Container, ContainerStatus, Pod, PodStatus, Probe } from '../api/c
 import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { EPOCH_SECONDS, parseRfc3339, seconds } from '../sim/time.ts';
 import { isTerminal } from './full-status.ts';
-import { type ProbeTarget, runProbe } from './probe.ts';
+import { type ProbeResult, type ProbeTarget, runProbe } from './probe.ts';
 import { readySandbox } from './status.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -20,12 +20,19 @@ const initial: Readonly<Record<ProbeKind, boolean | undefined>> = {
   liveness: true,
 };
 
+const CANCELED: ProbeResult = {
+  result: 'unknown',
+  output: 'rpc error: code = Canceled desc = context canceled',
+};
+
 export interface Probed {
   pod(): DeepReadonly<Pod>;
   /** The results that count, by container id and kind. */
   readonly results: Map<string, boolean | undefined>;
   /** The pod's worker is done, or the pod is being deleted. */
   over(kind: ProbeKind): boolean;
+  /** Once the pod begins to end, the kubelet's calls to the runtime for its probes fail. */
+  isCanceled(): boolean;
   /** A result that counts has changed. */
   changed(container: string, kind: ProbeKind, passes: boolean): void;
 }
@@ -126,7 +133,9 @@ export class ProbeWorker {
     const { pleg, emit, events } = this.#context;
     const podSandboxId = readySandbox(pleg.status(pod.metadata.uid ?? ''))?.id ?? '';
     const target: ProbeTarget = { container: this.container, containerId, podSandboxId, podIP };
-    const { result, output } = await runProbe(this.#context, this.#probe, target);
+    const isCanceled = (): boolean => this.#probe.exec !== undefined && this.#probed.isCanceled();
+    const found = isCanceled() ? CANCELED : await runProbe(this.#context, this.#probe, target);
+    const { result, output } = isCanceled() ? CANCELED : found;
     if (result !== 'success' || this.#last !== result)
       emit('probe.finished', {
         pod: objectKey(pod),

@@ -34,6 +34,7 @@ export class Probes {
       pod: () => worker.pod,
       results: this.#results,
       over: (kind) => this.#isOver || this.#context.isStopped || (kind !== 'readiness' && worker.terminating),
+      isCanceled: () => worker.terminating,
       changed: (...change) => this.#changed(...change),
     };
     this.#probes ??= longRunning(worker.pod).flatMap((container) =>
@@ -75,13 +76,15 @@ export class Probes {
 
   /** The status says so right away, even if the pod's worker is busy. */
   #changed(name: string, kind: ProbeKind, passes: boolean): void {
-    const { statuses, sim } = this.#context;
+    const { statuses, sim, random } = this.#context;
     const { pod } = this.#worker;
     if (this.#isOver || (kind === 'liveness' && passes)) return;
     const previous = statuses.get(pod);
     const status = deepCopy<PodStatus>(previous);
     const container = statusOf(status, name);
-    if (container?.state?.running && kind !== 'liveness') {
+    // The sync that follows a start races this status to the API server, and can replace it.
+    const isOvertaken = kind === 'startup' && passes && random.below(2) === 0;
+    if (container?.state?.running && kind !== 'liveness' && !isOvertaken) {
       container[kind === 'startup' ? 'started' : 'ready'] = passes;
       if (kind === 'readiness') status.conditions = podConditions(pod, status, previous, sim.now);
       statuses.set(pod, status);

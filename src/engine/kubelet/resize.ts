@@ -123,7 +123,7 @@ export class Allocation {
   }
 
   /** Running containers are reported with the resources that they really have. */
-  amend(status: PodStatus): void {
+  amend(status: PodStatus, previous: DeepReadonly<PodStatus>): void {
     const { pod } = this;
     for (const { name, resources = {} } of containersOf(pod)) {
       const container = statusOf(status, name);
@@ -136,6 +136,9 @@ export class Allocation {
     const { requests } = totals(pod);
     if (requests) status.allocatedResources = requests;
     status.resources = totals(withShares(pod, this.#applied));
+    // No cgroup file has the memory request, so a running pod keeps reporting the one that it started with.
+    const memory = previous.phase === 'Running' && previous.resources?.requests?.['memory'];
+    if (memory) status.resources.requests = { ...status.resources.requests, memory };
   }
 
   #differs(container: string, resource: string): boolean {

@@ -23,8 +23,14 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   if (phase === 'Running' && !volumes.mounted.has(uid)) remount(context, worker.pod);
   watch.report();
   const { metadata, spec } = worker.pod;
+  const isEvicted = watch.ending?.reason === 'Evicted';
   const asked = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
-  await stop(context, worker.pod, watch.ending?.graceSeconds ?? Math.max(1, isRemoved ? 0 : asked));
+  await stop(
+    context,
+    worker.pod,
+    watch.ending?.graceSeconds ?? Math.max(1, isRemoved ? 0 : asked),
+    isEvicted,
+  );
   watch.probes.stop();
   sim.step = 23;
   watch.report(true);
@@ -41,7 +47,7 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   if (workers.has(uid)) statuses.set(worker.pod, finalStatus(statuses.get(worker.pod)), true);
   else statuses.forget(uid);
   // A pod that has ended by itself keeps its containers, and with them their logs.
-  if (worker.pod.metadata.deletionTimestamp || watch.ending?.reason === 'Evicted')
+  if (worker.pod.metadata.deletionTimestamp || isEvicted)
     await removeContainers(context, pleg.status(uid).containers);
 }
 
@@ -72,11 +78,23 @@ function remount({ sim, name, volumes, workers, events }: WorkerContext, pod: De
 }
 
 /** Returns when nothing runs any more, however long the runtime is away. */
-async function stop(context: WorkerContext, pod: DeepReadonly<Pod>, graceSeconds: number): Promise<void> {
+async function stop(
+  context: WorkerContext,
+  pod: DeepReadonly<Pod>,
+  graceSeconds: number,
+  isEvicted: boolean,
+): Promise<void> {
   const { sim, pleg, events } = context;
   for (;;) {
     try {
       await killPod(context, pod, graceSeconds);
+      // An evicted pod's containers are removed as soon as PLEG sees them end, which can be before the last status.
+      const { containers } = pleg.status(pod.metadata.uid ?? '');
+      if (isEvicted)
+        await removeContainers(
+          context,
+          containers.filter(({ state }) => state === 'CONTAINER_EXITED'),
+        );
       if (await pleg.relist(pod.metadata.uid)) return;
     } catch (error) {
       if (!(error instanceof CriError)) throw error;

@@ -27,7 +27,7 @@ import {
 import { diskOf } from '../linux/machine.ts';
 import { SETGID } from '../linux/mounts.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { micros, rfc3339Micro, seconds } from '../sim/time.ts';
+import { rfc3339Micro, seconds } from '../sim/time.ts';
 import { volumePath } from './container-config.ts';
 import { fieldValue, resourceValue } from './field-references.ts';
 import { MountError } from './mount-error.ts';
@@ -181,8 +181,10 @@ async function project(
   const random = sim.random(`volumes/${nodeName}`);
   sim.spawn(`kubelet/${nodeName} volume of ${pod.metadata.name}`, async () => {
     for (;;) {
-      await sim.sleep(micros(REFRESH_MICROS + random.below(REFRESH_MICROS / 2)));
+      const due = sim.now + REFRESH_MICROS + random.below(REFRESH_MICROS / 2);
       const worker = context.workers.get(pod.metadata.uid ?? '');
+      // A change to the Pod, such as a new annotation, makes the kubelet look right away.
+      for (const seen = worker?.pod; sim.now < due && worker?.pod === seen; ) await sim.sleep('1s');
       if (context.isStopped || !worker || worker.terminating) return;
       sim.cause = undefined;
       try {

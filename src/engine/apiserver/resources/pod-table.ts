@@ -99,19 +99,23 @@ function summarize(pod: DeepReadonly<Pod>): Summary {
     summary.restarts = sidecarRestarts.count;
     summary.lastRestart = sidecarRestarts.last;
     let running = false;
+    let failure: string | undefined;
     for (const container of [...(status.containerStatuses ?? [])].reverse()) {
       summary.restarts += container.restartCount;
       summary.lastRestart = later(summary.lastRestart, container);
       const { terminated, waiting, running: alive } = container.state ?? {};
       if (waiting?.reason) summary.reason = waiting.reason;
-      else if (terminated) summary.reason = ended(terminated);
-      else if (container.ready && alive) {
+      else if (terminated) {
+        summary.reason = ended(terminated);
+        if (terminated.exitCode !== 0) failure = summary.reason;
+      } else if (container.ready && alive) {
         running = true;
         summary.ready++;
       }
     }
-    if (summary.reason === 'Completed' && running)
-      summary.reason = isTrue(pod, 'Ready') ? 'Running' : 'NotReady';
+    if (summary.reason === 'Completed')
+      summary.reason =
+        running && isTrue(pod, 'Ready') ? 'Running' : (failure ?? (running ? 'NotReady' : 'Completed'));
   }
   if (metadata.deletionTimestamp && status.reason === 'NodeLost') summary.reason = 'Unknown';
   else if (metadata.deletionTimestamp && status.phase !== 'Failed' && status.phase !== 'Succeeded')

@@ -132,6 +132,7 @@ async function sendToMaster(process: LinuxProcess, order: string): Promise<numbe
     await process.complain(`nginx: invalid option: "-s ${order}"`);
     return 1;
   }
+  await logOf(process)('notice', 'signal process started');
   process.group.processes
     .get(Number(process.group.files.read(pidFile(process), process.user)))
     ?.signal(signal);

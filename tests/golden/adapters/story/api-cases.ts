@@ -132,7 +132,8 @@ export function watchEvents({ recording, cluster }: Played): Comparison {
     .filter(({ object }) => (object['spec'] as Json | undefined)?.['nodeName'] !== undefined)
     .map((state) => {
       const type = bound.has(state.name) ? state.type : 'ADDED';
-      bound.add(state.name);
+      if (type === 'DELETED') bound.delete(state.name);
+      else bound.add(state.name);
       return { ...state, type };
     });
   const actual = cluster.trace

@@ -19,12 +19,21 @@ interface CriCall {
 /** Those of the recording, and those of the engine. */
 function callsOf({ recording, cluster: { trace } }: Played): [CriCall[], CriCall[]] {
   const answers = new Map(trace.ofKind('cri.answered').map(({ cause, data }) => [cause, data.response]));
-  const actual = trace.ofKind('cri.called').map(({ id, at, data: { method, request } }) => ({
-    at: at / 1_000,
-    method,
-    request: request as Json,
-    response: answers.get(id) as Json | undefined,
-  }));
+  // A stopped containerd has no socket, so the recorder never saw those calls.
+  const refused = new Set(
+    trace
+      .ofKind('cri.answered')
+      .flatMap(({ cause, data }) => (/Unavailable/.test(JSON.stringify(data.error)) ? [cause] : [])),
+  );
+  const actual = trace
+    .ofKind('cri.called')
+    .filter(({ id }) => !refused.has(id))
+    .map(({ id, at, data: { method, request } }) => ({
+      at: at / 1_000,
+      method,
+      request: request as Json,
+      response: answers.get(id) as Json | undefined,
+    }));
   return [entriesOf(recording, 'cri-call') as unknown as CriCall[], actual];
 }
 

@@ -10,6 +10,8 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/\b10\.(244|96)\.\d+\.\d+\b(?!\/)/g, '(address)'],
   [/\b(\d+m)?\d+(\.\d+)?(ms|s)\b|(?<= {2}|\(|over )[1-9]\d?m(?= {2,}[a-z<\d]| ago| \(x|\)|$)/gm, '(span)'],
   [/ \(x\d+ over \S+\)/g, ''],
+  // nginx logs its process id.
+  [/\b\d+#\d+:/g, '(pid):'],
   [/Image size: \d+/g, 'Image size: (bytes)'],
   [/resourceVersion: "\d+"/g, 'resourceVersion: (number)'],
   // What the API server adds to a `generateName`.
