@@ -121,7 +121,8 @@ test.each(seeds)('sequence %i', async (seed) => {
   expect(leftovers(runtime)).toEqual([]);
   const disk = runtime.sim.shared.get('disk/node-1') as Directory;
   expect([...names(disk, '/var/lib/kubelet/pods'), ...names(disk, '/var/log/pods')]).toEqual([]);
-  const { workers, statuses, volumes, pleg } = privateField<Kubelet[]>(cluster, '#kubelets')[1] as Kubelet;
+  const { workers, statuses, volumes, pleg } = privateField<{ kubelets: Kubelet[] }>(cluster, '#components')
+    .kubelets[1] as Kubelet;
   expect(
     [workers, statuses.entries, volumes.mounted, volumes.tokens, pleg.cache].map(({ size }) => size),
   ).toEqual([0, 0, 0, 0, 0]);
