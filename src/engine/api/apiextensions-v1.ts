@@ -152,7 +152,7 @@ export interface ServiceReference {
 }
 
 export interface CustomResourceDefinitionStatus {
-  conditions: CustomResourceDefinitionCondition[];
+  conditions: CustomResourceDefinitionCondition[] | null;
   acceptedNames: CustomResourceDefinitionNames;
   storedVersions: string[];
   observedGeneration?: number;

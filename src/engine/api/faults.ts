@@ -49,11 +49,15 @@ export class Faults {
   }
 
   tooLong(field: string, bytesMax: number): void {
-    this.#add('TooLong', field, `Too long: may not be more than ${bytesMax} bytes`);
+    this.#add(
+      'TooLong',
+      field,
+      `Too long: may not be more than ${bytesMax} byte${bytesMax === 1 ? '' : 's'}`,
+    );
   }
 
   tooMany(field: string, count: number, most: number): void {
-    this.#add('TooMany', field, `Too many: ${count}: must have at most ${most} items`);
+    this.#add('TooMany', field, `Too many: ${count}: must have at most ${most} item${most === 1 ? '' : 's'}`);
   }
 
   /** A number that must lie between two others. */

@@ -23,7 +23,7 @@ export async function get(
   const { server, info, request } = context;
   const present = await presenter(context, resource);
   if (request.query?.resourceVersion) await revisionFrom(server, request.query.resourceVersion, '');
-  const object = await server.storage.get(
+  const object = await context.storage.get(
     resource,
     info.namespace,
     info.name,
@@ -53,7 +53,7 @@ export async function list(
   const isExact = (query.resourceVersionMatch || (limit && wanted ? 'Exact' : '')) === 'Exact';
   const at = revision ?? (isExact ? wanted : undefined);
   const selects = query.labelSelector || query.fieldSelector;
-  const page = await server.storage.list(resource, info.namespace, {
+  const page = await context.storage.list(resource, info.namespace, {
     ...(from !== undefined && { from }),
     ...(!selects && { limit }),
     cached: query.resourceVersion === '0',
@@ -68,9 +68,10 @@ export async function list(
   );
   const resourceVersion = String(at ?? page.revision);
   const body = {
-    kind: `${resource.kind}List`,
+    kind: resource.listKind ?? `${resource.kind}List`,
     apiVersion: groupVersion(resource),
     metadata: {
+      ...(resource.goType && { continue: '' }),
       resourceVersion,
       ...(more && {
         continue: (await paging(server)).continueToken(
@@ -102,7 +103,7 @@ export async function watch(
     : await (await server.sim.load(() => import('./bookmarks.ts'))).bookmarkPrinter(context, resource);
   const id = server.nextWatch();
   const matches = await selection(server, resource, query, info.name);
-  const cache = server.storage.cache(resource);
+  const cache = context.storage.cache(resource);
   const close = (): void => {
     stop();
     cancelTimeout?.();

@@ -105,6 +105,7 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
     user: anonymous,
     auditAnnotations: {},
     codec: typedCodec,
+    storage: server.storage,
     warnings: [],
     step: 5,
     emit(kind, first: unknown, second?: object) {

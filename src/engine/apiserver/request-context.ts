@@ -23,6 +23,7 @@ import type { RequestTotals } from './request-totals.ts';
 import type { Storage } from './storage.ts';
 import type { StoredResource } from './stored-resource.ts';
 import type { TokenIssuer } from './token-issuer.ts';
+import type { WatchCache } from './watch-cache.ts';
 
 /** Writes the event of a stage, undefined if the policy leaves it out. */
 export type Auditor = (stage: AuditStage, response?: ApiResponse) => AuditEvent | undefined;
@@ -75,6 +76,11 @@ export interface Server extends ObjectLister {
   nextWatch(): number;
 }
 
+/** What handlers ask of the storage of the resource that a request names. */
+export interface RequestStorage extends Pick<Storage, 'get' | 'list' | 'create' | 'update' | 'delete'> {
+  cache(resource: StoredResource): Pick<WatchCache, 'watch'>;
+}
+
 /** One request on its way. Each link fills in what the later ones need. */
 export interface RequestContext {
   readonly server: Server;
@@ -91,6 +97,8 @@ export interface RequestContext {
   auditor?: Auditor;
   /** What reads this request's body and writes its objects. */
   codec: Codec;
+  /** The server's own, unless a webhook converts the resource's objects. */
+  storage: RequestStorage;
   /** Warning headers of the answer. */
   readonly warnings: string[];
   /** The step that the request has reached. Each stage on its way says its own. */

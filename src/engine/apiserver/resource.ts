@@ -92,6 +92,9 @@ export interface Resource<T extends KubeObject = KubeObject>
 
   /** For custom resources, which have their own schema. */
   decodeOwn?: NonNullable<ExpectedKind['decodeOwn']>;
+  /** Of a custom resource: the kind of its lists, and all versions that `storedAs` converts between. */
+  readonly listKind?: string;
+  versions?(): readonly Resource[];
   /** Fills in what was left out. Runs at decoding and again after an admission plugin's change. */
   defaults?(draft: T): void;
   /** Puts in what JSON of the real server always shows, such as `lastProbeTime: null`. Runs before each write. */

@@ -45,13 +45,18 @@ export const asMatched = (object: Stored, { resource, requested }: AdmissionAttr
 /** All kinds that have several versions are among them. The other built-in kinds would make a first run larger. */
 const all: readonly Resource[] = [...resources, horizontalPodAutoscalers, horizontalPodAutoscalersV1];
 
-const declared = ({ group, version, resource }: AdmissionResource): Resource | undefined =>
-  all.find((each) => each.resource === resource && each.group === group && each.version === version);
+function declared(named: AdmissionResource): Resource | undefined {
+  const { group, version, resource } = named;
+  const known = (named as Resource).versions?.() ?? all;
+  return known.find((each) => each.resource === resource && each.group === group && each.version === version);
+}
 
 const storedAs = (resource: Resource): Resource => resource.storedAs?.resource ?? resource;
 
 const equivalents = (resource: Resource): readonly Resource[] =>
-  all.filter((each) => each !== resource && storedAs(each) === storedAs(resource));
+  (resource.versions?.() ?? all.filter((each) => storedAs(each) === storedAs(resource))).filter(
+    (each) => each !== resource,
+  );
 
 function converted(object: Stored, from: Resource | undefined, to: Resource | undefined): Stored {
   if (!object || !from || !to) return undefined;

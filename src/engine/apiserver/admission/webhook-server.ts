@@ -19,7 +19,7 @@ export interface WebhookAnswer {
   readonly body: unknown;
 }
 
-export interface WebhookServer {
+export interface WebhookServer<Review = AdmissionReview> {
   /**
    * `127.0.0.1:9443`, or `hook.default.svc:443` for a Service. Where that Service has a selector, the server answers
    * while a ready Pod is selected.
@@ -28,5 +28,5 @@ export interface WebhookServer {
   /** The authority that has signed its certificate, as configurations name it in `caBundle`; without it any will do. */
   readonly caBundle?: string;
   /** Answers a POST. `path` is what follows the address, with the query. */
-  post(path: string, review: AdmissionReview): WebhookAnswer | Promise<WebhookAnswer>;
+  post(path: string, review: Review): WebhookAnswer | Promise<WebhookAnswer>;
 }

@@ -18,9 +18,10 @@ export function withCondition(
   now: string,
   condition: CustomResourceDefinitionCondition,
 ): CustomResourceDefinitionStatus {
-  const { conditions = [], ...rest } = deepCopy<CustomResourceDefinitionStatus>(
+  const { conditions: known, ...rest } = deepCopy<CustomResourceDefinitionStatus>(
     status ?? { conditions: [], acceptedNames: { plural: '', kind: '' }, storedVersions: [] },
   );
+  const conditions = known ?? [];
   const old = conditions.find(({ type }) => type === condition.type);
   const lastTransitionTime = old?.status === condition.status ? old.lastTransitionTime : now;
   const next = { ...condition, ...(lastTransitionTime && { lastTransitionTime }) };

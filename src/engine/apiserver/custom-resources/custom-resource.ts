@@ -6,36 +6,39 @@ import type {
   CustomResourceDefinition,
   CustomResourceDefinitionVersion,
 } from '../../api/apiextensions-v1.ts';
-import { Faults } from '../../api/faults.ts';
 import { groupVersion } from '../../api/group-version.ts';
-import { type DeepReadonly, deepCopy, type KubeObject } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
-import { badRequest, type ReasonCause } from '../../api/status.ts';
-import type { FieldValidation } from '../decoding/options.ts';
-import { metadataInOrder } from '../metadata.ts';
 import type { Resource, SelectableFields, Subresource } from '../resource.ts';
 import { scaleSubresource } from '../resources/scaling.ts';
-import { validateMetadata } from '../validation/metadata.ts';
+import { decodeCustom } from './decode.ts';
 import { setAt, valuesAt } from './field-path.ts';
-import { customType, isMetadataField } from './go-type.ts';
-import { validateListTypes } from './list-types.ts';
+import { customType } from './go-type.ts';
 import { printerOf } from './printer-columns.ts';
 import { fillIn, prune } from './prune.ts';
-import { isObject, type Json, type Schema } from './schema.ts';
+import type { Json, Schema } from './schema.ts';
+import { byPriority } from './version-priority.ts';
+import { asRead, hasWebhook, inVersion, schemaOf, storageVersion } from './versions.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 type Version = DeepReadonly<CustomResourceDefinitionVersion>;
 
-export function customResource({ spec, status }: Definition, version: Version): Resource {
+export function customResource(
+  definition: Definition,
+  version: Version,
+  versions: () => readonly Resource[],
+): Resource {
+  const { spec, status } = definition;
   const { group = '', scope = '' } = spec ?? {};
   const {
     plural,
     singular = '',
     kind,
+    listKind,
     shortNames,
     categories,
   } = status?.acceptedNames ?? { plural: '', kind: '' };
-  const schema: Schema = version.schema?.openAPIV3Schema ?? { 'x-kubernetes-preserve-unknown-fields': true };
+  const schema: Schema = schemaOf(definition, `${group}/${version.name}`);
   const hasStatus = version.subresources?.status !== undefined;
   const names = {
     group,
@@ -49,14 +52,15 @@ export function customResource({ spec, status }: Definition, version: Version): 
   const stored = { ...names, version: spec?.versions.find(({ storage }) => storage)?.name ?? version.name };
   return {
     ...names,
+    ...(listKind && { listKind }),
     ...(shortNames && { shortNames }),
     ...(categories && { categories }),
     allowUnconditionalUpdate: false,
     goType: customType(kind, schema),
     ...(version.deprecated && {
-      deprecated: version.deprecationWarning ?? `${groupVersion(names)} ${kind} is deprecated`,
+      deprecated: version.deprecationWarning ?? deprecation(definition, version),
     }),
-    decodeOwn: (given, validation, warnings) => decode(given, names, schema, validation, warnings),
+    decodeOwn: (...given) => decodeCustom(names, schema, ...given),
     defaults: (draft) => {
       prune(draft, schema);
       fillIn(draft, schema);
@@ -70,75 +74,54 @@ export function customResource({ spec, status }: Definition, version: Version): 
       if (!semanticEqual(withoutMetadata(draft), withoutMetadata(old)))
         draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
     },
-    loadValidation: async () => {
-      const { validateRules } = await import('./rules.ts');
-      const { validateValue } = await import('./validate-value.ts');
-      const all = (object: DeepReadonly<KubeObject>, old?: DeepReadonly<KubeObject>): ReasonCause[] => {
-        const faults = old ? new Faults() : validateMetadata(object.metadata);
-        validateValue(object, schema, '', faults);
-        validateListTypes(object, schema, '', faults);
-        if (faults.causes.length === 0) validateRules(object, old, schema, '', faults);
-        return faults.causes;
-      };
-      return { validate: (object) => all(object), validateUpdate: all };
-    },
+    loadValidation: async () => (await import('./validate-object.ts')).objectValidation(schema, version),
     ...printerOf(version),
     ...selectableBy(version),
     subresources: subresourcesOf(version, schema),
-    storedAs: {
-      resource: stored as Resource,
-      toStorage: (object) => inVersion(object, stored),
-      fromStorage: (object) => inVersion(object, names),
+    // With a webhook, converting-storage.ts does the converting.
+    ...(hasWebhook(definition)
+      ? { storedAs: { resource: stored as Resource, toStorage: unchanged, fromStorage: unchanged } }
+      : {
+          versions,
+          storedAs: { resource: stored as Resource, ...conversionsOf(definition, groupVersion(names)) },
+        }),
+  };
+}
+
+const unchanged = (object: DeepReadonly<KubeObject>): KubeObject => object as KubeObject;
+
+function conversionsOf(
+  definition: Definition,
+  apiVersion: string,
+): Omit<NonNullable<Resource['storedAs']>, 'resource'> {
+  const known = new WeakMap<object, KubeObject>();
+  return {
+    toStorage: (object) => inVersion(object, storageVersion(definition), definition),
+    fromStorage(stored) {
+      const object =
+        known.get(stored) ?? deepFreeze(inVersion(asRead(stored, definition), apiVersion, definition));
+      known.set(stored, object);
+      return object;
     },
   };
 }
 
-const withoutMetadata = ({ metadata: _, ...rest }: DeepReadonly<KubeObject>): unknown => rest;
+/** Names the best version that's served, if that's a newer one. */
+function deprecation({ spec }: Definition, version: Version): string {
+  const named = ({ name }: Version): string => `${spec?.group}/${name} ${spec?.names.kind}`;
+  const [best = version] = byPriority([
+    version,
+    ...(spec?.versions.filter((each) => each.served && !each.deprecated) ?? []),
+  ]);
+  return `${named(version)} is deprecated${best === version ? '' : `; use ${named(best)}`}`;
+}
 
-/** Without a webhook that converts them, versions differ only in their names. */
-const inVersion = (
-  object: DeepReadonly<KubeObject>,
-  names: { readonly group: string; readonly version: string },
-): KubeObject => ({ ...(object as KubeObject), apiVersion: groupVersion(names) });
+const withoutMetadata = ({ metadata: _, ...rest }: DeepReadonly<KubeObject>): unknown => rest;
 
 function takeStatus(draft: KubeObject, from: DeepReadonly<KubeObject>): void {
   const { status } = from as DeepReadonly<KubeObject & Json>;
   if (status === undefined) delete (draft as KubeObject & Json).status;
   else (draft as KubeObject & Json).status = deepCopy(status as Json);
-}
-
-/** Throws a 400 for what isn't in the schema, if the request asks for that. */
-function decode(
-  given: Partial<KubeObject>,
-  names: { readonly group: string; readonly version: string; readonly kind: string },
-  schema: Schema,
-  validation: FieldValidation,
-  warnings: string[],
-): KubeObject {
-  const expected = groupVersion(names);
-  const { apiVersion = expected, kind = names.kind } = given;
-  if (apiVersion !== expected)
-    throw badRequest(
-      `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`,
-    );
-  if (kind !== names.kind)
-    throw badRequest(
-      `${kind} in version ${JSON.stringify(names.version)} cannot be handled as a ${names.kind}`,
-    );
-  const draft = deepCopy<Json>(given as Json);
-  const inMetadata = Object.keys(isObject(draft['metadata']) ? draft['metadata'] : {})
-    .filter((name) => !isMetadataField(name))
-    .map((name) => `metadata.${name}`);
-  const unknown = [...inMetadata, ...prune(draft, schema)].map(
-    (path) => `unknown field ${JSON.stringify(path)}`,
-  );
-  if (unknown.length > 0 && validation === 'Strict') {
-    const what = `${kind} in version ${JSON.stringify(names.version)} cannot be handled as a ${kind}`;
-    throw badRequest(`${what}: strict decoding error: ${unknown.join(', ')}`);
-  }
-  if (validation === 'Warn') warnings.push(...unknown);
-  const { metadata, apiVersion: _, kind: __, ...rest } = draft;
-  return { kind, apiVersion, metadata: metadataInOrder(isObject(metadata) ? metadata : {}), ...rest };
 }
 
 /** What a field selector may name: `.spec.color` as `spec.color`. */
@@ -152,8 +135,8 @@ function selectableBy({ selectableFields = [] }: Version): SelectableFields {
   };
 }
 
-function subresourcesOf({ subresources }: Version, schema: Schema): Record<string, Subresource> {
-  const { status, scale } = subresources ?? {};
+function subresourcesOf(version: Version, schema: Schema): Record<string, Subresource> {
+  const { status, scale } = version.subresources ?? {};
   return {
     ...(status && {
       status: {
@@ -166,16 +149,8 @@ function subresourcesOf({ subresources }: Version, schema: Schema): Record<strin
             takeStatus(draft, { ...old, ...(given !== undefined && { status: given }) } as KubeObject);
             if (given === undefined) delete (draft as KubeObject & Json).status;
           },
-          loadValidation: async () => {
-            const { validateValue } = await import('./validate-value.ts');
-            return {
-              validateUpdate: (object) => {
-                const faults = new Faults();
-                validateValue(object, schema, '', faults);
-                return faults.causes;
-              },
-            };
-          },
+          loadValidation: async () =>
+            (await import('./validate-object.ts')).statusValidation(schema, version),
         },
       } satisfies Subresource,
     }),

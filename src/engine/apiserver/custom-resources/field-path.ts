@@ -2,7 +2,7 @@
  * Values at simple JSON paths, such as `.spec.replicas` or `.status.conditions[?(@.type=="Ready")].status`, which printer
  * columns, scales and selectable fields name. Source: k8s.io/client-go/util/jsonpath.
  */
-import { isObject, type Json } from './schema.ts';
+import { additionalOf, below, isObject, type Json, propertyOf, type Schema } from './schema.ts';
 
 /** All that the path finds, in order. */
 export function valuesAt(value: unknown, path: string): unknown[] {
@@ -41,4 +41,24 @@ export function setAt(object: Json, path: string, value: unknown): void {
     at = next;
   }
   at[names.at(-1) as string] = value;
+}
+
+/** Where a path of names leads in a schema, and how faults name that field. Undefined if there's no such field. */
+export function followPath(
+  text: string,
+  root: Schema,
+  from = '',
+): { schema: Schema; path: string } | undefined {
+  let found = { schema: root, path: from };
+  let length = 0;
+  for (const [whole, plain, quoted] of text.matchAll(step)) {
+    const name = plain ?? quoted?.replace(/\\(.)/g, '$1');
+    if (name === undefined) return undefined;
+    const property = propertyOf(found.schema, name);
+    const schema = property ?? additionalOf(found.schema);
+    if (!schema) return undefined;
+    found = { schema, path: property ? below(found.path, name) : `${found.path}[${name}]` };
+    length += whole.length;
+  }
+  return length === text.length ? found : undefined;
 }

@@ -1,5 +1,6 @@
 /** Formats of texts that schemas name. Source: k8s.io/kube-openapi/pkg/validation/strfmt. */
-import { parseRfc3339 } from '../../sim/time.ts';
+import { dnsLabelFaults, dnsSubdomainFaults } from '../../api/name-faults.ts';
+import { parseDuration, parseTimestamp } from '../../cel/library/time.ts';
 import { addressFaults, parseCidr } from '../validation/ip-addresses.ts';
 
 const uuid = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i;
@@ -7,9 +8,12 @@ const uuid = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$
 const formats: Readonly<Record<string, (text: string) => boolean>> = {
   byte: (text) => /^[A-Za-z0-9+/]*={0,2}$/.test(text) && text.length % 4 === 0,
   cidr: (text) => parseCidr(text) !== undefined,
-  date: (text) => /^\d{4}-(0\d|1[0-2])-([0-2]\d|3[01])$/.test(text),
-  'date-time': (text) => parseRfc3339(text) !== undefined,
-  duration: (text) => /^-?(\d+(\.\d*)?\s*(ns|us|µs|ms|s|m|h|d|w)\s*)+$/.test(text),
+  date: (text) => parseTimestamp(`${text}T00:00:00Z`) !== undefined,
+  datetime: (text) => parseTimestamp(text.toUpperCase()) !== undefined,
+  duration: (text) => durationNanos(text) !== undefined,
+  hexcolor: (text) => /^#?([0-9a-f]{3}){1,2}$/i.test(text),
+  k8slongname: (text) => dnsSubdomainFaults(text).length === 0,
+  k8sshortname: (text) => dnsLabelFaults(text).length === 0,
   email: (text) => /^[^\s@]+@[^\s@]+$/.test(text),
   hostname: (text) =>
     /^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?(\.[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)*$/.test(text),
@@ -18,7 +22,32 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
   mac: (text) => /^([0-9A-Fa-f]{2}[:-]){5}[0-9A-Fa-f]{2}$/.test(text),
   uri: (text) => /^([a-z][a-z0-9+.-]*:|\/)\S*$/i.test(text),
   uuid: (text) => uuid.test(text),
+  uuid4: (text) => uuid.test(text) && /^.{12}4...[89ab]/i.test(text.replaceAll('-', '')),
 };
 
 /** A format that isn't known says nothing. */
-export const formatMatches = (format: string, text: string): boolean => formats[format]?.(text) ?? true;
+export const formatMatches = (format: string, text: string): boolean =>
+  formats[format.replaceAll('-', '')]?.(text) ?? true;
+
+/** Nanoseconds, and how a unit may be written. */
+const units: readonly (readonly [bigint, RegExp])[] = [
+  [1n, /^(ns$|nano)/],
+  [1_000n, /^([uµ]s$|micro)/],
+  [1_000_000n, /^(ms$|milli)/],
+  [1_000_000_000n, /^(s$|sec)/],
+  [60_000_000_000n, /^(m$|min)/],
+  [3_600_000_000_000n, /^(hr?$|hour)/],
+  [86_400_000_000_000n, /^(d$|day)/],
+  [604_800_000_000_000n, /^(wk?$|week)/],
+];
+
+/** `1h30m` as in Go, or `3 days`. Undefined for another text. */
+export function durationNanos(text: string): bigint | undefined {
+  let nanos = parseDuration(text)?.nanos;
+  if (nanos !== undefined) return nanos;
+  for (const [, count = '', name = ''] of text.toLowerCase().matchAll(/(?<!\d)(\d+)\s*([a-zµ]+)/g)) {
+    const [unit] = units.find(([, pattern]) => pattern.test(name)) ?? [];
+    if (unit) nanos = (nanos ?? 0n) + BigInt(count) * unit;
+  }
+  return nanos;
+}

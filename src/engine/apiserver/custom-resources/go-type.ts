@@ -24,11 +24,6 @@ const othersOf = (schema: Schema): GoType | undefined =>
     ? deduced
     : undefined;
 
-export function isMetadataField(name: string): boolean {
-  const type = goType('meta.ObjectMeta');
-  return type.kind === 'struct' && type.fields.has(name);
-}
-
 function fieldOf(name: string, schema: Schema): GoField {
   const listType = schema['x-kubernetes-list-type'];
   const keys =

@@ -3,7 +3,17 @@
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting}.
  */
 import { deepCopy } from '../../api/object.ts';
-import { additionalOf, below, isObject, itemsOf, type Json, keepsUnknown, type Schema } from './schema.ts';
+import {
+  additionalOf,
+  below,
+  isEmbedded,
+  isObject,
+  itemsOf,
+  type Json,
+  keepsUnknown,
+  propertyOf,
+  type Schema,
+} from './schema.ts';
 
 const typeMeta = ['apiVersion', 'kind', 'metadata'];
 
@@ -18,7 +28,7 @@ export function prune(value: unknown, schema: Schema, path = '', isResource = pa
   const additional = additionalOf(schema);
   for (const key of Object.keys(value)) {
     if (isResource && typeMeta.includes(key)) continue;
-    const own = schema.properties?.[key] ?? additional;
+    const own = propertyOf(schema, key) ?? additional;
     if (own) dropped.push(...prune(value[key], own, below(path, key), isEmbedded(own)));
     else if (!keepsUnknown(schema)) {
       delete value[key];
@@ -28,23 +38,23 @@ export function prune(value: unknown, schema: Schema, path = '', isResource = pa
   return dropped;
 }
 
-const isEmbedded = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true;
-
 /** A field that is null without being nullable counts as missing. */
 export function fillIn(value: unknown, schema: Schema): void {
   if (Array.isArray(value)) {
     const items = itemsOf(schema);
-    if (items) for (const item of value) fillIn(item, items);
+    value.forEach((item, i) => {
+      if (item === null && !items?.nullable && items?.default !== undefined)
+        value[i] = deepCopy(items.default as Json);
+      fillIn(value[i], items ?? {});
+    });
     return;
   }
   if (!isObject(value)) return;
-  const properties = schema.properties ?? {};
-  for (const [key, own] of Object.entries(properties)) {
-    if (value[key] === null && !own.nullable) delete value[key];
-    if (value[key] === undefined && own.default !== undefined) value[key] = deepCopy(own.default as Json);
+  for (const key of new Set([...Object.keys(value), ...Object.keys(schema.properties ?? {})])) {
+    const own = propertyOf(schema, key) ?? additionalOf(schema);
+    if (!own) continue;
+    if (value[key] === null && own.type && !own.nullable) delete value[key];
+    if (!Object.hasOwn(value, key) && own.default !== undefined) value[key] = deepCopy(own.default as Json);
     fillIn(value[key], own);
   }
-  const additional = additionalOf(schema);
-  if (additional)
-    for (const key of Object.keys(value)) if (!(key in properties)) fillIn(value[key], additional);
 }

@@ -1,106 +1,115 @@
 /**
  * `x-kubernetes-validations`: rules in CEL, with `self` and, in updates, `oldSelf`.
- * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
+ * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/{compilation,validation}.go.
  */
 import type { ValidationRule } from '../../api/apiextensions-v1.ts';
 import type { Faults } from '../../api/faults.ts';
-import type { DeepReadonly } from '../../api/object.ts';
-import { DYN } from '../../cel/cel-type.ts';
-import { compile } from '../../cel/compile.ts';
-import type { Environment } from '../../cel/environment.ts';
+import { type DeepReadonly, deepEqual } from '../../api/object.ts';
+import { walk } from '../../cel/ast.ts';
+import { optionalType } from '../../cel/cel-type.ts';
+import { type Compiled, compile } from '../../cel/compile.ts';
 import type { Program } from '../../cel/evaluate.ts';
 import { admissionEnvironment } from '../../cel/kubernetes/admission-environment.ts';
-import { CelError, fromJson } from '../../cel/values.ts';
+import { parse } from '../../cel/parse.ts';
+import { CelError, Optional } from '../../cel/values.ts';
 import { invalidWithoutValue } from '../validation/without-value.ts';
-import { additionalOf, below, isObject, itemsOf, type Json, type Schema } from './schema.ts';
+import { celTypesOf, celValueOf } from './cel-schema.ts';
+import { followPath } from './field-path.ts';
+import { childrenOf, type Schema } from './schema.ts';
 
-type Rule = DeepReadonly<ValidationRule>;
+export type Rule = DeepReadonly<ValidationRule>;
 
-/** `self` has no type here, so a rule that doesn't fit its schema fails when it's evaluated. */
-const environment = (): Environment => ({
-  ...admissionEnvironment({ authorizer: false }),
-  variables: new Map([
-    ['self', DYN],
-    ['oldSelf', DYN],
-  ]),
-});
+/** Compiles a rule or its messageExpression. Throws an Error in cel-go's words. */
+export function compileRule(expression: string, { optionalOldSelf }: Rule, schema: Schema): Compiled {
+  const { self, structs } = celTypesOf(schema);
+  const variables = new Map([
+    ['self', self],
+    ['oldSelf', optionalOldSelf ? optionalType(self) : self],
+  ]);
+  return compile(expression, { ...admissionEnvironment({}), variables, structs });
+}
 
-/** Programs by their text, or why it doesn't compile. */
-const programs = new Map<string, Program | Error>();
+export const usesOldSelf = ({ rule }: Rule): boolean =>
+  rule.includes('oldSelf') &&
+  [...walk(parse(rule).expression)].some((node) => node.kind === 'ident' && node.name === 'oldSelf');
 
-export function compiled(expression: string): Program | Error {
-  let known = programs.get(expression);
+interface Runnable {
+  readonly test: Program;
+  readonly message: Program | undefined;
+  readonly isTransition: boolean;
+}
+
+const runnables = new WeakMap<Rule, Runnable>();
+
+/** The definition was validated, so its rules compile. */
+function runnable(rule: Rule, schema: Schema): Runnable {
+  let known = runnables.get(rule);
   if (!known) {
-    try {
-      known = compile(expression, environment()).program();
-    } catch (error) {
-      known = error as Error;
-    }
-    programs.set(expression, known);
+    const { messageExpression } = rule;
+    known = {
+      test: compileRule(rule.rule, rule, schema).program(),
+      message: messageExpression ? compileRule(messageExpression, rule, schema).program() : undefined,
+      isTransition: usesOldSelf(rule),
+    };
+    runnables.set(rule, known);
   }
   return known;
 }
 
-const usesOldSelf = ({ rule }: Rule): boolean => /\boldSelf\b/.test(rule);
-
-/** `old` is undefined for a new object. */
+/**
+ * `old` is undefined for a new value. A value that an update doesn't change may go on breaking a rule, unless the rule
+ * looks at `oldSelf`.
+ */
 export function validateRules(
   value: unknown,
   old: unknown,
   schema: Schema,
   path: string,
   faults: Faults,
+  isInUnchanged = false,
 ): void {
   if (value === undefined || value === null) return;
+  const isUnchanged = isInUnchanged || deepEqual(value, old);
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
-    if (usesOldSelf(rule) && old === undefined && !rule.optionalOldSelf) continue;
-    validateRule(rule, value, old, schema.type, path, faults);
+    const applies = runnable(rule, schema).isTransition
+      ? (old ?? undefined) !== undefined || rule.optionalOldSelf
+      : !isUnchanged;
+    if (applies) validateRule(rule, value, old ?? undefined, schema, path, faults);
   }
-  if (Array.isArray(value)) {
-    const items = itemsOf(schema);
-    const keys = schema['x-kubernetes-list-map-keys'];
-    if (!items) return;
-    value.forEach((item, i) => {
-      // Items of other lists can't be told apart from one state to the next.
-      const before = keys && Array.isArray(old) ? old.find((each) => isSame(each, item, keys)) : undefined;
-      validateRules(item, before, items, `${path}[${i}]`, faults);
-    });
-  } else if (isObject(value)) {
-    const additional = additionalOf(schema);
-    for (const key of Object.keys(value).sort()) {
-      const own = schema.properties?.[key] ?? additional;
-      if (own) validateRules(value[key], isObject(old) ? old[key] : undefined, own, below(path, key), faults);
-    }
-  }
+  for (const child of childrenOf(value, schema, path, old))
+    validateRules(child.value, child.old, child.schema, child.path, faults, isUnchanged);
 }
-
-const isSame = (one: unknown, other: unknown, keys: readonly string[]): boolean =>
-  keys.every((key) => (one as Json)[key] === (other as Json)[key]);
 
 function validateRule(
   rule: Rule,
   value: unknown,
   old: unknown,
-  type = '',
+  schema: Schema,
   path: string,
   faults: Faults,
 ): void {
-  const at = path || '<nil>';
+  const { test, message } = runnable(rule, schema);
+  const { type = '' } = schema;
+  const before = old === undefined ? undefined : celValueOf(old, schema);
+  const [self, oldSelf] = [
+    celValueOf(value, schema),
+    rule.optionalOldSelf ? (before === undefined ? Optional.none : Optional.of(before)) : before,
+  ];
+  const evaluate = (program: Program): unknown =>
+    program.evaluate((name) => (name === 'self' ? self : (oldSelf ?? null))).value;
   const text = (rule.message || rule.rule).trim();
-  const evaluate = (expression: string): unknown => {
-    const program = compiled(expression);
-    if (program instanceof Error) return new CelError(program.message);
-    const variables = { self: fromJson(value), oldSelf: fromJson(old ?? null) };
-    return program.evaluate((name) => variables[name as keyof typeof variables]).value;
-  };
-  const result = evaluate(rule.rule);
+  const result = evaluate(test);
   if (result === true) return;
-  if (result instanceof CelError)
-    return faults.invalid(at, type, `${result.message} evaluating rule: ${text}`);
-  const said = rule.messageExpression ? evaluate(rule.messageExpression) : undefined;
-  const detail =
-    typeof said === 'string' && said.trim() !== '' ? said : rule.message ? text : `failed rule: ${text}`;
-  const field = rule.fieldPath ? `${path}${rule.fieldPath}` : at;
+  if (result instanceof CelError) {
+    const why = result.message.startsWith('no such overload')
+      ? `'${result.message}': call arguments did not match a supported operator, function or macro signature for rule`
+      : `${result.message} evaluating rule`;
+    return faults.invalid(path || '<nil>', type, `${why}: ${text}`);
+  }
+  const said = message && evaluate(message);
+  const isUsable = typeof said === 'string' && said.trim() !== '' && !said.trim().includes('\n');
+  const detail = isUsable ? said.trim() : rule.message ? text : `failed rule: ${text}`;
+  const field = (rule.fieldPath ? followPath(rule.fieldPath, schema, path)?.path : path) || '<nil>';
   if (rule.reason === 'FieldValueForbidden') faults.forbidden(field, detail);
   else if (rule.reason === 'FieldValueRequired') faults.required(field, detail);
   else if (rule.reason === 'FieldValueDuplicate') faults.duplicate(field, value);

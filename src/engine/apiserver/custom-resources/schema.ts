@@ -24,3 +24,49 @@ export const keepsUnknown = (schema: Schema): boolean =>
 
 /** `spec.replicas`, or `replicas` at the root. */
 export const below = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+
+export const isEmbedded = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true;
+
+/** A custom resource has apiVersion, kind and metadata, like one that's embedded in it. */
+export const asResource = (schema: Schema): Schema => ({ ...schema, 'x-kubernetes-embedded-resource': true });
+
+export const propertyOf = ({ properties = {} }: Schema, name: string): Schema | undefined =>
+  Object.hasOwn(properties, name) ? properties[name] : undefined;
+
+/** What tells an item of a list with `x-kubernetes-list-type: map` from the others, as JSON. */
+export const itemKey = (item: unknown, list: Schema): string =>
+  JSON.stringify(item, [...(list['x-kubernetes-list-map-keys'] ?? [])].sort());
+
+/** An item, a field or an entry of a value. */
+export interface Child {
+  readonly key: string | number;
+  readonly value: unknown;
+  /** What it was before an update, if that can be told. */
+  readonly old: unknown;
+  readonly schema: Schema;
+  readonly path: string;
+}
+
+/** Those that have a schema. Items only have an old state in lists that are maps. */
+export function childrenOf(value: unknown, schema: Schema, path: string, old?: unknown): Child[] {
+  const items = itemsOf(schema);
+  if (Array.isArray(value) && items) {
+    const known = schema['x-kubernetes-list-type'] === 'map' && Array.isArray(old) ? old : [];
+    const before = new Map(known.map((item) => [itemKey(item, schema), item]));
+    return value.map((item, key) => {
+      const was = before.size > 0 ? before.get(itemKey(item, schema)) : undefined;
+      return { key, value: item, old: was, schema: items, path: `${path}[${key}]` };
+    });
+  }
+  if (!isObject(value)) return [];
+  return Object.keys(value)
+    .sort()
+    .flatMap((key) => {
+      const property = propertyOf(schema, key);
+      const own = property ?? additionalOf(schema);
+      const at = property ? below(path, key) : `${path}[${key}]`;
+      return own
+        ? { key, value: value[key], old: isObject(old) ? old[key] : undefined, schema: own, path: at }
+        : [];
+    });
+}

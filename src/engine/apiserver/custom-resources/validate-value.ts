@@ -6,20 +6,31 @@ import { Faults } from '../../api/faults.ts';
 import { deepEqual } from '../../api/object.ts';
 import { compileRegex } from '../../cel/library/regex.ts';
 import { formatMatches } from './formats.ts';
-import { additionalOf, below, isObject, itemsOf, type Json, type Schema } from './schema.ts';
+import { below, childrenOf, isObject, type Json, type Schema } from './schema.ts';
 
-/** Adds the faults of a value. `path` is empty for the object itself. */
-export function validateValue(value: unknown, schema: Schema, path: string, faults: Faults): void {
-  if (!validateType(value, schema, path, faults) || value === null) return;
+/**
+ * Adds the faults of a value. `path` is empty for the object itself. A part that an update leaves as it was in `old` has
+ * no faults, even if the schema has become stricter.
+ */
+export function validateValue(
+  value: unknown,
+  schema: Schema,
+  path: string,
+  faults: Faults,
+  old?: unknown,
+): void {
+  if (old !== undefined && deepEqual(value, old)) return;
+  validateType(value, schema, path, faults);
+  if (value === null) return;
   validateCombinations(value, schema, path, faults);
   if (typeof value === 'string') validateString(value, schema, path, faults);
   if (typeof value === 'number') validateNumber(value, schema, path, faults);
-  if (Array.isArray(value)) validateArray(value, schema, path, faults);
+  if (Array.isArray(value)) validateArray(value, schema, path, faults, old);
   if (schema.enum && !schema.enum.some((each) => deepEqual(each, value))) {
     const supported = schema.enum.map((each) => (typeof each === 'string' ? each : JSON.stringify(each)));
-    faults.notSupported(path, value, supported);
+    faults.notSupported(path || '<nil>', value, supported);
   }
-  if (isObject(value)) validateObject(value, schema, path, faults);
+  if (isObject(value)) validateObject(value, schema, path, faults, old);
 }
 
 function typeOf(value: unknown): string {
@@ -28,18 +39,16 @@ function typeOf(value: unknown): string {
   return Number.isInteger(value) ? 'integer' : typeof value;
 }
 
-/** Whether the rest of the schema can be looked at. */
-function validateType(value: unknown, schema: Schema, path: string, faults: Faults): boolean {
+function validateType(value: unknown, schema: Schema, path: string, faults: Faults): void {
   const types = schema['x-kubernetes-int-or-string']
     ? ['integer', 'string']
     : schema.type
       ? [schema.type]
       : [];
   const actual = typeOf(value);
-  if (types.length === 0 || types.includes(actual)) return true;
-  if (value === null ? schema.nullable : actual === 'integer' && types.includes('number')) return true;
+  if (types.length === 0 || types.includes(actual)) return;
+  if (value === null ? schema.nullable : actual === 'integer' && types.includes('number')) return;
   wrongType(faults, path, types.join(','), actual);
-  return false;
 }
 
 function wrongType(faults: Faults, field: string, wanted: string, actual: string): void {
@@ -52,9 +61,9 @@ function validateString(value: string, schema: Schema, path: string, faults: Fau
   const { maxLength, minLength, pattern, format } = schema;
   const length = [...value].length;
   if (maxLength !== undefined && length > maxLength) faults.tooLong(path, maxLength);
-  if (minLength !== undefined && length < minLength)
+  else if (minLength !== undefined && length < minLength)
     faults.invalid(path, value, `${path} in body should be at least ${minLength} chars long`);
-  if (pattern && !compileRegex(pattern).matcher(value).find())
+  else if (pattern && !compileRegex(pattern).matcher(value).find())
     faults.invalid(path, value, `${path} in body should match '${pattern}'`);
   if (format && !formatMatches(format, value)) wrongType(faults, path, format, value);
 }
@@ -62,41 +71,44 @@ function validateString(value: string, schema: Schema, path: string, faults: Fau
 function validateNumber(value: number, schema: Schema, path: string, faults: Faults): void {
   const { maximum, minimum, exclusiveMaximum, exclusiveMinimum, multipleOf } = schema;
   const refuse = (rule: string): void => faults.invalid(path, value, `${path} in body should be ${rule}`);
-  if (multipleOf && value % multipleOf !== 0) refuse(`a multiple of ${multipleOf}`);
+  const limit = schema.format === 'int32' ? 2_147_483_648 : Number.POSITIVE_INFINITY;
+  if (schema.type === 'integer' && !(Number.isInteger(value) && value >= -limit && value < limit)) {
+    const format = /^int(32|64)$/.test(schema.format ?? '')
+      ? `with format ${schema.format}`
+      : '(default format)';
+    faults.invalid('<nil>', '', `Checked value must be of type integer ${format} in ${path}`);
+  }
+  const times = value / (multipleOf || 1);
+  if (multipleOf && Math.abs(times - Math.round(times)) > 1e-9) refuse(`a multiple of ${multipleOf}`);
   if (maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum))
     refuse(exclusiveMaximum ? `less than ${maximum}` : `less than or equal to ${maximum}`);
   if (minimum !== undefined && (exclusiveMinimum ? value <= minimum : value < minimum))
     refuse(exclusiveMinimum ? `greater than ${minimum}` : `greater than or equal to ${minimum}`);
 }
 
-function validateArray(value: readonly unknown[], schema: Schema, path: string, faults: Faults): void {
-  const { minItems, maxItems, uniqueItems } = schema;
-  const items = itemsOf(schema);
-  if (items)
-    value.forEach((item, i) => {
-      validateValue(item, items, `${path}[${i}]`, faults);
-    });
+function validateArray(
+  value: readonly unknown[],
+  schema: Schema,
+  path: string,
+  faults: Faults,
+  old: unknown,
+): void {
+  const { minItems, maxItems } = schema;
+  for (const item of childrenOf(value, schema, path, old))
+    validateValue(item.value, item.schema, item.path, faults, item.old);
   if (minItems !== undefined && value.length < minItems)
     faults.invalid(path, value.length, `${path} in body should have at least ${minItems} items`);
   if (maxItems !== undefined && value.length > maxItems) faults.tooMany(path, value.length, maxItems);
-  const isTwice = (item: unknown, i: number): boolean =>
-    value.findIndex((other) => deepEqual(other, item)) < i;
-  if (uniqueItems && value.some(isTwice))
-    faults.invalid(path, '', `${path} in body shouldn't contain duplicates`);
 }
 
-function validateObject(value: Json, schema: Schema, path: string, faults: Faults): void {
-  const { minProperties, maxProperties, required = [], properties = {} } = schema;
+function validateObject(value: Json, schema: Schema, path: string, faults: Faults, old: unknown): void {
+  const { minProperties, maxProperties, required = [] } = schema;
   const count = Object.keys(value).length;
   if (minProperties !== undefined && count < minProperties)
     faults.invalid(path, count, `${path} in body should have at least ${minProperties} properties`);
   if (maxProperties !== undefined && count > maxProperties) faults.tooMany(path, count, maxProperties);
-  const additional = additionalOf(schema);
-  for (const key of Object.keys(value).sort()) {
-    const own = properties[key] ?? additional;
-    // What every object has is checked elsewhere.
-    if (own && !(path === '' && key === 'metadata')) validateValue(value[key], own, below(path, key), faults);
-  }
+  for (const child of childrenOf(value, schema, path, old))
+    validateValue(child.value, child.schema, below(path, String(child.key)), faults, child.old);
   for (const key of required) if (!(key in value)) faults.required(below(path, key));
 }
 

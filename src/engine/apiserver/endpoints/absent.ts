@@ -20,11 +20,11 @@ const createdByPut: readonly string[] = [
 ];
 
 export async function found(
-  { server, info }: RequestContext,
+  { storage, info }: RequestContext,
   resource: Resource,
 ): Promise<KubeObject | undefined> {
   try {
-    return await server.storage.get(resource, info.namespace, info.name);
+    return await storage.get(resource, info.namespace, info.name);
   } catch (error) {
     if (error instanceof StatusError && error.status.code === 404) return undefined;
     throw error;

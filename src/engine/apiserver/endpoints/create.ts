@@ -89,7 +89,7 @@ export async function createObject(
   const { validate = validateOnlyMetadata, warnings } = await validationOf(server, resource, object);
   const faults = await server.sim.complete(() => {
     const own = validate(object);
-    return own.length > 0 ? own : commonFaults(object);
+    return own.length > 0 ? own : commonFaults(object, resource);
   });
   check(context, resource, object, faults);
   context.warnings.push(...((await server.sim.complete(() => warnings?.(object))) ?? []));
@@ -101,7 +101,7 @@ export async function createObject(
   checkStoredSize(request, whole);
   const stored = resource.storedAs ? resource.storedAs.toStorage(whole) : whole;
   server.storage.setOwnership(stored, owned);
-  return server.storage.create(resource, stored, { dryRun });
+  return context.storage.create(resource, stored, { dryRun });
 }
 
 async function validationOf(server: Server, resource: Resource, object: KubeObject): Promise<Validation> {
@@ -110,8 +110,8 @@ async function validationOf(server: Server, resource: Resource, object: KubeObje
 }
 
 /** What no kind may leave out. Source: registry/rest/create.go `BeforeCreate`. */
-const commonFaults = ({ metadata }: KubeObject): readonly ReasonCause[] =>
-  validateMetadata(metadata, pathSegmentFaults).causes;
+const commonFaults = ({ metadata }: KubeObject, { goType }: Resource): readonly ReasonCause[] =>
+  validateMetadata(metadata, pathSegmentFaults, undefined, !!goType).causes;
 
 const validateOnlyMetadata = ({ metadata }: DeepReadonly<KubeObject>): readonly ReasonCause[] =>
   validateMetadata(metadata).causes;

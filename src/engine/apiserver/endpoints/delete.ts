@@ -20,7 +20,7 @@ export async function deleteOne(context: RequestContext, resource: Resource): An
   const options = withPolicy(context, resource, deleteOptions(context));
   await server.sim.sleep(OBJECT_MICROS);
   resource.validateDelete?.(info.name);
-  const object = await server.storage.get(resource, info.namespace, info.name);
+  const object = await context.storage.get(resource, info.namespace, info.name);
   const { deleted, body } = await remove(context, resource, object, options);
   if (!resource.returnsDeleted && deleted) {
     const { uid } = body.metadata;
@@ -42,7 +42,7 @@ export async function deleteCollection(context: RequestContext, resource: Resour
   const { server, info, request } = context;
   const options = withPolicy(context, resource, deleteOptions(context));
   const listed = await list({ ...context, request: { ...request, headers: {} } }, resource);
-  const { objects } = await server.storage.list(resource, info.namespace);
+  const { objects } = await context.storage.list(resource, info.namespace);
   const limit = integer(request.query?.limit) || objects.length;
   const matches = await selection(server, resource, request.query ?? {});
   const doomed = objects.filter(matches).slice(0, limit);
@@ -74,7 +74,7 @@ export async function remove(
   };
   let over = false;
   const { namespace = '', name = '' } = object.metadata;
-  const marked = await server.storage.update(
+  const marked = await context.storage.update(
     resource,
     namespace,
     name,
@@ -89,7 +89,7 @@ export async function remove(
   );
   if (!over) return { deleted: false, body: marked };
   await askAdmission(marked, marked.metadata.deletionGracePeriodSeconds);
-  return { deleted: true, body: await server.storage.delete(resource, marked, write) };
+  return { deleted: true, body: await context.storage.delete(resource, marked, write) };
 }
 
 function checkPreconditions(

@@ -3,8 +3,13 @@ import type { PatchType } from '../../api/client.ts';
 import type { PatchError } from '../../api/patch-error.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
 
-export const unsupportedType = (): StatusError =>
-  new StatusError(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
+/** `known` is a type that only other resources take: a custom resource has no strategy for merging. */
+export function unsupportedType(known?: PatchType): StatusError {
+  if (!known) return new StatusError(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
+  const accepted = 'application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml';
+  const message = `the body of the request was in an unknown format - accepted media types include: ${accepted}`;
+  return new StatusError(415, 'UnsupportedMediaType', message);
+}
 
 /** Only of a strategic merge patch does anybody learn what's wrong with it. */
 export function notApplied({ message }: PatchError, type: PatchType): StatusError {

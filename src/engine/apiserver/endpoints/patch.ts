@@ -27,7 +27,7 @@ export async function patch(
   subresource: Subresource | undefined,
 ): Answer {
   const { request } = context;
-  const type = await patchTypeOf(context);
+  const type = await patchTypeOf(context, resource);
   if (type === 'application/apply-patch+yaml') {
     const { apply } = await context.server.sim.load(() => import('./apply.ts'));
     return apply(context, resource, subresource);
@@ -73,11 +73,14 @@ const namesManagedFields = (body: unknown): boolean =>
     'managedFields',
   );
 
-async function patchTypeOf({ request: { headers }, server: { sim } }: RequestContext): Promise<PatchType> {
+async function patchTypeOf(
+  { request: { headers }, server: { sim } }: RequestContext,
+  { goType }: Resource,
+): Promise<PatchType> {
   const type = (headers?.['content-type'] ?? '').split(';')[0]?.trim();
   const known = patchTypes.find((each) => each === type);
-  if (known) return known;
-  throw (await sim.load(() => import('./patch-refusals.ts'))).unsupportedType();
+  if (known && !(goType && known.includes('strategic'))) return known;
+  throw (await sim.load(() => import('./patch-refusals.ts'))).unsupportedType(known);
 }
 
 type Apply = (object: KubeObject, body: unknown) => unknown;

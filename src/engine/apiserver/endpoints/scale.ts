@@ -36,7 +36,7 @@ export async function answerScale(context: RequestContext, resource: Resource, s
     status: 200,
     body: inForm(scaleOf(object, scaling), form, server.sim.now),
   });
-  if (info.verb === 'get') return answer(await server.storage.get(resource, info.namespace, info.name));
+  if (info.verb === 'get') return answer(await context.storage.get(resource, info.namespace, info.name));
   if (info.verb === 'create') throw methodNotAllowed();
   const [next, options] = info.verb === 'update' ? given(context) : await patched(context);
   // The object itself comes back, whatever form of its scale was asked for.

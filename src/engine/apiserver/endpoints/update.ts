@@ -41,7 +41,7 @@ export async function write(
   await server.sim.sleep(OBJECT_MICROS);
   let latest: { readonly state: NextState; readonly current: KubeObject } | undefined;
   let ended: { readonly stored: KubeObject; readonly object: KubeObject } | undefined;
-  const updated = await storage.update(
+  const updated = await context.storage.update(
     resource,
     info.namespace,
     info.name,
@@ -80,7 +80,7 @@ export async function write(
           ? {}
           : await server.sim.load(() => loadValidation(object));
       const faults = await server.sim.complete(() => [
-        ...validateCommonFields(object.metadata, current.metadata).causes,
+        ...validateCommonFields(object.metadata, current.metadata, resource).causes,
         ...(validateUpdate?.(object, current) ?? []),
       ]);
       check(context, resource, object, faults);
@@ -115,7 +115,7 @@ export async function write(
   );
   // An update that takes the last finalizer of a deleted object ends it.
   const over = ended as { stored: KubeObject; object: KubeObject } | undefined;
-  if (over) await storage.delete(resource, over.stored, { dryRun });
+  if (over) await context.storage.delete(resource, over.stored, { dryRun });
   return { status: 200, body: present(over?.object ?? updated) };
 }
 
@@ -123,8 +123,8 @@ export async function write(
  * What all kinds are held to; most kinds look at the change of the metadata once more by themselves.
  * Source: registry/rest/update.go `validateCommonFields`.
  */
-function validateCommonFields(metadata: ObjectMeta, old: ObjectMeta): Faults {
-  const faults = validateMetadata(metadata, pathSegmentFaults);
+function validateCommonFields(metadata: ObjectMeta, old: ObjectMeta, { goType }: Resource): Faults {
+  const faults = validateMetadata(metadata, pathSegmentFaults, undefined, !!goType);
   validateMetadataUpdate(metadata, old, faults);
   validateMetadataUpdate(metadata, old, faults);
   return faults;

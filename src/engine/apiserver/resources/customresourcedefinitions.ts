@@ -20,7 +20,7 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
   },
   prepareForCreate: (draft) => {
     draft.metadata.generation = 1;
-    draft.status = { conditions: [], acceptedNames: { plural: '', kind: '' }, storedVersions: [] };
+    draft.status = { conditions: null, acceptedNames: { plural: '', kind: '' }, storedVersions: [] };
     rememberVersion(draft);
   },
   prepareForUpdate: (draft, old) => {

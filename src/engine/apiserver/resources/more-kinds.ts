@@ -3,11 +3,13 @@ import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { isTrue } from '../custom-resources/conditions.ts';
+import { convertingStorage } from '../custom-resources/converting-storage.ts';
 import { customResource } from '../custom-resources/custom-resource.ts';
 import { startDefinitionController } from '../custom-resources/definition-controller.ts';
 import { byPriority } from '../custom-resources/version-priority.ts';
+import { hasWebhook } from '../custom-resources/versions.ts';
 import { metadataInOrder } from '../metadata.ts';
-import type { RequestContext, Server } from '../request-context.ts';
+import type { RequestContext, RequestStorage, Server } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { aggregatedKinds } from './aggregated-kinds.ts';
 import { builtInKinds } from './built-in-kinds.ts';
@@ -17,9 +19,12 @@ import { objectsFromTheStart } from './objects-from-the-start.ts';
 type Definition = DeepReadonly<CustomResourceDefinition>;
 
 /** The kind that a request names, or undefined. */
-export function findMore({ server, info, warnings }: RequestContext): Resource | undefined {
-  const found = moreKinds(server).find(info.group, info.resource, info.version);
+export function findMore(context: RequestContext): Resource | undefined {
+  const { server, info, warnings } = context;
+  const kinds = moreKinds(server);
+  const found = kinds.find(info.group, info.resource, info.version);
   if (found?.deprecated) warnings.push(found.deprecated);
+  if (found?.goType) context.storage = kinds.storageOf(found);
   return found;
 }
 
@@ -45,7 +50,9 @@ function versionsOf(definition: Definition): readonly Resource[] {
   let versions = made.get(definition);
   if (!versions) {
     const served = definition.spec?.versions.filter((version) => version.served) ?? [];
-    versions = byPriority(served).map((version) => customResource(definition, version));
+    versions = byPriority(served).map((version) =>
+      customResource(definition, version, () => versionsOf(definition)),
+    );
     made.set(definition, versions);
   }
   return versions;
@@ -54,6 +61,7 @@ function versionsOf(definition: Definition): readonly Resource[] {
 /** What one server knows of these kinds, since a request has asked for the first of them. */
 class MoreKinds {
   readonly #server: Server;
+  readonly #converting = new WeakMap<Resource, RequestStorage>();
   readonly #open = new Set<Resource>();
 
   constructor(server: Server) {
@@ -87,6 +95,15 @@ class MoreKinds {
   definitions(): readonly Definition[] {
     const all = this.#server.storage.cachedList(customResourceDefinitions as Resource, '');
     return (all as KubeObject[] as CustomResourceDefinition[]).filter((each) => isTrue(each, 'Established'));
+  }
+
+  /** Of a custom resource. */
+  storageOf(resource: Resource): RequestStorage {
+    const definition = this.definitions().find((each) => versionsOf(each).includes(resource));
+    if (!definition || !hasWebhook(definition)) return this.#server.storage;
+    const storage = this.#converting.get(resource) ?? convertingStorage(this.#server, definition, resource);
+    this.#converting.set(resource, storage);
+    return storage;
   }
 
   /** What other API servers serve. */

@@ -6,56 +6,92 @@ import type {
   CustomResourceSubresources,
 } from '../../api/apiextensions-v1.ts';
 import { Faults } from '../../api/faults.ts';
+import { label1035Faults } from '../../api/name-faults.ts';
 import { dnsSubdomainFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { isTrue } from '../custom-resources/conditions.ts';
+import { followPath } from '../custom-resources/field-path.ts';
+import type { Schema } from '../custom-resources/schema.ts';
+import { validateSchema } from './custom-schema.ts';
 import { validateMetadata } from './metadata.ts';
-import { validateStructure } from './structural-schema.ts';
+import { validateClient, validateVersions } from './webhook-configuration.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 type Spec = NonNullable<Definition['spec']>;
 
-const LABEL =
-  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
-const isLabel = (text: string): boolean => /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/.test(text);
-
 const columnTypes = ['boolean', 'date', 'integer', 'number', 'string'];
+const columnFormats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
+const APPROVAL = 'api-approved.kubernetes.io';
+const SELECTABLE_FIELDS_MAX = 8;
 
-export function validate({ metadata, spec }: Definition): readonly ReasonCause[] {
-  const { names, group = '' } = spec ?? {};
+export function validate(definition: Definition): readonly ReasonCause[] {
+  const { metadata, spec = emptySpec } = definition;
   const faults = validateMetadata(metadata, (name) => [
     ...dnsSubdomainFaults(name),
-    ...(name === `${names?.plural}.${group}` ? [] : ['must be spec.names.plural+"."+spec.group']),
+    ...(name === `${spec.names.plural}.${spec.group}` ? [] : ['must be spec.names.plural+"."+spec.group']),
   ]);
-  if (spec) validateSpec(spec, faults);
-  else faults.required('spec');
+  validateSpec(spec, faults);
+  validateRest(definition, faults);
   return faults.causes;
 }
+
+const emptySpec: Spec = { group: '', scope: '', names: { plural: '', kind: '' }, versions: [] };
 
 export function validateUpdate(definition: Definition, old: Definition): readonly ReasonCause[] {
   const faults = new Faults();
-  const { spec } = definition;
-  if (spec) validateSpec(spec, faults);
-  const was = old.spec;
-  faults.immutable('spec.group', spec?.group, was?.group);
-  faults.immutable('spec.names.plural', spec?.names.plural, was?.names.plural);
+  const [{ spec = emptySpec }, { spec: was }] = [definition, old];
+  validateSpec(spec, faults);
   if (isTrue(old, 'Established')) {
-    faults.immutable('spec.scope', spec?.scope, was?.scope);
-    faults.immutable('spec.names.kind', spec?.names.kind, was?.names.kind);
+    faults.immutable('spec.scope', spec.scope, was?.scope);
+    faults.immutable('spec.names.kind', spec.names.kind, was?.names.kind);
   }
-  const versions = spec?.versions.map(({ name }) => name) ?? [];
-  definition.status?.storedVersions.forEach((name, i) => {
-    if (versions.includes(name)) return;
-    const why = `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`;
-    faults.invalid(`status.storedVersions[${i}]`, name, why);
-  });
+  faults.immutable('spec.group', spec.group, was?.group);
+  faults.immutable('spec.names.plural', spec.names.plural, was?.names.plural);
+  validateRest(definition, faults);
   return faults.causes;
 }
 
+function validateRest({ metadata, spec = emptySpec, status }: Definition, faults: Faults): void {
+  const stored = status?.storedVersions ?? [];
+  if (stored.length === 0)
+    faults.invalid('status.storedVersions', null, 'must have at least one stored version');
+  for (const { name, storage } of stored.length > 0 ? (spec.versions ?? []) : [])
+    if (storage && !stored.includes(name))
+      faults.invalid('status.storedVersions', stored, `must have the storage version ${name}`);
+  stored.forEach((name, i) => {
+    if (spec.versions?.some((version) => version.name === name)) return;
+    const why = `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`;
+    faults.invalid(`status.storedVersions[${i}]`, name, why);
+  });
+  if (/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group))
+    validateApproval(metadata.annotations?.[APPROVAL], faults);
+  if (spec.preserveUnknownFields)
+    faults.invalid(
+      'spec.preserveUnknownFields',
+      true,
+      'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead',
+    );
+}
+
+/** Groups under k8s.io belong to the Kubernetes project. */
+function validateApproval(approval: string | undefined, faults: Faults): void {
+  const field = `metadata.annotations[${APPROVAL}]`;
+  const rule = `protected groups must have approval annotation "${APPROVAL}"`;
+  const see = 'see https://github.com/kubernetes/enhancements/pull/1111';
+  if (!approval) faults.required(field, `${rule}, ${see}`);
+  else if (!/^(unapproved|[a-z][a-z0-9+.-]*:\/\/[^/])/i.test(approval))
+    faults.invalid(
+      field,
+      approval,
+      `${rule} with either a URL or a reason starting with "unapproved", ${see}`,
+    );
+}
+
 function validateSpec(spec: Spec, faults: Faults): void {
-  const { group, scope, versions = [], names, preserveUnknownFields, conversion } = spec;
+  const { group, scope, names, conversion } = spec;
+  const versions = spec.versions ?? [];
   if (!group) faults.required('spec.group');
   else if (dnsSubdomainFaults(group).length > 0)
     faults.invalid('spec.group', group, dnsSubdomainFaults(group).join(','));
@@ -66,67 +102,137 @@ function validateSpec(spec: Spec, faults: Faults): void {
   versions.forEach(({ schema }, i) => {
     if (!schema?.openAPIV3Schema) faults.required(`spec.versions[${i}].schema.openAPIV3Schema`);
   });
-  validateVersions(versions, faults);
-  validateNames(names, faults);
-  if (preserveUnknownFields)
+  // What all versions have alike is checked once, as if it were the definition's own.
+  const [first] = versions;
+  const isShared = (part: Part): boolean =>
+    versions.every((version) => semanticEqual(version[part], first?.[part]));
+  versions.forEach((version, i) => {
+    const at = `spec.versions[${i}]`;
+    validateLabel(`${at}.name`, version.name ?? '', faults);
+    if (!version.deprecated && version.deprecationWarning !== undefined)
+      faults.invalid(
+        `${at}.deprecationWarning`,
+        version.deprecationWarning,
+        'can only be set for deprecated versions',
+      );
+    for (const part of parts) if (!isShared(part)) validatePart(version, part, `${at}.${part}`, faults);
+  });
+  const shown = versions.map((version) => internalForm(version, isShared));
+  if (new Set(versions.map(({ name }) => name)).size < versions.length)
+    faults.invalid('spec.versions', shown, 'must contain unique version names');
+  if (versions.filter(({ storage }) => storage).length !== 1)
     faults.invalid(
-      'spec.preserveUnknownFields',
-      true,
-      'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead',
+      'spec.versions',
+      first ? shown : null,
+      'must have exactly one version marked as storage version',
     );
-  if (conversion) faults.oneOf('spec.conversion.strategy', conversion.strategy, ['None', 'Webhook']);
-  if (conversion?.strategy === 'Webhook') {
-    if (!conversion.webhook?.clientConfig)
-      faults.required('spec.conversion.webhookClientConfig', 'required when strategy is set to Webhook');
-    if (!conversion.webhook?.conversionReviewVersions?.length)
-      faults.required('spec.conversion.conversionReviewVersions');
-  }
+  if (first?.name) validateLabel('spec.version', first.name, faults);
+  validateNames(names, faults);
+  for (const part of parts)
+    if (first && isShared(part))
+      validatePart(first, part, `spec.${part === 'schema' ? 'validation' : part}`, faults);
+  if (conversion) validateConversion(conversion, faults);
 }
 
-/** What all versions have alike is checked once, as if it were the definition's own. */
-function validateVersions(versions: Spec['versions'], faults: Faults): void {
-  const isShared = (key: 'schema' | 'subresources' | 'additionalPrinterColumns'): boolean =>
-    versions.every((version) => semanticEqual(version[key], versions[0]?.[key]));
-  versions.forEach(({ name = '', ...version }, i) => {
-    if (!isLabel(name)) faults.invalid(`spec.versions[${i}].name`, name, LABEL);
-    const own = (key: Parameters<typeof isShared>[0], shared: string): string | undefined =>
-      isShared(key) ? (i === 0 ? `spec.${shared}` : undefined) : `spec.versions[${i}].${key}`;
-    const [schemaField, subresourceField, columnField] = [
-      own('schema', 'validation'),
-      own('subresources', 'subresources'),
-      own('additionalPrinterColumns', 'additionalPrinterColumns'),
-    ];
-    const schema = version.schema?.openAPIV3Schema;
-    if (schemaField && schema) validateStructure(schema, `${schemaField}.openAPIV3Schema`, faults);
-    if (subresourceField) validateScale(version.subresources?.scale, `${subresourceField}.scale`, faults);
-    if (columnField)
-      version.additionalPrinterColumns?.forEach((column, j) => {
-        validateColumn(column, `${columnField}[${j}]`, faults);
-      });
-  });
-  const names = versions.map(({ name }) => name);
-  if (new Set(names).size < names.length)
-    faults.invalid('spec.versions', versions, 'must contain unique version names');
-  if (versions.filter(({ storage }) => storage).length !== 1)
-    faults.invalid('spec.versions', versions, 'must have exactly one version marked as storage version');
+const parts = ['schema', 'subresources', 'additionalPrinterColumns', 'selectableFields'] as const;
+type Part = (typeof parts)[number];
+type Version = Spec['versions'][number];
+
+function validatePart(version: Version, part: Part, field: string, faults: Faults): void {
+  const schema = version.schema?.openAPIV3Schema;
+  if (part === 'schema' && schema) validateSchema(schema, `${field}.openAPIV3Schema`, faults);
+  if (part === 'subresources') validateScale(version.subresources?.scale, `${field}.scale`, faults);
+  if (part === 'selectableFields' && schema)
+    validateSelectable(version.selectableFields ?? [], schema, field, faults);
+  if (part === 'additionalPrinterColumns')
+    version.additionalPrinterColumns?.forEach((column, i) => {
+      validateColumn(column, `${field}[${i}]`, faults);
+    });
+}
+
+/** A version as messages print it. */
+const internalForm = (version: Version, isShared: (part: Part) => boolean): object => {
+  const own = (part: Part): unknown => (isShared(part) ? null : (version[part] ?? null));
+  return {
+    Name: version.name ?? '',
+    Served: version.served ?? false,
+    Storage: version.storage ?? false,
+    Deprecated: version.deprecated ?? false,
+    DeprecationWarning: version.deprecationWarning ?? null,
+    Schema: own('schema'),
+    Subresources: own('subresources'),
+    AdditionalPrinterColumns: own('additionalPrinterColumns'),
+    SelectableFields: own('selectableFields'),
+  };
+};
+
+function validateLabel(field: string, text: string, faults: Faults, mixedCase = false): void {
+  const why = label1035Faults(mixedCase ? text.toLowerCase() : text).join(',');
+  if (why)
+    faults.invalid(field, text, mixedCase ? `may have mixed case, but should otherwise match: ${why}` : why);
 }
 
 function validateNames(names: DeepReadonly<CustomResourceDefinitionNames> | undefined, faults: Faults): void {
   const { plural, singular, kind, listKind, shortNames = [], categories = [] } = names ?? {};
-  for (const [name, text] of Object.entries({ plural, singular, kind, listKind }))
-    if (!text) faults.required(`spec.names.${name}`);
-  for (const [name, text] of Object.entries({ plural, singular }))
-    if (text && !isLabel(text)) faults.invalid(`spec.names.${name}`, text, LABEL);
-  for (const [name, text] of Object.entries({ kind, listKind }))
-    if (text && !isLabel(text.toLowerCase()))
-      faults.invalid(`spec.names.${name}`, text, `may have mixed case, but should otherwise match: ${LABEL}`);
-  for (const [name, list] of Object.entries({ shortNames, categories })) {
-    list.forEach((text, i) => {
-      if (!isLabel(text)) faults.invalid(`spec.names.${name}[${i}]`, text, LABEL);
-    });
-  }
+  const single = Object.entries({ plural, singular, kind, listKind });
+  for (const [name, text] of single) if (!text) faults.required(`spec.names.${name}`);
+  for (const [name, text] of single)
+    if (text) validateLabel(`spec.names.${name}`, text, faults, /kind/i.test(name));
+  for (const [i, text] of shortNames.entries()) validateLabel(`spec.names.shortNames[${i}]`, text, faults);
   if (kind && kind === listKind)
     faults.invalid('spec.names.listKind', listKind, 'kind and listKind may not be the same');
+  for (const [i, text] of categories.entries()) validateLabel(`spec.names.categories[${i}]`, text, faults);
+}
+
+function validateConversion({ strategy, webhook }: NonNullable<Spec['conversion']>, faults: Faults): void {
+  const [clientField, versionsField] = [
+    'spec.conversion.webhookClientConfig',
+    'spec.conversion.conversionReviewVersions',
+  ];
+  const [clientConfig, versions] = [webhook?.clientConfig, webhook?.conversionReviewVersions ?? []];
+  if (!strategy) faults.required('spec.conversion.strategy');
+  else faults.oneOf('spec.conversion.strategy', strategy, ['None', 'Webhook']);
+  if (strategy !== 'Webhook') {
+    const why = 'should not be set when strategy is not set to Webhook';
+    if (clientConfig) faults.forbidden(clientField, why);
+    if (versions.length > 0) faults.forbidden(versionsField, why);
+    return;
+  }
+  if (clientConfig) validateClient(clientField, clientConfig, faults);
+  else faults.required(clientField, 'required when strategy is set to Webhook');
+  if (versions.length > 0) validateVersions(versionsField, versions, faults);
+  else faults.required(versionsField);
+}
+
+function validateSelectable(
+  fields: readonly { readonly jsonPath: string }[],
+  schema: Schema,
+  field: string,
+  faults: Faults,
+): void {
+  const seen = new Set<string>();
+  fields.forEach(({ jsonPath }, i) => {
+    const at = `${field}[${i}].jsonPath`;
+    if (!jsonPath) return faults.required(at);
+    const found = followPath(jsonPath, schema);
+    if (!found) {
+      const why = jsonPath.startsWith('.')
+        ? 'does not refer to a valid field'
+        : `expected [ or . but got: ${jsonPath.split(/[.[]/)[0]}`;
+      return faults.invalid(at, jsonPath, `is an invalid path: ${why}`);
+    }
+    if (jsonPath.startsWith('.metadata.'))
+      faults.invalid(at, jsonPath, 'must not point to fields in metadata');
+    if (!['string', 'boolean', 'integer'].includes(found.schema.type ?? ''))
+      faults.invalid(
+        at,
+        jsonPath,
+        'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.',
+      );
+    if (seen.has(jsonPath)) faults.duplicate(at, jsonPath);
+    seen.add(jsonPath);
+  });
+  if (seen.size > SELECTABLE_FIELDS_MAX) faults.tooMany(field, seen.size, SELECTABLE_FIELDS_MAX);
 }
 
 function validateScale(
@@ -149,7 +255,7 @@ function validateScale(
 }
 
 function validateColumn(
-  { name, type, jsonPath }: DeepReadonly<CustomResourceColumnDefinition>,
+  { name, type, format, jsonPath }: DeepReadonly<CustomResourceColumnDefinition>,
   field: string,
   faults: Faults,
 ): void {
@@ -157,6 +263,8 @@ function validateColumn(
   const types = `must be one of ${columnTypes.join(',')}`;
   if (!type) faults.required(`${field}.type`, types);
   else if (!columnTypes.includes(type)) faults.invalid(`${field}.type`, type, types);
+  if (format && !columnFormats.includes(format))
+    faults.invalid(`${field}.format`, format, `must be one of ${columnFormats.join(',')}`);
   if (!jsonPath) faults.required(`${field}.JSONPath`);
   else if (!jsonPath.startsWith('.'))
     faults.invalid(`${field}.JSONPath`, jsonPath, 'must be a simple json path starting with .');

@@ -17,6 +17,7 @@ export function validateMetadata(
   metadata: DeepReadonly<ObjectMeta>,
   nameFaults: NameFaults = dnsSubdomainFaults,
   faults: Faults = new Faults(),
+  isCustom = false,
 ): Faults {
   const { name, generateName, labels, annotations, ownerReferences, finalizers } = metadata;
   if (generateName) {
@@ -29,7 +30,7 @@ export function validateMetadata(
   validateLabels('metadata.labels', labels, faults);
   validateAnnotations(annotations, faults);
   if (ownerReferences) rareMetadata().validateOwners(ownerReferences, faults);
-  if (finalizers) rareMetadata().validateFinalizers(finalizers, faults);
+  if (finalizers) rareMetadata().validateFinalizers(finalizers, faults, isCustom);
   return faults;
 }
 

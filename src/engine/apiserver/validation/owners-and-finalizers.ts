@@ -33,7 +33,11 @@ export function validateOwners(owners: DeepReadonly<ObjectMeta['ownerReferences'
   }
 }
 
-export function validateFinalizers(finalizers: readonly string[] = [], faults: Faults): void {
+export function validateFinalizers(
+  finalizers: readonly string[] = [],
+  faults: Faults,
+  isCustom: boolean,
+): void {
   for (const finalizer of finalizers) {
     faults.allInvalid('metadata.finalizers', finalizer, qualifiedNameFaults(finalizer));
   }
@@ -44,6 +48,8 @@ export function validateFinalizers(finalizers: readonly string[] = [], faults: F
       'finalizer orphan and foregroundDeletion cannot be both set',
     );
   }
+  // A custom resource only gets a warning.
+  if (isCustom) return;
   finalizers.forEach((finalizer, i) => {
     validateFinalizerKind(finalizer, `metadata.finalizers[${i}]`, faults);
   });

@@ -156,7 +156,7 @@ function validateResources(field: string, resources: readonly string[], faults: 
     );
 }
 
-function validateClient(
+export function validateClient(
   at: string,
   { url, service }: NonNullable<Webhook['clientConfig']>,
   faults: Faults,
@@ -196,7 +196,7 @@ function validatePath(field: string, path: string, faults: Faults): void {
   }
 }
 
-function validateVersions(field: string, versions: readonly string[], faults: Faults): void {
+export function validateVersions(field: string, versions: readonly string[], faults: Faults): void {
   if (versions.length === 0) return faults.required(field, `must specify one of ${VERSIONS.join(', ')}`);
   const seen = new Set<string>();
   for (const [index, version] of versions.entries()) {

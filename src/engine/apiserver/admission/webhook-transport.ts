@@ -1,0 +1,118 @@
+/**
+ * Posts a review to the server that a `clientConfig` names, for admission and for conversion.
+ * Source: k8s.io/apiserver/pkg/util/webhook/client.go; k8s.io/client-go/rest/request.go.
+ */
+import type { WebhookClientConfig } from '../../api/apiextensions-v1.ts';
+import type { Service } from '../../api/core-v1.ts';
+import { goQuote } from '../../api/go-quote.ts';
+import { callLocalServer, failureWords, isReachable, readBody } from '../../api/local-server.ts';
+import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
+import { host } from '../../sim/host.ts';
+import { NeverSettledError } from '../../sim/simulation.ts';
+import { isServed } from './service-endpoints.ts';
+import { ROUND_TRIP_MICROS, withinSeconds } from './webhook.ts';
+import type { WebhookAnswer, WebhookServer } from './webhook-server.ts';
+
+export interface WebhookCall<Review> {
+  readonly name: string;
+  readonly clientConfig: WebhookClientConfig;
+  readonly timeoutSeconds: number;
+  readonly review: Review;
+}
+
+/** If there's no answer, `refuse` gets the reason in Go's words. */
+export async function postReview<Review>(
+  { name, clientConfig, timeoutSeconds, review }: WebhookCall<Review>,
+  servers: readonly WebhookServer<Review>[],
+  server: AdmissionContext['server'],
+  refuse: (why: string) => never,
+): Promise<WebhookAnswer> {
+  const { sim } = server;
+  const { address, path } = targetOf(clientConfig);
+  const url = `https://${address}${path}?timeout=${timeoutSeconds}s`;
+  const fail = (why: string): never => refuse(`Post "${url}": ${why}`);
+  const { service, caBundle } = clientConfig;
+  const backend = service && server.lookup<Service>('', 'services', service.namespace, service.name);
+  if (service && !backend) fail(`service ${goQuote(service.name)} not found`);
+  // Unless the program simulates its servers, a webhook on this machine is called for real.
+  if (servers.length === 0 && caBundle && isReachable(url)) {
+    const answer = await callLocalServer(sim, {
+      name,
+      url,
+      body: review,
+      timeoutSeconds,
+      tls: { caData: caBundle },
+    });
+    return 'failure' in answer ? fail(failureWords(url, answer) ?? 'context deadline exceeded') : answer;
+  }
+  const found = servers.find((each) => each.address === address);
+  if (!found || (backend && !isServed(backend, server)))
+    return fail(unreachable(backend ? `${backend.spec?.clusterIP}:${service?.port ?? 443}` : address));
+  if (found.caBundle !== undefined && found.caBundle !== caBundle)
+    fail('tls: failed to verify certificate: x509: certificate signed by unknown authority');
+  const outcome = await withinSeconds(sim, `webhook ${name}`, timeoutSeconds, async () => {
+    await sim.sleep(ROUND_TRIP_MICROS);
+    if (sim.outages.has(`webhook ${name}`)) return undefined;
+    const asked = `${path}?timeout=${timeoutSeconds}s`;
+    try {
+      return { value: await sim.readerCode(name, () => found.post(asked, review)) };
+    } catch (error) {
+      host.readerError(name, error);
+      return error instanceof NeverSettledError ? undefined : { error };
+    }
+  });
+  if (!outcome) return fail('context deadline exceeded');
+  return 'error' in outcome ? fail('EOF') : outcome.value;
+}
+
+function targetOf({ url, service }: WebhookClientConfig): { address: string; path: string } {
+  if (service) {
+    const { namespace, name, path, port = 443 } = service;
+    return { address: `${name}.${namespace}.svc:${port}`, path: path || '/' };
+  }
+  const [, address = '', path = ''] = /^https:\/\/([^/]*)(.*)$/.exec(url ?? '') ?? [];
+  return { address: /:\d+$/.test(address) ? address : `${address}:443`, path: path || '/' };
+}
+
+function unreachable(address: string): string {
+  const [name = ''] = address.split(':');
+  return /^[\d.]+$/.test(name)
+    ? `dial tcp ${address}: connect: connection refused`
+    : `dial tcp: lookup ${name}: no such host`;
+}
+
+export function checkAnswerStatus(
+  { status = 200, body }: WebhookAnswer,
+  refuse: (why: string) => never,
+): void {
+  if (status < 200 || status > 206) refuse(refusalOf(status, body));
+}
+
+/** Source: k8s.io/apimachinery/pkg/api/errors `NewGenericServerResponse`. */
+function refusalOf(status: number, body: unknown): string {
+  const value = typeof body === 'string' ? readBody(body) : body;
+  if ((value as { kind?: unknown } | null)?.kind === 'Status')
+    return String((value as { message?: unknown }).message ?? '');
+  const text = typeof body === 'string' ? body : JSON.stringify(body);
+  const known = refusals[status];
+  if (known) return known;
+  if (status >= 500)
+    return `an error on the server (${goQuote(text)}) has prevented the request from succeeding`;
+  return `the server responded with the status code ${status} but did not return more information`;
+}
+
+const refusals: Readonly<Record<number, string>> = {
+  400: 'the server rejected our request for an unknown reason',
+  401: 'the server has asked for the client to provide credentials',
+  403: 'the server does not allow access to the requested resource',
+  404: 'the server could not find the requested resource',
+  405: 'the server does not allow this method on the requested resource',
+  406: 'the server was unable to respond with a content type that the client supports',
+  409: 'the server reported a conflict',
+  410: 'the requested resource is no longer available',
+  415: 'the server was unable to process the request body because of its media type',
+  422: 'the server rejected our request due to an error in our request',
+  429: 'the server has received too many requests and has asked us to try again later',
+  503: 'the server is currently unable to handle the request',
+  504: 'the server was unable to return a response in the time allotted, but may still be processing the request',
+};

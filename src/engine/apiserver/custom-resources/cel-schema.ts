@@ -1,0 +1,97 @@
+/**
+ * The types and values that a schema's rules see: a `number` is a double, and a string with the format `duration` is a
+ * duration. Source: k8s.io/apiserver/pkg/cel/common/{schemas,values}.go, pkg/cel/escaping.go.
+ */
+import { fromBase64 } from '../../api/base64-text.ts';
+import * as cel from '../../cel/cel-type.ts';
+import type { StructTypes } from '../../cel/environment.ts';
+import { parseTimestamp } from '../../cel/library/time.ts';
+import { CelError, CelMap, type CelValue, Duration, fromJson } from '../../cel/values.ts';
+import { durationNanos } from './formats.ts';
+import { additionalOf, isEmbedded, isObject, itemsOf, propertyOf, type Schema } from './schema.ts';
+
+const scalars: Readonly<Record<string, cel.CelType>> = {
+  boolean: cel.BOOL,
+  integer: cel.INT,
+  number: cel.DOUBLE,
+  string: cel.STRING,
+  'string byte': cel.BYTES,
+  'string date': cel.TIMESTAMP,
+  'string date-time': cel.TIMESTAMP,
+  'string duration': cel.DURATION,
+};
+
+const text = { type: 'string' };
+const resourceFields: Schema = {
+  properties: {
+    apiVersion: text,
+    kind: text,
+    metadata: { type: 'object', properties: { name: text, generateName: text } },
+  },
+};
+
+const escapes: Readonly<Record<string, string>> = { underscores: '__', dot: '.', dash: '-', slash: '/' };
+
+/** The property that a field in a rule stands for: `a__dash__b` is `a-b`, and `__if__` is `if`. */
+const unescaped = (field: string): string =>
+  field.replace(/__([a-z]+)__/g, (_, word: string) => escapes[word] ?? word);
+
+const fieldOf = (schema: Schema, name: string): Schema | undefined =>
+  (isEmbedded(schema) ? propertyOf(resourceFields, name) : undefined) ?? propertyOf(schema, name);
+
+/** The type of `self`, and the structs in it. */
+export function celTypesOf(root: Schema): { readonly self: cel.CelType; readonly structs: StructTypes } {
+  const objects = new Map<string, Schema>();
+  function typeOf(schema: Schema, name: string): cel.CelType {
+    const { type, format } = schema;
+    const [items, additional] = [itemsOf(schema), additionalOf(schema)];
+    if (type === 'array' && items) return cel.listType(typeOf(items, `${name}.@idx`));
+    if (type !== 'object') return scalars[`${type} ${format}`] ?? scalars[type ?? ''] ?? cel.DYN;
+    if (additional?.type) return cel.mapType(cel.STRING, typeOf(additional, `${name}.@elem`));
+    if (additional && !schema.properties) return cel.mapType(cel.STRING, cel.DYN);
+    objects.set(name, schema);
+    return cel.structType(name);
+  }
+  return {
+    self: typeOf(root, 'selfType'),
+    structs: {
+      has: (name) => objects.has(name),
+      field(name, field) {
+        const own = fieldOf(objects.get(name) ?? {}, unescaped(field));
+        return own && typeOf(own, `${name}.${field}`);
+      },
+      make: (name) => new CelError(`unknown type '${name}'`),
+    },
+  };
+}
+
+/** Of a value that fits its schema. */
+export function celValueOf(value: unknown, schema: Schema): CelValue {
+  if (Array.isArray(value)) return value.map((item) => celValueOf(item, itemsOf(schema) ?? {}));
+  if (typeof value === 'number' && schema.type === 'number') return value;
+  if (typeof value === 'string') return formatted(value, schema.format);
+  if (!isObject(value)) return fromJson(value);
+  const additional = additionalOf(schema);
+  // A field that's null counts as missing, but an entry of a map doesn't.
+  const names = Object.keys(value).filter((name) => additional || value[name] !== null);
+  return new CelMap({
+    size: names.length,
+    keys: () => names,
+    get(key) {
+      if (typeof key !== 'string') return undefined;
+      const name = additional || Object.hasOwn(value, key) ? key : unescaped(key);
+      if (!Object.hasOwn(value, name) || (value[name] === null && !additional)) return undefined;
+      return celValueOf(value[name], fieldOf(schema, name) ?? additional ?? {});
+    },
+  });
+}
+
+function formatted(value: string, format: string | undefined): CelValue {
+  const wrong = (): CelError => new CelError(`Invalid ${format} formatted string ${value}`);
+  if (format === 'byte') return Uint8Array.from(fromBase64(value), (byte) => byte.charCodeAt(0));
+  if (format === 'date') return parseTimestamp(`${value}T00:00:00Z`) ?? wrong();
+  if (format === 'date-time') return parseTimestamp(value) ?? wrong();
+  if (format !== 'duration') return value;
+  const nanos = durationNanos(value);
+  return nanos === undefined ? wrong() : new Duration(nanos);
+}

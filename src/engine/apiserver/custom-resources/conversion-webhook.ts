@@ -1,0 +1,82 @@
+/**
+ * Asks a definition's webhook for objects in another version.
+ * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
+ */
+import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
+import { goQuote } from '../../api/go-quote.ts';
+import { readBody } from '../../api/local-server.ts';
+import type { DeepReadonly, KubeObject } from '../../api/object.ts';
+import { StatusError } from '../../api/status.ts';
+import { checkAnswerStatus, postReview } from '../admission/webhook-transport.ts';
+import { metadataInOrder } from '../metadata.ts';
+import type { Server } from '../request-context.ts';
+import { isObject } from './schema.ts';
+
+const TIMEOUT_SECONDS = 30;
+
+interface ConversionReview {
+  readonly kind?: string;
+  readonly apiVersion?: string;
+  readonly response?: {
+    readonly uid?: string;
+    readonly result?: { readonly status?: string; readonly message?: string };
+    readonly convertedObjects?: readonly Partial<KubeObject>[];
+  };
+}
+
+/** There has to be at least one object. Throws a 500. */
+export async function convertByWebhook(
+  server: Server,
+  { metadata, spec }: DeepReadonly<CustomResourceDefinition>,
+  objects: readonly KubeObject[],
+  desiredAPIVersion: string,
+): Promise<KubeObject[]> {
+  const { clientConfig = {}, conversionReviewVersions = [] } = spec?.conversion?.webhook ?? {};
+  const fail = (what: string): never => {
+    const source = `${objects[0]?.apiVersion}, Kind=${objects[0]?.kind}`;
+    throw new StatusError(500, '', `conversion webhook for ${source} ${what}`);
+  };
+  const refuse = (why: string): never => fail(`failed: ${why}`);
+  const version = conversionReviewVersions.find((each) => each === 'v1' || each === 'v1beta1');
+  const asked = { kind: 'ConversionReview', apiVersion: `apiextensions.k8s.io/${version}` };
+  const uid = server.random.uuid();
+  const review = { ...asked, request: { uid, desiredAPIVersion, objects } };
+  const call = { name: metadata.name ?? '', clientConfig, timeoutSeconds: TIMEOUT_SECONDS, review };
+  const answer = await postReview(call, [], server, refuse);
+  checkAnswerStatus(answer, refuse);
+  const body = typeof answer.body === 'string' ? readBody(answer.body) : answer.body;
+  const { kind = '', apiVersion = '/', response }: ConversionReview = isObject(body) ? body : {};
+  // An answer in v1beta1 doesn't have to name the request.
+  if (version === 'v1' && (kind !== asked.kind || apiVersion !== asked.apiVersion))
+    refuse(
+      `expected webhook response of ${asked.apiVersion}, Kind=${asked.kind}, got ${apiVersion}, Kind=${kind}`,
+    );
+  if (!response) return refuse('no response provided');
+  if (version === 'v1' && response.uid !== uid)
+    refuse(`expected response.uid=${goQuote(uid)}, got ${goQuote(String(response.uid ?? ''))}`);
+  const { status = '', message } = response.result ?? {};
+  if (status !== 'Success') refuse(message || `response.result.status was '${status}', not 'Success'`);
+  const converted = Array.isArray(response.convertedObjects) ? response.convertedObjects : [];
+  if (converted.length !== objects.length)
+    fail(`returned ${converted.length} objects, expected ${objects.length}`);
+  return objects.map((object, index) => {
+    const given: Partial<KubeObject> = converted[index] ?? {};
+    const at = `returned invalid object at index ${index}`;
+    if (given.apiVersion !== desiredAPIVersion)
+      fail(`${at}: invalid groupVersion (expected ${desiredAPIVersion}, received ${given.apiVersion ?? ''})`);
+    if (given.kind !== object.kind)
+      fail(`${at}: invalid kind (expected ${object.kind}, received ${given.kind ?? ''})`);
+    for (const field of ['name', 'namespace', 'uid'] as const) {
+      const [was, is] = [object.metadata[field] ?? '', given.metadata?.[field] ?? ''];
+      if (was !== is)
+        fail(
+          `returned invalid object: must have the same ${field === 'uid' ? 'UID' : field}: ${was} != ${is}`,
+        );
+    }
+    // Of the metadata, a webhook may only change these two.
+    const { labels, annotations } = given.metadata ?? {};
+    const { labels: _, annotations: __, ...kept } = object.metadata;
+    const changed = { ...kept, ...(labels && { labels }), ...(annotations && { annotations }) };
+    return { ...(given as KubeObject), metadata: metadataInOrder(changed) };
+  });
+}

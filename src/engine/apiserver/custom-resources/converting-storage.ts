@@ -1,0 +1,106 @@
+/**
+ * Storage for one version of a custom resource whose definition has a conversion webhook. Handlers give and get objects
+ * in that version, and etcd holds them in the storage version.
+ * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go `getOrCreateServingInfoFor`.
+ */
+import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
+import { groupVersion } from '../../api/group-version.ts';
+import { type DeepReadonly, deepFreeze, type KubeObject, type WatchEvent } from '../../api/object.ts';
+import { Channel } from '../../sim/channel.ts';
+import type { RequestStorage, Server } from '../request-context.ts';
+import { toStatus } from '../responses.ts';
+import type { StoredResource } from '../stored-resource.ts';
+import type { WatchCache } from '../watch-cache.ts';
+import { asRead, pruned, storageVersion } from './versions.ts';
+
+export function convertingStorage(
+  server: Server,
+  definition: DeepReadonly<CustomResourceDefinition>,
+  resource: StoredResource,
+): RequestStorage {
+  const { sim, storage } = server;
+  const served = groupVersion(resource);
+  /** Like a real server's watch cache, this saves asking twice about the same stored state. */
+  const known = new WeakMap<KubeObject, KubeObject>();
+
+  async function convert(objects: readonly KubeObject[], apiVersion: string): Promise<KubeObject[]> {
+    const others = objects.filter((object) => object.apiVersion !== apiVersion);
+    if (others.length === 0) return [...objects];
+    const { convertByWebhook } = await sim.load(() => import('./conversion-webhook.ts'));
+    const converted = await convertByWebhook(server, definition, others, apiVersion);
+    const results = new Map(
+      others.map((object, i) => [object, pruned(converted[i] as KubeObject, definition)]),
+    );
+    return objects.map((object) => results.get(object) ?? object);
+  }
+
+  async function readAll(stored: readonly KubeObject[]): Promise<KubeObject[]> {
+    const missing = stored.filter((object) => !known.has(object));
+    const converted = await convert(
+      missing.map((object) => asRead(object, definition)),
+      served,
+    );
+    missing.forEach((object, i) => {
+      known.set(object, ownedAs(object, converted[i] as KubeObject));
+    });
+    return stored.map((object) => known.get(object) as KubeObject);
+  }
+
+  const read = async (stored: KubeObject): Promise<KubeObject> => (await readAll([stored]))[0] as KubeObject;
+
+  async function toStore(object: KubeObject): Promise<KubeObject> {
+    const [converted] = await convert([object], storageVersion(definition));
+    return ownedAs(object, converted as KubeObject);
+  }
+
+  function ownedAs(original: KubeObject, converted: KubeObject): KubeObject {
+    storage.setOwnership(converted, storage.ownership(original));
+    return deepFreeze(converted);
+  }
+
+  /** Selectors see the stored version. The watch ends with an error if an object can't be converted. */
+  const watch: WatchCache['watch'] = (options, start) => {
+    const stored = new Channel<WatchEvent>(sim, `changes of ${definition.metadata.name}`);
+    const stop = storage
+      .cache(resource)
+      .watch({ ...options, present: (object) => object, view: '', events: stored }, start);
+    sim.spawn(`convert ${definition.metadata.name}`, async () => {
+      try {
+        for (let event = await stored.receive(); event; event = await stored.receive()) {
+          const isChange = event.type !== 'BOOKMARK' && event.type !== 'ERROR';
+          options.events.send(
+            isChange ? { ...event, object: options.present(await read(event.object)) } : event,
+          );
+        }
+      } catch (error) {
+        options.events.send({ type: 'ERROR', object: toStatus(error) as unknown as KubeObject });
+      }
+      stop();
+      options.events.close();
+    });
+    return () => {
+      stop();
+      stored.close();
+    };
+  };
+
+  return {
+    get: async (...asked) => read(await storage.get(...asked)),
+    async list(...asked) {
+      const page = await storage.list(...asked);
+      return { ...page, objects: await readAll(page.objects) };
+    },
+    create: async (_, object, options) =>
+      read(await storage.create(resource, await toStore(object), options)),
+    async update(_, namespace, name, change, options) {
+      const changeStored = async (stored: KubeObject): Promise<KubeObject> => {
+        const current = await read(stored);
+        const changed = await change(current);
+        return changed === current ? stored : toStore(changed);
+      };
+      return read(await storage.update(resource, namespace, name, changeStored, options));
+    },
+    delete: async (...asked) => read(await storage.delete(...asked)),
+    cache: () => ({ watch }),
+  };
+}

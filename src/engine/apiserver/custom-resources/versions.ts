@@ -1,0 +1,39 @@
+/**
+ * What happens to a custom resource between etcd and the version of a request.
+ * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go.
+ */
+import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
+import { type DeepReadonly, deepCopy, type KubeObject } from '../../api/object.ts';
+import { fillIn, prune } from './prune.ts';
+import type { Schema } from './schema.ts';
+
+type Definition = DeepReadonly<CustomResourceDefinition>;
+type Custom = DeepReadonly<KubeObject>;
+
+export const storageVersion = ({ spec }: Definition): string =>
+  `${spec?.group}/${spec?.versions.find(({ storage }) => storage)?.name}`;
+
+export const hasWebhook = ({ spec }: Definition): boolean => spec?.conversion?.strategy === 'Webhook';
+
+export const schemaOf = ({ spec }: Definition, apiVersion: string): Schema =>
+  spec?.versions.find(({ name }) => `${spec.group}/${name}` === apiVersion)?.schema?.openAPIV3Schema ?? {
+    'x-kubernetes-preserve-unknown-fields': true,
+  };
+
+/** A copy with only the fields that its version has. */
+export function pruned(object: Custom, definition: Definition): KubeObject {
+  const copy = deepCopy<KubeObject>(object);
+  prune(copy, schemaOf(definition, object.apiVersion));
+  return copy;
+}
+
+/** The schema may have lost fields or gained defaults since the object was stored. */
+export function asRead(stored: Custom, definition: Definition): KubeObject {
+  const object = pruned(stored, definition);
+  fillIn(object, schemaOf(definition, object.apiVersion));
+  return object;
+}
+
+/** Without a webhook, an object changes its version and loses the fields that the new one doesn't have. */
+export const inVersion = (object: Custom, apiVersion: string, definition: Definition): KubeObject =>
+  pruned({ ...object, apiVersion }, definition);
