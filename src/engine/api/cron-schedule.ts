@@ -71,8 +71,15 @@ function parseTimes(schedule: string): CronSchedule {
 function secondsOf(schedule: string): number {
   const text = schedule.slice('@every '.length);
   const units: Readonly<Record<string, number>> = { h: 3_600, m: 60, s: 1, ms: 0.001, us: 1e-6, ns: 1e-9 };
-  if (!/^([\d.]+(h|m|s|ms|us|ns))+$/.test(text))
-    throw new Error(`failed to parse duration ${schedule}: time: invalid duration ${JSON.stringify(text)}`);
+  if (!/^([\d.]+(h|m|s|ms|us|ns))+$/.test(text)) {
+    const unit = text.split(/[\d.]+/).find((each, i) => i > 0 && !Object.hasOwn(units, each));
+    const why = !/^[\d.]/.test(text)
+      ? 'invalid'
+      : unit
+        ? `unknown unit ${JSON.stringify(unit)} in`
+        : 'missing unit in';
+    throw new Error(`failed to parse duration ${schedule}: time: ${why} duration ${JSON.stringify(text)}`);
+  }
   let seconds = 0;
   for (const [, count, unit = 's'] of text.matchAll(/([\d.]+)(h|ms|us|ns|m|s)/g))
     seconds += Number(count) * (units[unit] as number);

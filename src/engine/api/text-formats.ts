@@ -45,6 +45,8 @@ export function configKeyFaults(value: string): string[] {
     const rule = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
     faults.push(regexSentence(rule, configKey, 'key.name', 'KEY_NAME', 'key-name'));
   }
+  if (value === '.' || value === '..') faults.push(`must not be '${value}'`);
+  else if (value.startsWith('..')) faults.push("must not start with '..'");
   return faults;
 }
 

@@ -214,7 +214,8 @@ async function route(
   if (!resource || resource.version !== info.version) throw noSuchPath();
   if (info.namespace && !resource.namespaced && info.resource !== 'namespaces') throw noSuchPath();
   const everyNamespace = resource.namespaced && !info.namespace && !info.path.includes('/namespaces/');
-  if (everyNamespace && info.verb !== 'list' && info.verb !== 'watch') throw methodNotAllowed();
+  if (everyNamespace && info.verb !== 'list' && info.verb !== 'watch')
+    throw info.name ? noSuchPath() : methodNotAllowed();
   const named = resource.subresources?.[info.subresource];
   const subresource = named?.loadWhole ? await server.sim.load(named.loadWhole) : named;
   if (info.subresource && !subresource) throw noSuchPath();

@@ -3,11 +3,13 @@
  * in. There's one file per resource under resources/; registry.ts lists them.
  * Source: k8s.io/apiserver/pkg/registry/rest `RESTCreateStrategy`, `RESTUpdateStrategy`; pkg/registry/core.
  */
+
 import type { DeepReadonly, KubeObject, Time } from '../api/object.ts';
 import type { ReasonCause } from '../api/status.ts';
 import type { Micros } from '../sim/time.ts';
 import type { ExpectedKind } from './decoding/codec.ts';
 import type { RequestContext, Server } from './request-context.ts';
+import type { Scaling } from './scale-of.ts';
 import type { StoredResource } from './stored-resource.ts';
 
 /** A column of the Table that the server prints. Source: pkg/printers/internalversion/printers.go. */
@@ -42,6 +44,8 @@ export interface Subresource<T extends KubeObject = KubeObject> {
   create?(context: RequestContext, body: KubeObject, resource: Resource): Promise<KubeObject>;
   /** Answers a GET where that is not the object: logs. */
   get?(context: RequestContext, resource: Resource): Promise<unknown>;
+  /** Of `scale`. */
+  readonly scaling?: Scaling;
   /** Answers each request itself: opens a connection to the kubelet, or shows the object's scale. */
   connect?: Connect;
 }

@@ -173,7 +173,10 @@ export class Storage {
         changed = await change(current);
       } catch (error) {
         if (fresh || !(error instanceof StatusError)) throw error;
-        current = undefined;
+        const newest: KubeObject = await this.get(resource, namespace, name);
+        if (newest.metadata.resourceVersion === current.metadata.resourceVersion) throw error;
+        current = newest;
+        fresh = true;
         continue;
       }
       const stripped = withoutResourceVersion(changed);

@@ -3,6 +3,7 @@
  * signature has the right length and is random. Source: pkg/controller/certificates/authority, 1.36.4.
  */
 import { base64OfBytes } from '../api/base64.ts';
+import { attributes, type CertificateRequest, SUBJECT_ALT_NAME } from '../api/certificate-request.ts';
 import { tags } from '../api/der.ts';
 import {
   AUTHORITY_KEY_ID,
@@ -15,7 +16,6 @@ import {
 } from '../api/der-writer.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { micros, rfc3339, seconds } from '../sim/time.ts';
-import { attributes, type CertificateRequest, SUBJECT_ALT_NAME } from './certificate-request.ts';
 
 const YEAR = seconds(365 * 24 * 3600);
 /** Clocks may differ by that much. */

@@ -2,9 +2,10 @@
  * Approves the requests of kubelets for client certificates, if the user who made them may have such a certificate.
  * Source: pkg/controller/certificates/approver, 1.36.4.
  */
+
+import { attributes, kubeletFault, parseRequest } from '../api/certificate-request.ts';
 import type { CertificateSigningRequest } from '../api/certificates-v1.ts';
 import type { KubeObject } from '../api/object.ts';
-import { attributes, kubeletFault, parseRequest } from './certificate-request.ts';
 import type { ControllerContext } from './controller-context.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';

@@ -3,11 +3,11 @@
  * to programs such as cert-manager. Source: pkg/controller/certificates/signer, 1.36.4.
  */
 import { base64 } from '../api/base64.ts';
+import { type CertificateRequest, kubeletFault, parseRequest } from '../api/certificate-request.ts';
 import type { CertificateSigningRequest } from '../api/certificates-v1.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { rfc3339 } from '../sim/time.ts';
 import { signedCertificate } from './certificate-authority.ts';
-import { type CertificateRequest, kubeletFault, parseRequest } from './certificate-request.ts';
 import type { ControllerContext } from './controller-context.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';

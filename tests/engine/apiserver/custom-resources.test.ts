@@ -155,7 +155,7 @@ test('objects are pruned and get their defaults', () =>
     });
     const strict = await send('POST', cronTabs, given, { query: { fieldValidation: 'Strict' } });
     expect(messageOf(strict.body)).toBe(
-      'CronTab in version "v1" cannot be handled as a CronTab: strict decoding error: unknown field "spec.typo", unknown field "spec.ports[0].x"',
+      'CronTab in version "v1" cannot be handled as a CronTab: strict decoding error: unknown field "spec.ports[0].x", unknown field "spec.typo"',
     );
     const warned = await send(
       'POST',
@@ -166,31 +166,44 @@ test('objects are pruned and get their defaults', () =>
       },
     );
     expect(warned.headers.warning).toEqual([
-      '299 - "unknown field \\"spec.typo\\""',
       '299 - "unknown field \\"spec.ports[0].x\\""',
+      '299 - "unknown field \\"spec.typo\\""',
     ]);
   }));
 
+/** Some faults keep the schema's rules from running. */
+const withoutRules = (faults: string): string =>
+  `[${faults}, <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation]`;
+
 test.each<[object, string]>([
-  [{}, 'spec.cronSpec: Required value'],
+  [{}, withoutRules('spec.cronSpec: Required value')],
   [
     { cronSpec: 5 },
-    'spec.cronSpec: Invalid value: "integer": spec.cronSpec in body must be of type string: "integer"',
+    withoutRules(
+      'spec.cronSpec: Invalid value: "integer": spec.cronSpec in body must be of type string: "integer"',
+    ),
   ],
   [{ cronSpec: 'a b' }, 'spec.cronSpec: Invalid value: "a b": spec.cronSpec in body should match \'^\\S+$\''],
-  [{ cronSpec: 'x'.repeat(11) }, 'spec.cronSpec: Too long: may not be more than 10 bytes'],
+  [{ cronSpec: 'x'.repeat(11) }, withoutRules('spec.cronSpec: Too long: may not be more than 10 bytes')],
   [
     { cronSpec: '*', replicas: 0 },
     'spec.replicas: Invalid value: 0: spec.replicas in body should be greater than or equal to 1',
   ],
   [
     { cronSpec: '*', replicas: 'two' },
-    'spec.replicas: Invalid value: "string": spec.replicas in body must be of type integer: "string"',
+    withoutRules(
+      'spec.replicas: Invalid value: "string": spec.replicas in body must be of type integer: "string", .spec.replicas: Invalid value: 0: .spec.replicas accessor error: two is of the type string, expected int64',
+    ),
   ],
-  [{ cronSpec: '*', mode: 'odd' }, 'spec.mode: Unsupported value: "odd": supported values: "fast", "slow"'],
+  [
+    { cronSpec: '*', mode: 'odd' },
+    withoutRules('spec.mode: Unsupported value: "odd": supported values: "fast", "slow"'),
+  ],
   [
     { cronSpec: '*', ports: [{ name: 'a', port: true }] },
-    'spec.ports[0].port: Invalid value: "boolean": spec.ports[0].port in body must be of type integer,string: "boolean"',
+    withoutRules(
+      'spec.ports[0].port: Invalid value: "boolean": spec.ports[0].port in body must be of type integer,string: "boolean"',
+    ),
   ],
   [{ cronSpec: '*', ports: [{ name: 'a' }, { name: 'a' }] }, 'spec.ports[1]: Duplicate value: {"name":"a"}'],
   [{ cronSpec: '*', mode: 'slow', replicas: 3 }, 'spec: Invalid value: slow ones are few'],

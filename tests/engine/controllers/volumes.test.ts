@@ -92,8 +92,8 @@ test.each([
     ['VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /data'],
   ],
 ])('with %s, a volume that has lost its claim is %s', async (policy, phase, events) => {
-  const spec = `, persistentVolumeReclaimPolicy: ${policy}`;
-  const cluster = await applied(volume('disk', { spec }), claim());
+  const cluster = await applied(volume('disk'), claim());
+  await cluster.kubectl(`patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"${policy}"}}'`);
   await cluster.sleep('15s');
   await cluster.kubectl('delete pvc claim');
   await cluster.sleep('1s');

@@ -3,7 +3,8 @@
  * Source: k8s.io/apimachinery/pkg/runtime/mapper.go `EquivalentResourcesFor`,
  * k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go, 1.36.4.
  */
-import { type DeepReadonly, deepFreeze, type KubeObject } from '../../api/object.ts';
+import type { Scale } from '../../api/autoscaling-v1.ts';
+import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
 import type { AdmissionAttributes, AdmissionResource } from '../../plugin-api/admission/admission.ts';
 import type { Resource } from '../resource.ts';
 import {
@@ -11,6 +12,7 @@ import {
   horizontalPodAutoscalersV1,
 } from '../resources/horizontalpodautoscalers.ts';
 import { resources } from '../resources/registry.ts';
+import { type Scaling, scaleOf } from '../scale-of.ts';
 
 type Stored = DeepReadonly<KubeObject> | undefined;
 
@@ -20,7 +22,7 @@ export function matchedAs(
   matchPolicy: string,
   isNamed: (attributes: AdmissionAttributes) => boolean,
 ): AdmissionAttributes | undefined {
-  if (isNamed(attributes)) return attributes;
+  if (isNamed(attributes)) return attributes.subresource === 'scale' ? asScale(attributes) : attributes;
   const own = declared(attributes.resource);
   if (matchPolicy === 'Exact' || attributes.subresource !== '' || !own) return undefined;
   const other = equivalents(own).find((each) => isNamed({ ...attributes, resource: each }));
@@ -34,13 +36,33 @@ export function matchedAs(
   };
 }
 
+/** A write to `/scale` is shown as a Scale. `scaled` is the write as it's stored. */
+type Matched = AdmissionAttributes & { readonly scaled?: AdmissionAttributes };
+
+const scalingOf = ({ resource }: AdmissionAttributes): Scaling =>
+  (resource as Resource).subresources?.scale?.scaling as Scaling;
+
+function asScale(scaled: AdmissionAttributes): Matched {
+  const { group, version, resource } = scaled.resource;
+  const [object, oldObject] = [scaled.object, scaled.oldObject].map(
+    (each) => each && deepFreeze(scaleOf(each, scalingOf(scaled))),
+  );
+  return { ...scaled, resource: { group, version, resource, kind: 'Scale' }, object, oldObject, scaled };
+}
+
 /** An object of a write that has been matched as another resource, as the request has it. */
-export const asRequested = (object: Stored, { resource, requested }: AdmissionAttributes): Stored =>
-  requested ? converted(object, declared(resource), declared(requested)) : object;
+export function asRequested(object: Stored, { resource, requested, scaled }: Matched): Stored {
+  if (!scaled) return requested ? converted(object, declared(resource), declared(requested)) : object;
+  const draft = deepCopy<KubeObject>(scaled.object as KubeObject);
+  scalingOf(scaled).write(draft, (object as Scale).spec?.replicas ?? 0);
+  return deepFreeze(draft);
+}
 
 /** The other way round. */
-export const asMatched = (object: Stored, { resource, requested }: AdmissionAttributes): Stored =>
-  requested ? converted(object, declared(requested), declared(resource)) : object;
+export function asMatched(object: Stored, { resource, requested, scaled }: Matched): Stored {
+  if (scaled) return asScale({ ...scaled, object }).object;
+  return requested ? converted(object, declared(requested), declared(resource)) : object;
+}
 
 /** All kinds that have several versions are among them. The other built-in kinds would make a first run larger. */
 const all: readonly Resource[] = [...resources, horizontalPodAutoscalers, horizontalPodAutoscalersV1];

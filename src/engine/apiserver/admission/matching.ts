@@ -23,7 +23,7 @@ export function isSelected(
     const { object, oldObject } = attributes;
     if (
       !selector.empty &&
-      ![object, oldObject].some((each) => each && selector.matches(each.metadata.labels ?? {}))
+      ![object, oldObject].some((each) => each?.metadata && selector.matches(each.metadata.labels ?? {}))
     )
       return false;
   }

@@ -17,12 +17,12 @@ export function targetOf(
     kind: kindName,
   };
   const plural = { group, version, resource: resource.resource };
-  const asked = requested ?? { ...plural, ...kind };
+  const [askedKind, asked] = [requested ?? kind, requested ?? plural];
   return {
     kind,
     resource: plural,
     ...(subresource && { subResource: subresource }),
-    requestKind: { group: asked.group, version: asked.version, kind: asked.kind },
+    requestKind: { group: askedKind.group, version: askedKind.version, kind: askedKind.kind },
     requestResource: { group: asked.group, version: asked.version, resource: asked.resource },
     ...(subresource && { requestSubResource: subresource }),
   };
@@ -30,6 +30,7 @@ export function targetOf(
 
 /** CreateOptions, UpdateOptions or DeleteOptions of the request. */
 export function optionsOf({ operation, options, dryRun }: AdmissionAttributes) {
+  if (operation === 'CONNECT') return null;
   return {
     kind: `${operation[0]}${operation.slice(1).toLowerCase()}Options`,
     apiVersion: 'meta.k8s.io/v1',

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import type { AdmissionRequest, MutatingWebhook, ReviewResponse, ValidatingWebhook } from './hooks.ts';
 import { CallFailed, ROUND_TRIP_MICROS, withinSeconds } from './webhook.ts';
-import { responseIn } from './webhook-client.ts';
+import { asSent, responseIn } from './webhook-client.ts';
 import type { AdmissionReview } from './webhook-server.ts';
 
 export async function callServer(
@@ -41,10 +41,6 @@ export async function callServer(
   if ('failure' in answer) return fail(failureWords(url, answer) ?? '');
   return responseIn(answer, request.uid, mutates);
 }
-
-/** Go leaves out an empty name or namespace. */
-const asSent = (request: AdmissionRequest<KubeObject>): AdmissionRequest<KubeObject> =>
-  Object.fromEntries(Object.entries(request).filter(([, value]) => value !== '')) as never;
 
 /** Source: k8s.io/apiserver/pkg/util/webhook/client.go. */
 function withTimeout(url: string, timeoutSeconds: number): string {

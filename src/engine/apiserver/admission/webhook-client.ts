@@ -11,7 +11,7 @@ import { goQuote } from '../../api/go-quote.ts';
 import type { PatchOperation } from '../../api/json-patch.ts';
 import { readBody } from '../../api/local-server.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { HookRule, ReviewResponse } from './hooks.ts';
+import type { AdmissionRequest, HookRule, ReviewResponse } from './hooks.ts';
 import { CallFailed, type MatchCondition, type Webhook } from './webhook.ts';
 import type { AdmissionReview, WebhookAnswer, WebhookServer } from './webhook-server.ts';
 import { checkAnswerStatus, postReview } from './webhook-transport.ts';
@@ -51,7 +51,11 @@ export function webhooksOf(configuration: KubeObject, servers: readonly WebhookS
       matchConditions: stored.matchConditions ?? [],
       async call(review, context) {
         const apiVersion = reviewVersion(stored);
-        const call = { ...stored, timeoutSeconds, review: { ...REVIEW, apiVersion, request: review } };
+        const call = {
+          ...stored,
+          timeoutSeconds,
+          review: { ...REVIEW, apiVersion, request: asSent(review) },
+        };
         const answer = await postReview(call, servers, context.server, fail);
         return responseIn(answer, review.uid, mutates, apiVersion);
       },
@@ -64,6 +68,10 @@ function fail(why: string): never {
 }
 
 const REVIEW = { kind: 'AdmissionReview' } as const;
+
+/** Go leaves out an empty name or namespace. */
+export const asSent = (request: AdmissionRequest<KubeObject>): AdmissionRequest<KubeObject> =>
+  Object.fromEntries(Object.entries(request).filter(([, value]) => value !== '')) as never;
 
 /** The first version in the list that the server knows. Source: plugin/webhook/request `CreateAdmissionObjects`. */
 function reviewVersion({ admissionReviewVersions = [] }: StoredWebhook): AdmissionReview['apiVersion'] {

@@ -31,6 +31,10 @@ export function patchBody(request: ApiRequest, type: PatchType): unknown {
     const wanted = list ? '[]handlers.jsonPatchOp' : 'map[string]interface {}';
     fail(`json: cannot unmarshal ${jsonKind(body)} into Go value of type ${wanted}`);
   }
+  const odd =
+    list && (body as unknown[] | null)?.find((each) => each !== null && jsonKind(each) !== 'object');
+  if (list && odd !== undefined)
+    fail(`json: cannot unmarshal ${jsonKind(odd)} into Go value of type handlers.jsonPatchOp`);
   if (body === null && type === 'application/merge-patch+json') throw badRequest('Invalid JSON Patch');
   // Go reads null as a list of no operations.
   return list ? (body ?? []) : body;

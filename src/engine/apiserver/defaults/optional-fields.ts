@@ -2,17 +2,19 @@
  * What only some Pods have, filled in: probes, hooks, variables, volumes besides the usual ones.
  * Source: pkg/apis/core/v1/{defaults,zz_generated.defaults}.go, 1.36.4.
  */
+
 import type {
   Container,
   EphemeralContainer,
   HTTPGetAction,
+  PodCondition,
   PodSpec,
   Probe,
   ResourceRequirements,
   Volume,
 } from '../../api/core-v1.ts';
-import { ownForms } from '../../api/go-json/go-decoder.ts';
-import type { Quantity } from '../../api/object.ts';
+import type { Time } from '../../api/object.ts';
+import { podTotals, type ResourceList } from '../../api/pod-totals.ts';
 import { defaultFiles, FILE_MODE } from './files.ts';
 
 export { syncAppArmor } from './app-armor.ts';
@@ -30,11 +32,10 @@ export function defaultContainerFields(container: Container | EphemeralContainer
   defaultHttpGet(container.lifecycle?.postStart?.httpGet);
   defaultHttpGet(container.lifecycle?.preStop?.httpGet);
   // Its feature gate is off.
-  if (container.lifecycle?.stopSignal) {
+  if (container.lifecycle?.stopSignal !== undefined) {
     delete container.lifecycle.stopSignal;
     if (Object.keys(container.lifecycle).length === 0) delete container.lifecycle;
   }
-  if (container.securityContext?.procMount === '') delete container.securityContext.procMount;
 }
 
 function defaultProbe(probe: Probe): void {
@@ -54,24 +55,33 @@ function defaultHttpGet(action: HTTPGetAction | undefined): void {
 
 /** The requests of a Pod that has limits of its own are those of its containers, or what it is limited to. */
 export function defaultPodResources(spec: PodSpec, resources: ResourceRequirements): void {
-  if (Object.keys(resources.limits ?? {}).length === 0) return;
-  const supported = (resource: string): boolean =>
-    resource === 'cpu' || resource === 'memory' || resource.startsWith('hugepages-');
-  const summed: Record<string, Quantity> = {};
-  const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
-  for (const { resources: own } of [...(spec.containers ?? []), ...sidecars]) {
-    for (const [resource, quantity] of Object.entries(own?.requests ?? {})) {
-      const sum = summed[resource];
-      summed[resource] = sum === undefined ? quantity : ownForms().addQuantities(sum, quantity);
-    }
-  }
-  const inherited = { ...resources.limits, ...summed };
-  for (const resource in inherited) if (!supported(resource)) delete inherited[resource];
+  const only = (amounts: Readonly<ResourceList> = {}, names: RegExp): ResourceList =>
+    Object.fromEntries(Object.entries(amounts).filter(([name]) => names.test(name)));
+  if (Object.keys({ ...resources.limits, ...resources.requests }).length === 0) return;
+  const pages = Object.entries(only(podTotals(spec, 'limits'), /^hugepages-/)).filter(
+    ([name]) => !resources.requests?.[name],
+  );
+  const limits = { ...Object.fromEntries(pages), ...resources.limits };
+  if (Object.keys(limits).length === 0) return;
+  const inherited = {
+    ...only(limits, /^(cpu$|memory$|hugepages-)/),
+    ...only(podTotals(spec, 'requests'), /^(cpu|memory)$/),
+  };
   const requests = { ...inherited, ...resources.requests };
+  resources.limits = limits;
   if (Object.keys(requests).length > 0) resources.requests = requests;
 }
 
-export function defaultVolumeSource(volume: Volume): void {
+/** The condition of a new Pod with scheduling gates. */
+export const gatedCondition = (now: Time): PodCondition => ({
+  type: 'PodScheduled',
+  status: 'False',
+  lastTransitionTime: now,
+  reason: 'SchedulingGated',
+  message: 'Scheduling is blocked due to non-empty scheduling gates',
+});
+
+export function defaultVolumeSource(volume: Omit<Volume, 'name'>): void {
   const { ephemeral, rbd, iscsi, azureDisk, scaleIO } = volume;
   if (volume.hostPath) volume.hostPath.type ??= '';
   if (volume.secret) volume.secret.defaultMode ??= FILE_MODE;

@@ -58,8 +58,8 @@ function defaultContainer(container: Container | EphemeralContainer): void {
   container.imagePullPolicy ??= pullPolicy(container.image ?? '');
   container.resources ??= {};
   for (const port of container.ports ?? []) port.protocol ??= 'TCP';
-  const { env, livenessProbe, readinessProbe, startupProbe, lifecycle, securityContext } = container;
-  if (env || livenessProbe || readinessProbe || startupProbe || lifecycle || securityContext)
+  const { env, livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
+  if (env || livenessProbe || readinessProbe || startupProbe || lifecycle)
     optionalFields().defaultContainerFields(container);
 }
 
@@ -73,9 +73,12 @@ function defaultVolume(volume: Volume): void {
   const { projected, image } = volume;
   if (image) image.pullPolicy ??= pullPolicy(image.reference ?? '');
   if (projected) projected.defaultMode ??= FILE_MODE;
-  for (const { serviceAccountToken, downwardAPI } of projected?.sources ?? []) {
-    if (serviceAccountToken) serviceAccountToken.expirationSeconds ??= 3600;
-    defaultFiles(downwardAPI);
+  for (const source of projected?.sources ?? []) {
+    if (source.serviceAccountToken) source.serviceAccountToken.expirationSeconds ??= 3600;
+    defaultFiles(source.downwardAPI);
+    // Their feature gates are off.
+    delete source.clusterTrustBundle;
+    delete source.podCertificate;
   }
   if (Object.keys(volume).some((key) => !usualVolumeFields.includes(key)))
     optionalFields().defaultVolumeSource(volume);

@@ -68,5 +68,6 @@ export function check(
 ): void {
   context.step = 8;
   context.emit('object.validated', { causes });
-  if (causes.length > 0) throw invalid(resource, object.metadata.name ?? '', causes);
+  if (causes.length > 0)
+    throw invalid(resource.storedAs?.resource ?? resource, object.metadata.name ?? '', causes);
 }

@@ -1,6 +1,6 @@
 /** How a deletion marks an object. Source: registry/rest/delete.go `BeforeDelete`. */
 
-import { deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
+import { deepCopy, deepEqual, deepFreeze, type KubeObject } from '../../api/object.ts';
 import { EPOCH_SECONDS, micros, parseRfc3339, rfc3339 } from '../../sim/time.ts';
 import type { DeleteOptions } from '../decoding/options.ts';
 import { metadataInOrder } from '../metadata.ts';
@@ -15,17 +15,17 @@ export function markDeleted(
   { gracePeriodSeconds: asked, propagationPolicy = '' }: DeleteOptions,
 ): KubeObject | undefined {
   const graceful = resource.gracePeriodSeconds !== undefined;
-  const keeper = policyFinalizers[propagationPolicy];
-  const held =
-    (object.metadata.finalizers?.length ?? 0) > 0 ||
-    keeper !== undefined ||
-    resource.isHeld?.(object) === true;
+  const finalizers = finalizersFor(resource, object, propagationPolicy);
+  const held = finalizers.length > 0 || resource.isHeld?.(object) === true;
   const { deletionTimestamp, deletionGracePeriodSeconds: pending } = object.metadata;
   if (!graceful && !held) return undefined;
   const draft = deepCopy<KubeObject>(object);
   const metadata = draft.metadata;
-  if (deletionTimestamp) {
-    if (pending === undefined || asked === undefined || asked >= pending) return object;
+  metadata.finalizers = finalizers;
+  if (deletionTimestamp && !pending) {
+    if (deepEqual(finalizers, object.metadata.finalizers ?? [])) return object;
+  } else if (deletionTimestamp && pending) {
+    if (asked === undefined || asked >= pending) return object;
     const [end, now] = [shifted(deletionTimestamp, asked - pending), rfc3339(server.sim.now)];
     // If the shorter period is over already, one second is left, so that the kubelet still does the deleting.
     const isPast = end <= now;
@@ -36,10 +36,9 @@ export function markDeleted(
     metadata.deletionTimestamp = shifted(rfc3339(server.sim.now), grace);
     if (!resource.isHeld) metadata.deletionGracePeriodSeconds = grace;
     if (metadata.generation) metadata.generation++;
-    if (keeper && !metadata.finalizers?.includes(keeper))
-      metadata.finalizers = [...(metadata.finalizers ?? []), keeper];
     resource.markDeleted?.(draft);
   }
+  if (metadata.finalizers.length === 0) delete metadata.finalizers;
   draft.metadata = metadataInOrder(metadata);
   return deepFreeze(draft);
 }
@@ -49,6 +48,16 @@ const policyFinalizers: Readonly<Record<string, string>> = {
   Foreground: 'foregroundDeletion',
   Orphan: 'orphan',
 };
+
+/** A policy replaces the one of an earlier request. Source: registry/store.go `deletionFinalizersForGarbageCollection`. */
+function finalizersFor({ orphansByDefault }: Resource, { metadata }: KubeObject, policy: string): string[] {
+  const { finalizers = [], deletionTimestamp } = metadata;
+  const keeper = policyFinalizers[policy];
+  const mayBeDefault = policy === '' || (policy === 'Orphan' && orphansByDefault && deletionTimestamp);
+  if (mayBeDefault || (keeper && finalizers.includes(keeper))) return [...finalizers];
+  const others = finalizers.filter((name) => !Object.values(policyFinalizers).includes(name));
+  return keeper ? [...others, keeper] : others;
+}
 
 const shifted = (time: string, bySeconds: number): string =>
   rfc3339(micros(((parseRfc3339(time) ?? EPOCH_SECONDS) + bySeconds - EPOCH_SECONDS) * 1_000_000));

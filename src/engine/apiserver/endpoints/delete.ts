@@ -5,7 +5,7 @@ import { type DeleteOptions, integer } from '../decoding/options.ts';
 import { list, selection } from '../handlers-read.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
-import type { Answer } from '../responses.ts';
+import { type Answer, methodNotAllowed } from '../responses.ts';
 import { external } from '../stored-resource.ts';
 import { attributes } from './admit.ts';
 import { presenter } from './answer.ts';
@@ -40,6 +40,7 @@ export async function deleteOne(context: RequestContext, resource: Resource): An
 
 export async function deleteCollection(context: RequestContext, resource: Resource): Answer {
   const { server, info, request } = context;
+  if (resource.kind === 'Namespace' && !resource.group) throw methodNotAllowed();
   const options = withPolicy(context, resource, deleteOptions(context));
   const listed = await list({ ...context, request: { ...request, headers: {} } }, resource);
   const { objects } = await context.storage.list(resource, info.namespace);
@@ -92,7 +93,7 @@ export async function remove(
   return { deleted: true, body: await context.storage.delete(resource, marked, write) };
 }
 
-function checkPreconditions(
+export function checkPreconditions(
   resource: Resource,
   { metadata }: KubeObject,
   preconditions: DeleteOptions['preconditions'],
@@ -101,7 +102,7 @@ function checkPreconditions(
   const { uid, resourceVersion } = preconditions;
   const what = { group: resource.group, resource: resource.kind };
   const name = metadata.name ?? '';
-  if (uid && uid !== metadata.uid) {
+  if (uid !== undefined && uid !== metadata.uid) {
     const why = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`;
     throw conflict(what, name, why);
   }

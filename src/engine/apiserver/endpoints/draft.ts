@@ -19,9 +19,9 @@ export function checkStoredSize({ bodyText = '' }: ApiRequest, object: KubeObjec
 
 export function setNamespace(draft: KubeObject, resource: Resource, namespace: string): void {
   const { metadata } = draft;
-  if (metadata.namespace && metadata.namespace !== (resource.namespaced ? namespace : ''))
-    throw namespaceMismatch();
-  if (resource.namespaced) draft.metadata = metadataInOrder({ ...metadata, namespace });
+  if (!resource.namespaced) delete metadata.namespace;
+  else if (metadata.namespace && metadata.namespace !== namespace) throw namespaceMismatch();
+  else draft.metadata = metadataInOrder({ ...metadata, namespace });
 }
 
 export const namespaceMismatch = (): StatusError =>
@@ -66,14 +66,13 @@ export function isOver(resource: Resource, object: KubeObject): boolean {
 }
 
 /** Throws a 400 for a new state that would be another object. */
-export function checkNames({ info }: RequestContext, resource: Resource, { metadata }: KubeObject): void {
-  const { name, namespace } = metadata;
-  if (resource.namespaced && namespace && namespace !== info.namespace) throw namespaceMismatch();
+export function checkNames({ info }: RequestContext, resource: Resource, draft: KubeObject): void {
+  const { name } = draft.metadata;
+  setNamespace(draft, resource, info.namespace);
   if (!name)
     throw badRequest(
       `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`,
     );
   if (name !== info.name)
     throw badRequest(`the name of the object (${name}) does not match the name on the URL (${info.name})`);
-  if (resource.namespaced) metadata.namespace = info.namespace;
 }

@@ -2,6 +2,7 @@
  * `/scale`: how many Pods an object keeps up, in the same form for every kind that has a number of them.
  * Source: pkg/registry/apps/deployment/storage `ScaleREST`.
  */
+
 import type { Scale } from '../../api/autoscaling-v1.ts';
 import { Faults } from '../../api/faults.ts';
 import { applyJsonPatch, applyMergePatch, type PatchOperation } from '../../api/json-patch.ts';
@@ -13,19 +14,11 @@ import { writeOptions } from '../decoding/options.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { type Answer, inForm, methodNotAllowed, negotiate } from '../responses.ts';
+import { type Scaling, scaleOf } from '../scale-of.ts';
 import { validateMetadata } from '../validation/metadata.ts';
+import { checkNames } from './draft.ts';
+import { unsupportedType } from './patch-refusals.ts';
 import { write } from './update.ts';
-
-/** Where an object has its numbers. */
-export interface Scaling {
-  read(object: DeepReadonly<KubeObject>): {
-    readonly replicas: number;
-    readonly current: number;
-    /** Which Pods are counted, as text. */
-    readonly selector: string;
-  };
-  write(draft: KubeObject, replicas: number): void;
-}
 
 const scaleKind = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
 
@@ -38,7 +31,7 @@ export async function answerScale(context: RequestContext, resource: Resource, s
   });
   if (info.verb === 'get') return answer(await context.storage.get(resource, info.namespace, info.name));
   if (info.verb === 'create') throw methodNotAllowed();
-  const [next, options] = info.verb === 'update' ? given(context) : await patched(context);
+  const [next, options] = info.verb === 'update' ? given(context, resource) : await patched(context);
   // The object itself comes back, whatever form of its scale was asked for.
   const plain = { ...context, request: { ...request, headers: { ...request.headers, accept: '' } } };
   const { body } = await write(plain, resource, resource, options, (current) => {
@@ -55,12 +48,13 @@ export async function answerScale(context: RequestContext, resource: Resource, s
 type Next = (current: Scale) => DeepReadonly<Scale>;
 type Options = ReturnType<typeof writeOptions>;
 
-function given(context: RequestContext): [Next, Options] {
+function given(context: RequestContext, resource: Resource): [Next, Options] {
   const { codec, request, warnings } = context;
   const read = () => writeOptions(request, 'UpdateOptions');
   const { draft, options } = codec.decode(request, scaleKind, read, warnings);
   const scale = draft as KubeObject as Scale;
   scale.metadata.name ??= context.info.name;
+  checkNames(context, resource, draft);
   validate(scale);
   return [() => scale, options];
 }
@@ -68,8 +62,13 @@ function given(context: RequestContext): [Next, Options] {
 /** Nothing in a Scale is a list, so that a strategic merge patch is a merge patch. */
 async function patched(context: RequestContext): Promise<[Next, Options]> {
   const { codec, request, warnings } = context;
-  const options = writeOptions(request, 'PatchOptions');
-  const isJson = request.headers?.['content-type']?.startsWith('application/json-patch') === true;
+  const [, form] =
+    /^application\/(json|merge|strategic-merge|apply)-patch\+/.exec(
+      request.headers?.['content-type'] ?? '',
+    ) ?? [];
+  if (!form) throw unsupportedType();
+  const options = writeOptions(request, form === 'apply' ? 'ApplyOptions' : 'PatchOptions');
+  const isJson = form === 'json';
   const type = isJson ? 'application/json-patch+json' : 'application/merge-patch+json';
   const body = codec.patchBody(request, type);
   const next: Next = (current) => {
@@ -112,20 +111,6 @@ function check(
   if (!uid || uid === metadata.uid) return;
   const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
   throw conflict({ ...resource, resource: `${resource.resource}/scale` }, name, why);
-}
-
-function scaleOf(object: DeepReadonly<KubeObject>, scaling: Scaling): Scale {
-  const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
-  const { replicas, current, selector } = scaling.read(object);
-  return {
-    kind: 'Scale',
-    apiVersion: 'autoscaling/v1',
-    metadata: {
-      ...{ name, namespace, uid, resourceVersion, creationTimestamp },
-    } as Scale['metadata'],
-    spec: { ...(replicas !== 0 && { replicas }) },
-    status: { replicas: current, ...(selector && { selector }) },
-  };
 }
 
 /** Source: pkg/printers/internalversion/printers.go `printScale`. */

@@ -85,7 +85,7 @@ export async function write(
       ]);
       check(context, resource, object, faults);
       const { generation } = object.metadata;
-      if (warnings && !(generation && generation === current.metadata.generation))
+      if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
         context.warnings.push(...warnings(object, current));
       await context.server.admission.validate({ ...asked, object }, context);
       const whole = context.codec.finished(object, resource);

@@ -45,6 +45,6 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
 /** Versions in which objects have been stored stay on record. */
 function rememberVersion({ spec, status }: CustomResourceDefinition): void {
   const name = spec?.versions?.find(({ storage }) => storage)?.name;
-  if (status && name && !status.storedVersions.includes(name))
+  if (status && name !== undefined && !status.storedVersions.includes(name))
     status.storedVersions = [...status.storedVersions, name];
 }

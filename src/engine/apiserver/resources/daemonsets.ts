@@ -26,12 +26,13 @@ export const daemonSets: Resource<DaemonSet> = {
         ...spec.updateStrategy.rollingUpdate,
       };
     spec.revisionHistoryLimit ??= 10;
+    draft.metadata.annotations = { [TEMPLATE_GENERATION]: '0', ...draft.metadata.annotations };
   },
   prepareForCreate: (draft) => {
     draft.metadata.generation = 1;
     draft.metadata.annotations = {
       ...draft.metadata.annotations,
-      [TEMPLATE_GENERATION]: draft.metadata.annotations?.[TEMPLATE_GENERATION] ?? '1',
+      [TEMPLATE_GENERATION]: String(Number(draft.metadata.annotations?.[TEMPLATE_GENERATION]) || 1),
     };
     delete draft.status;
   },

@@ -1,7 +1,10 @@
 import type { Deployment } from '../../api/apps-v1.ts';
+import { semanticEqual } from '../../api/semantic-equal.ts';
 import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf, selectorText } from './column-texts.ts';
+import { take } from './kept-metadata.ts';
+import { keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
 import { containerCells, defaultWorkload, workload } from './workloads.ts';
 
 /** Source: pkg/registry/apps/deployment, pkg/apis/apps/v1/defaults.go. */
@@ -19,6 +22,16 @@ export const deployments: Resource<Deployment> = {
     if (strategy.type === 'RollingUpdate')
       strategy.rollingUpdate = { maxUnavailable: '25%', maxSurge: '25%', ...strategy.rollingUpdate };
     draft.spec = { revisionHistoryLimit: 10, progressDeadlineSeconds: 600, ...spec, strategy };
+  },
+  prepareForUpdate: (draft, old) => {
+    keepStatusAndCount(draft, old);
+    // Its ReplicaSets get copies of the annotations.
+    if (!semanticEqual(draft.metadata.annotations ?? {}, old.metadata.annotations ?? {}))
+      draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
+  },
+  subresources: {
+    ...workload.subresources,
+    ...statusSubresource({ prepareForUpdate: ({ metadata }, old) => take(metadata, old.metadata, 'labels') }),
   },
   loadValidation: () => import('../validation/deployment.ts'),
   columns: columnsOf(

@@ -9,7 +9,8 @@ import { firstThree } from './some-of-many.ts';
 /** Source: pkg/registry/discovery/endpointslice, pkg/apis/discovery/v1/defaults.go. */
 export const endpointSlices: Resource<EndpointSlice> = {
   ...served('discovery.k8s.io/v1', 'endpointslices'),
-  defaults: ({ ports }) => {
+  defaults: ({ ports, endpoints }) => {
+    for (const endpoint of endpoints ?? []) delete endpoint.deprecatedTopology;
     for (const port of ports ?? []) {
       port.name ??= '';
       port.protocol ??= 'TCP';

@@ -78,16 +78,22 @@ export function defaultJobTemplate(spec: JobSpec): void {
 /** The Job's own Pods have its uid as a label, so that no other controller takes them. */
 function generateSelector({ metadata: { name = '', uid = '' } }: Job, spec: JobSpec): void {
   spec.template.metadata ??= {};
-  spec.template.metadata.labels = {
+  spec.template.metadata.labels = inOrder({
     'job-name': name,
     'batch.kubernetes.io/job-name': name,
     'controller-uid': uid,
     'batch.kubernetes.io/controller-uid': uid,
     ...spec.template.metadata.labels,
-  };
+  });
   spec.selector ??= {};
-  spec.selector.matchLabels = { 'batch.kubernetes.io/controller-uid': uid, ...spec.selector.matchLabels };
+  spec.selector.matchLabels = inOrder({
+    'batch.kubernetes.io/controller-uid': uid,
+    ...spec.selector.matchLabels,
+  });
 }
+
+const inOrder = (labels: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 function statusOf({ metadata, status }: DeepReadonly<Job>): string {
   const has = (type: string): boolean =>

@@ -2,13 +2,17 @@
  * The API server's way to the kubelet of a Pod's node, for logs, exec and attach.
  * Source: pkg/registry/core/pod/strategy.go (`LogLocation`, `streamLocation`), pkg/kubelet/client, 1.36.4.
  */
+
 import type { ApiRequest } from '../../api/client.ts';
 import type { Node, Pod } from '../../api/core-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import { Faults } from '../../api/faults.ts';
+import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import type { KubeletServer } from '../../api/pod-streams.ts';
-import { badRequest, forbidden, notFound, StatusError } from '../../api/status.ts';
+import { badRequest, forbidden, invalid, notFound, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
 import { attributesOf } from '../authorization.ts';
+import { integer } from '../decoding/options.ts';
+import { attributes } from '../endpoints/admit.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 
@@ -16,6 +20,7 @@ const KUBELET_PORT = 10_250;
 const DIAL_TIMEOUT_MICROS = seconds(30);
 
 export async function podLog(context: RequestContext, pods: Resource): Promise<unknown> {
+  checkLogOptions(context);
   const pod = await podOf(context, pods);
   const container = containerOf(pod, context.request.query?.container);
   if (!pod.spec.nodeName) return '';
@@ -25,6 +30,7 @@ export async function podLog(context: RequestContext, pods: Resource): Promise<u
 export const connectTo =
   (action: 'exec' | 'attach' | 'portForward') =>
   async (context: RequestContext, pods: Resource): Promise<{ status: number; body: unknown }> => {
+    await admitConnection(context, pods, action);
     await checkMayCreate(context);
     const pod = await podOf(context, pods);
     const container = action === 'portForward' ? '' : containerOf(pod, context.request.query?.container);
@@ -32,6 +38,44 @@ export const connectTo =
     if (context.request.cannotUpgrade) throw badRequest('Upgrade request required');
     return { status: 200, body: await ask(context, pods, pod, action, container) };
   };
+
+/** Webhooks and policies get the options of the connection as its object. Source: endpoints/handlers/rest.go `ConnectResource`. */
+async function admitConnection(context: RequestContext, pods: Resource, action: string): Promise<void> {
+  const { server, request, step } = context;
+  const { query = {} } = request;
+  const command = commandOf(request);
+  const options = {
+    kind: `Pod${action.charAt(0).toUpperCase()}${action.slice(1)}Options`,
+    apiVersion: 'v1',
+    ...Object.fromEntries(
+      ['stdin', 'stdout', 'stderr', 'tty']
+        .filter((name) => /^(true|1)$/.test(query[name] ?? ''))
+        .map((name) => [name, true]),
+    ),
+    ...(query.container && { container: query.container }),
+    ...(query.ports && { ports: query.ports.split(',').map(Number) }),
+    ...(command.length > 0 && { command }),
+  };
+  const asked = attributes(context, pods, 'CONNECT', options as KubeObject, undefined, false);
+  await server.admission.admit(asked, context);
+  await server.admission.validate(asked, context);
+  context.step = step;
+}
+
+/** Throws a 422. Source: pkg/apis/core/validation `ValidatePodLogOptions`. */
+function checkLogOptions({ info, request: { query = {} } }: RequestContext): void {
+  const faults = new Faults();
+  const positive = (name: string): void => {
+    const value = integer(query[name]);
+    if (value !== undefined && value < 1) faults.invalid(name, value, 'must be greater than 0');
+  };
+  faults.notNegative('tailLines', integer(query.tailLines));
+  positive('limitBytes');
+  if (query.sinceSeconds && query.sinceTime)
+    faults.forbidden('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified');
+  else positive('sinceSeconds');
+  if (faults.causes.length > 0) throw invalid({ group: '', kind: 'PodLogOptions' }, info.name, faults.causes);
+}
 
 /** A WebSocket begins with a GET, but permission to read isn't enough. Source: pkg/registry/core/pod/rest/authorize.go. */
 async function checkMayCreate({ server, info, user }: RequestContext): Promise<void> {

@@ -120,7 +120,10 @@ class MoreKinds {
     if (resource.storedAs) return;
     const isNew = storage.cachedList(resource, '').length === 0;
     for (const object of isNew ? objectsFromTheStart(resource.kind, sim.seed) : []) {
-      const metadata = metadataInOrder({ ...object.metadata, generation: 1 });
+      const metadata = metadataInOrder({
+        ...object.metadata,
+        ...(resource.kind !== 'ServiceCIDR' && { generation: 1 }),
+      });
       storage.load(resource, { ...object, metadata });
     }
     if (resource.kind === 'CustomResourceDefinition')

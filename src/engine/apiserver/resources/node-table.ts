@@ -32,7 +32,7 @@ export const nodeTable: TablePrinter<Node> = {
       address(node, 'InternalIP'),
       address(node, 'ExternalIP'),
       info?.osImage || '<unknown>',
-      info?.kernelVersion || '<unknown>',
+      `${info?.kernelVersion || '<unknown>'}${info?.architecture ? ` (${info.architecture})` : ''}`,
       info?.containerRuntimeVersion || '<unknown>',
     ];
   },

@@ -2,6 +2,8 @@ import type { Node } from '../../api/core-v1.ts';
 import { deepCopy } from '../../api/object.ts';
 import type { Resource } from '../resource.ts';
 
+const loadValidation = () => import('../validation/node.ts');
+
 /** Source: pkg/registry/core/node; in etcd they are `minions`, as nodes were called before 1.0. */
 export const nodes: Resource<Node> = {
   group: '',
@@ -18,13 +20,16 @@ export const nodes: Resource<Node> = {
     draft.status.daemonEndpoints ??= { kubeletEndpoint: { Port: 0 } };
     draft.status.nodeInfo ??= { ...noNodeInfo };
   },
-  defaults: ({ status }) => {
+  defaults: ({ spec = {}, status }) => {
+    // For clients that only know one of the two, podCIDR decides.
+    if (spec.podCIDR && spec.podCIDR !== spec.podCIDRs?.[0]) spec.podCIDRs = [spec.podCIDR];
+    if (spec.podCIDRs?.[0]) spec.podCIDR = spec.podCIDRs[0];
     if (status?.capacity && !status.allocatable) status.allocatable = { ...status.capacity };
   },
   prepareForUpdate: (draft, old) => {
     draft.status = deepCopy<NonNullable<Node['status']>>(old.status ?? {});
   },
-  loadValidation: () => import('../validation/node.ts'),
+  loadValidation,
   fieldNames: ['spec.unschedulable'],
   fields: ({ spec }) => ({ 'spec.unschedulable': String(spec?.unschedulable ?? false) }),
   loadTable: async () => (await import('./node-table.ts')).nodeTable,
@@ -35,6 +40,7 @@ export const nodes: Resource<Node> = {
         prepareForUpdate: (draft, old) => {
           draft.spec = deepCopy<NonNullable<Node['spec']>>(old.spec ?? {});
         },
+        loadValidation: async () => (await loadValidation()).status,
       },
     },
   },

@@ -26,7 +26,10 @@ export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {
     draft.status = { phase: 'Pending' };
     normalizeDataSources(draft.spec ?? {});
   },
-  prepareForUpdate: keepStatus,
+  prepareForUpdate: (draft, old) => {
+    keepStatus(draft, old);
+    normalizeDataSources(draft.spec ?? {});
+  },
   loadValidation: () => import('../validation/persistent-volume-claim.ts'),
   columns: columnsOf(
     'Name',
@@ -64,7 +67,8 @@ function normalizeDataSources(spec: NonNullable<PersistentVolumeClaim['spec']>):
   const isKnown =
     (kind === 'PersistentVolumeClaim' && apiGroup === '') ||
     (kind === 'VolumeSnapshot' && apiGroup === SNAPSHOTS);
-  if (!isKnown) delete spec.dataSource;
+  if (spec.dataSourceRef?.namespace) delete spec.dataSourceRef;
+  if (!isKnown && !spec.dataSourceRef) delete spec.dataSource;
   if (spec.dataSource) spec.dataSourceRef ??= { ...spec.dataSource };
-  else if (spec.dataSourceRef && !spec.dataSourceRef.namespace) spec.dataSource = { ...spec.dataSourceRef };
+  else if (spec.dataSourceRef) spec.dataSource = { ...spec.dataSourceRef };
 }

@@ -1,5 +1,6 @@
-import type { PersistentVolume } from '../../api/core-v1.ts';
+import type { PersistentVolume, Volume } from '../../api/core-v1.ts';
 import { age } from '../../api/tables.ts';
+import { defaultVolumeSource } from '../defaults/optional-fields.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
 import { keepStatus, statusSubresource } from './spec-and-status.ts';
@@ -19,6 +20,7 @@ export const persistentVolumes: Resource<PersistentVolume> = {
     draft.spec ??= {};
     draft.spec.persistentVolumeReclaimPolicy ||= 'Retain';
     draft.spec.volumeMode ??= 'Filesystem';
+    defaultVolumeSource(draft.spec as Omit<Volume, 'name'>);
     draft.status ??= {};
     draft.status.phase ??= 'Pending';
   },

@@ -7,7 +7,8 @@ import { labelSelector } from '../../api/selectors.ts';
 import { badRequest, conflict, StatusError, success, tooManyRequests } from '../../api/status.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import type { DeleteOptions } from '../decoding/options.ts';
-import { remove } from '../endpoints/delete.ts';
+import { checkPreconditions, remove } from '../endpoints/delete.ts';
+import { namespaceMismatch } from '../endpoints/draft.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { OUTDATED } from '../storage.ts';
@@ -24,6 +25,7 @@ export async function evict(context: RequestContext, body: KubeObject, pods: Res
   const { server, info, request } = context;
   const { metadata, deleteOptions = {} } = body as Eviction;
   if (metadata.name !== info.name) throw badRequest('name in URL does not match name in Eviction object');
+  if (metadata.namespace && metadata.namespace !== info.namespace) throw namespaceMismatch();
   const dryRun = request.query?.dryRun === 'All' || deleteOptions.dryRun?.includes('All') === true;
   const options: DeleteOptions = { ...deleteOptions, dryRun };
   const pod = (await server.storage.get(pods, info.namespace, info.name)) as unknown as DeepReadonly<Pod>;
@@ -111,7 +113,7 @@ async function mark(
   await server.storage.update(pods, info.namespace, info.name, (stored) => {
     if (resourceVersion && resourceVersion !== stored.metadata.resourceVersion)
       throw conflict(pods, info.name, OUTDATED);
-    if (uid && uid !== stored.metadata.uid) throw conflict(pods, info.name, OUTDATED);
+    if (uid) checkPreconditions(pods, stored, { uid });
     const draft = deepCopy<Pod>(stored as unknown as Pod);
     const others = (draft.status.conditions ?? []).filter(({ type }) => type !== 'DisruptionTarget');
     draft.status.conditions = [

@@ -1,11 +1,8 @@
-import { Faults } from '../../api/faults.ts';
 import type { PodDisruptionBudget } from '../../api/policy-v1.ts';
 import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
 import { keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
-
-const counts = ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'] as const;
 
 /** Source: pkg/registry/policy/poddisruptionbudget. */
 export const podDisruptionBudgets: Resource<PodDisruptionBudget> = {
@@ -31,11 +28,5 @@ export const podDisruptionBudgets: Resource<PodDisruptionBudget> = {
     status?.disruptionsAllowed ?? 0,
     age(metadata.creationTimestamp, now),
   ],
-  subresources: statusSubresource({
-    validateUpdate: ({ status }) => {
-      const faults = new Faults();
-      for (const count of counts) faults.notNegative(`status.${count}`, status?.[count]);
-      return faults.causes;
-    },
-  }),
+  subresources: statusSubresource(),
 };

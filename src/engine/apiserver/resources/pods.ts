@@ -34,17 +34,7 @@ export const pods: Resource<Pod> = {
     if (draft.metadata.annotations) optionalFields().syncAppArmor(draft, warn);
     draft.status = {
       phase: 'Pending',
-      ...(gated && {
-        conditions: [
-          {
-            type: 'PodScheduled',
-            status: 'False',
-            lastTransitionTime: now,
-            reason: 'SchedulingGated',
-            message: 'Scheduling is blocked due to non-empty scheduling gates',
-          },
-        ],
-      }),
+      ...(gated && { conditions: [optionalFields().gatedCondition(now)] }),
       qosClass: qosClass(draft),
     };
   },

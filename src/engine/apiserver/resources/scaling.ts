@@ -1,13 +1,14 @@
 /** The subresource `scale` of the kinds that keep up a number of Pods. */
 import type { KubeObject } from '../../api/object.ts';
-import type { Scaling } from '../endpoints/scale.ts';
 import type { Subresource } from '../resource.ts';
+import type { Scaling } from '../scale-of.ts';
 import { labelsText, selectorText } from './column-texts.ts';
 
 export const scaleSubresource = (scaling: Scaling): Record<'scale', Subresource> => ({
   scale: {
     // Says which verbs there are.
     update: {},
+    scaling,
     connect: async (context, resource) => {
       const { answerScale } = await context.server.sim.load(() => import('../endpoints/scale.ts'));
       return answerScale(context, resource, scaling);

@@ -4,14 +4,10 @@ import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
 import { served } from './served-names.ts';
-import { countChanges, keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
+import { keepStatus, statusSubresource } from './spec-and-status.ts';
 
 export const ipAddresses: Resource<IPAddress> = {
   ...served('networking.k8s.io/v1', 'ipaddresses'),
-  prepareForCreate: ({ metadata }) => {
-    metadata.generation = 1;
-  },
-  prepareForUpdate: countChanges,
   loadValidation: async () => (await import('../validation/service-addresses.ts')).ipAddress,
   columns: columnsOf('Name', 'ParentRef'),
   cells: ({ metadata, spec }) => {
@@ -27,10 +23,9 @@ export const ipAddresses: Resource<IPAddress> = {
 export const serviceCidrs: Resource<ServiceCIDR> = {
   ...served('networking.k8s.io/v1', 'servicecidrs'),
   prepareForCreate: (draft) => {
-    draft.metadata.generation = 1;
     draft.status = {};
   },
-  prepareForUpdate: keepStatusAndCount,
+  prepareForUpdate: keepStatus,
   loadValidation: async () => (await import('../validation/service-addresses.ts')).serviceCidr,
   columns: columnsOf('Name', 'CIDRs', 'Age'),
   cells: ({ metadata, spec }, now) => [

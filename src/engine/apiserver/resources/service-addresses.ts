@@ -225,7 +225,8 @@ function dropOtherTypes(draft: Service, spec: ServiceSpec, old: DeepReadonly<Ser
   if (old.type === 'LoadBalancer' && spec.type !== 'LoadBalancer')
     drop('allocateLoadBalancerNodePorts', 'loadBalancerClass');
   if (isExternal(old) && !isExternal(spec)) drop('externalTrafficPolicy');
-  if (spec.type !== 'LoadBalancer' && draft.status?.loadBalancer) draft.status.loadBalancer = {};
+  if (old.type === 'LoadBalancer' && spec.type !== 'LoadBalancer' && draft.status?.loadBalancer)
+    draft.status.loadBalancer = {};
 }
 
 function unused<T>(taken: ReadonlySet<T | undefined>, draw: () => T): T {

@@ -2,8 +2,6 @@ import type { ServiceAccount } from '../../api/core-v1.ts';
 import type { Resource } from '../resource.ts';
 import { defaultTokenRequest, issueToken } from '../token-request.ts';
 
-const MOUNTABLE_SECRETS = 'kubernetes.io/enforce-mountable-secrets';
-
 /** Source: pkg/registry/core/serviceaccount. */
 export const serviceAccounts: Resource<ServiceAccount> = {
   group: '',
@@ -14,12 +12,10 @@ export const serviceAccounts: Resource<ServiceAccount> = {
   shortNames: ['sa'],
   namespaced: true,
   returnsDeleted: true,
-  warnings: ({ metadata }) =>
-    metadata.annotations?.[MOUNTABLE_SECRETS] === undefined
-      ? []
-      : [
-          `metadata.annotations[${MOUNTABLE_SECRETS}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`,
-        ],
+  canonicalize: (draft) => {
+    if (draft.secrets) draft.secrets = draft.secrets.map(({ name }) => (name ? { name } : {}));
+  },
+  loadValidation: () => import('../validation/service-account.ts'),
   loadTable: async () => (await import('./small-tables.ts')).serviceAccountTable,
   subresources: {
     token: {

@@ -22,6 +22,10 @@ export const services: Resource<Service> = {
   defaults: (draft) => {
     draft.spec ??= {};
     defaultSpec(draft.spec);
+    for (const ingress of draft.spec.type === 'LoadBalancer'
+      ? (draft.status?.loadBalancer?.ingress ?? [])
+      : [])
+      if (ingress.ip) ingress.ipMode ??= 'VIP';
   },
   printAlways: (draft) => ({ ...draft, status: { loadBalancer: {}, ...(draft as Service).status } }),
   prepareForCreate: (draft) => {
@@ -74,7 +78,7 @@ function externalAddress({ spec = {}, status }: DeepReadonly<Service>): string {
   if (spec.type === 'ExternalName') return spec.externalName ?? '';
   const balancer = spec.type === 'LoadBalancer';
   const ingress = balancer
-    ? (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname)
+    ? (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname).sort()
     : [];
   const all = [...new Set([...ingress, ...(spec.externalIPs ?? [])])].join(',');
   return all || (balancer ? '<pending>' : '<none>');

@@ -29,6 +29,7 @@ export const statusSubresource = <T extends KubeObject>(
 ): Record<string, Subresource<T>> => ({
   status: {
     update: {
+      loadValidation: () => import('../validation/status.ts'),
       ...update,
       prepareForUpdate(draft, old) {
         (draft as Halves).spec = deepCopy<object>((old as Halves).spec ?? {});

@@ -17,6 +17,8 @@ export const statefulSets: Resource<StatefulSet> = {
     defaultWorkload(draft);
     const { updateStrategy, persistentVolumeClaimRetentionPolicy: retention } = draft.spec ?? {};
     const { type, rollingUpdate = type ? undefined : {} } = updateStrategy ?? {};
+    // Its feature gate is off.
+    delete rollingUpdate?.maxUnavailable;
     draft.spec = {
       podManagementPolicy: 'OrderedReady',
       revisionHistoryLimit: 10,

@@ -1,5 +1,7 @@
 /** Faults of an APIService. Source: kube-aggregator pkg/apis/apiregistration/validation. */
+
 import type { APIService } from '../../api/apiregistration-v1.ts';
+import { fromBase64 } from '../../api/base64-text.ts';
 import { dnsSubdomainFaults, pathSegmentFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
@@ -34,7 +36,7 @@ export function validate({ metadata, spec }: DeepReadonly<APIService>): readonly
   within('versionPriority', versionPriority, VERSION_PRIORITY_MAX);
   if (!service) {
     const why = (field: string): string => `local APIServices may not have ${field}`;
-    if (caBundle) faults.invalid('spec.caBundle', `${caBundle.length} bytes`, why('a caBundle'));
+    if (caBundle) faults.invalid('spec.caBundle', `${fromBase64(caBundle).length} bytes`, why('a caBundle'));
     if (insecureSkipTLSVerify)
       faults.invalid('spec.insecureSkipTLSVerify', true, why('insecureSkipTLSVerify'));
     return faults.causes;

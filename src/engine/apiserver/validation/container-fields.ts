@@ -29,13 +29,13 @@ export function validateRestart(
     faults.required(`${field}.restartPolicy`, 'must specify restartPolicy when restart rules are used');
   faults.oneOf(`${field}.restartPolicy`, restartPolicy, restartPolicies);
   if (rules.length > RULES_MAX) faults.tooMany(`${field}.restartPolicyRules`, rules.length, RULES_MAX);
-  rules.forEach(({ action, exitCodes }, i) => {
+  rules.forEach(({ action = '', exitCodes }, i) => {
     const at = `${field}.restartPolicyRules[${i}]`;
     const actions = ['Restart', 'RestartAllContainers'];
     if (!actions.includes(action)) faults.notSupported(`${at}.action`, action, actions);
     if (!exitCodes) faults.required(`${at}.exitCodes`, 'must be specified');
     else {
-      const { operator, values = [] } = exitCodes;
+      const { operator = '', values = [] } = exitCodes;
       if (!['In', 'NotIn'].includes(operator))
         faults.notSupported(`${at}.exitCodes.operator`, operator, ['In', 'NotIn']);
       if (values.length > EXIT_CODES_MAX)

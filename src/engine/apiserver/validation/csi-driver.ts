@@ -1,4 +1,5 @@
 /** Faults of a CSIDriver. Source: pkg/apis/storage/validation `ValidateCSIDriver`. */
+import { Faults } from '../../api/faults.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import type { CSIDriver } from '../../api/storage-v1.ts';
@@ -7,12 +8,40 @@ import { validateMetadata } from './metadata.ts';
 export function validate({ metadata, spec }: DeepReadonly<CSIDriver>): readonly ReasonCause[] {
   const faults = validateMetadata(metadata);
   faults.oneOf('spec.fsGroupPolicy', spec.fsGroupPolicy, ['File', 'None', 'ReadWriteOnceWithFSType']);
+  const { nodeAllocatableUpdatePeriodSeconds: period = 10 } = spec;
+  if (period < 10)
+    faults.invalid(
+      'spec.nodeAllocatableUpdatePeriodSeconds',
+      period,
+      'must be greater than or equal to 10 seconds',
+    );
   const audiences = new Set<string>();
-  spec.tokenRequests?.forEach(({ audience = '' }, i) => {
+  spec.tokenRequests?.forEach(({ audience = '', expirationSeconds = 600 }, i) => {
     if (audiences.has(audience)) faults.duplicate(`spec.tokenRequests[${i}].audience`, audience);
     audiences.add(audience);
+    if (expirationSeconds < 600)
+      faults.invalid(
+        `spec.tokenRequests[${i}].expirationSeconds`,
+        expirationSeconds,
+        'may not specify a duration less than 10 minutes',
+      );
   });
   for (const mode of spec.volumeLifecycleModes ?? [])
     faults.oneOf('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']);
   return faults.causes;
+}
+
+export function validateUpdate(
+  driver: DeepReadonly<CSIDriver>,
+  old: DeepReadonly<CSIDriver>,
+): readonly ReasonCause[] {
+  const faults = new Faults();
+  // The real server misspells this field.
+  faults.immutable('spec.attachedRequired', driver.spec.attachRequired, old.spec.attachRequired);
+  faults.immutable(
+    'spec.volumeLifecycleModes',
+    driver.spec.volumeLifecycleModes,
+    old.spec.volumeLifecycleModes,
+  );
+  return [...validate(driver), ...faults.causes];
 }

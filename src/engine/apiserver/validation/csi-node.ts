@@ -21,3 +21,5 @@ export function validate({ metadata, spec }: DeepReadonly<CSINode>): readonly Re
   });
   return faults.causes;
 }
+
+export { validate as validateUpdate };

@@ -28,5 +28,5 @@ export function validateUpdate(
   const faults = new Faults();
   for (const field of ['nodeTopology', 'storageClassName'] as const)
     faults.immutable(field, object[field], old[field]);
-  return faults.causes;
+  return [...validate(object), ...faults.causes];
 }

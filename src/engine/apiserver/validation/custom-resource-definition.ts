@@ -211,15 +211,16 @@ function validateSelectable(
   faults: Faults,
 ): void {
   const seen = new Set<string>();
-  fields.forEach(({ jsonPath }, i) => {
+  for (const [i, { jsonPath = '' }] of fields.entries()) {
     const at = `${field}[${i}].jsonPath`;
-    if (!jsonPath) return faults.required(at);
-    const found = followPath(jsonPath, schema);
+    const found = jsonPath ? followPath(jsonPath, schema) : undefined;
     if (!found) {
       const why = jsonPath.startsWith('.')
         ? 'does not refer to a valid field'
         : `expected [ or . but got: ${jsonPath.split(/[.[]/)[0]}`;
-      return faults.invalid(at, jsonPath, `is an invalid path: ${why}`);
+      if (jsonPath) faults.invalid(at, jsonPath, `is an invalid path: ${why}`);
+      else faults.required(at);
+      continue;
     }
     if (jsonPath.startsWith('.metadata.'))
       faults.invalid(at, jsonPath, 'must not point to fields in metadata');
@@ -231,7 +232,7 @@ function validateSelectable(
       );
     if (seen.has(jsonPath)) faults.duplicate(at, jsonPath);
     seen.add(jsonPath);
-  });
+  }
   if (seen.size > SELECTABLE_FIELDS_MAX) faults.tooMany(field, seen.size, SELECTABLE_FIELDS_MAX);
 }
 

@@ -52,7 +52,7 @@ function validateUpdateStrategy(
   const field = 'spec.updateStrategy';
   if (strategy?.type === 'OnDelete') return;
   if (strategy?.type !== 'RollingUpdate')
-    return faults.notSupported(field, strategy, ['RollingUpdate', 'OnDelete']);
+    return faults.notSupported(field, internalForm(strategy), ['RollingUpdate', 'OnDelete']);
   const { maxUnavailable = 0, maxSurge = 0 } = strategy.rollingUpdate ?? {};
   const shares = { maxUnavailable, maxSurge };
   for (const [name, share] of Object.entries(shares))
@@ -71,3 +71,15 @@ function validateUpdateStrategy(
 
 export const warnings = ({ spec }: DeepReadonly<DaemonSet>): readonly string[] =>
   templateWarnings(spec?.template, 'spec.template');
+
+/** A strategy as Go prints the server's own type of it. */
+function internalForm({
+  type,
+  rollingUpdate,
+}: NonNullable<DeepReadonly<DaemonSet>['spec']>['updateStrategy'] = {}): object {
+  const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
+  return {
+    Type: type,
+    RollingUpdate: rollingUpdate ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge } : null,
+  };
+}

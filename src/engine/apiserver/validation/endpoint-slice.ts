@@ -10,12 +10,11 @@ import {
 import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { addressFaults, endpointAddressFaults, parseCidr, spellingWarnings } from './ip-addresses.ts';
-import { validateLabels, validateMetadata } from './metadata.ts';
+import { validateMetadata } from './metadata.ts';
 
 const ADDRESSES_MAX = 100;
 const PORTS_MAX = 20_000;
 const ENDPOINTS_MAX = 1_000;
-const TOPOLOGY_LABELS_MAX = 16;
 const HINTS_MAX = 8;
 
 export const validate = (slice: DeepReadonly<EndpointSlice>): readonly ReasonCause[] =>
@@ -63,7 +62,7 @@ function validatePorts(ports: DeepReadonly<EndpointPort[]>, faults: Faults): voi
 }
 
 function validateEndpoint(
-  { addresses = [], nodeName, deprecatedTopology = {}, hostname, hints }: DeepReadonly<Endpoint>,
+  { addresses = [], nodeName, hostname, hints }: DeepReadonly<Endpoint>,
   addressType: string,
   field: string,
   faults: Faults,
@@ -82,10 +81,6 @@ function validateEndpoint(
     faults.allInvalid(`${at}[${i}]`, address, endpointAddressFaults(address));
   });
   if (nodeName !== undefined) faults.allInvalid(`${field}.nodeName`, nodeName, dnsSubdomainFaults(nodeName));
-  const labels = Object.keys(deprecatedTopology).length;
-  if (labels > TOPOLOGY_LABELS_MAX)
-    faults.tooMany(`${field}.deprecatedTopology`, labels, TOPOLOGY_LABELS_MAX);
-  validateLabels(`${field}.deprecatedTopology`, deprecatedTopology, faults);
   if (hostname !== undefined) faults.allInvalid(`${field}.hostname`, hostname, dnsLabelFaults(hostname));
   validateHints(hints?.forZones ?? [], labelValueFaults, `${field}.hints.forZones`, faults);
   validateHints(hints?.forNodes ?? [], dnsSubdomainFaults, `${field}.hints.forNodes`, faults);

@@ -46,6 +46,8 @@ function validateAddress(
   faults.allInvalid(`${field}.ip`, ip, addressFaults(ip));
   if (hostname) faults.allInvalid(`${field}.hostname`, hostname, dnsLabelFaults(hostname));
   if (nodeName !== undefined) faults.allInvalid(`${field}.nodeName`, nodeName, dnsSubdomainFaults(nodeName));
+  if (addressFaults(ip)[0]?.includes('valid IP'))
+    faults.invalid(`${field}.ip`, ip, 'must be a valid IP address');
   faults.allInvalid(`${field}.ip`, ip, endpointAddressFaults(ip));
 }
 

@@ -24,7 +24,13 @@ export function validateEnvironment(
     ] as const) {
       if (!reference) continue;
       if (!reference.name) faults.required(`${at}.${key}.name`);
-      else faults.allInvalid(`${at}.${key}.name`, reference.name, dnsSubdomainFaults(reference.name));
+      // The real server checks it as the start of a name, which may end with a dash.
+      else
+        faults.allInvalid(
+          `${at}.${key}.name`,
+          reference.name,
+          dnsSubdomainFaults(reference.name.replace(/.-$/, 'a')),
+        );
     }
     if (configMapRef && secretRef)
       faults.invalid(`${field}.envFrom`, '', 'may not have more than one field specified at a time');

@@ -29,7 +29,10 @@ export const flowSchema: Validation<FlowSchema> = {
     if (precedence === 1 && metadata.name !== 'exempt')
       refuse("only the schema named 'exempt' may have matchingPrecedence 1");
     if (distinguisherMethod && !['ByNamespace', 'ByUser'].includes(distinguisherMethod.type))
-      faults.notSupported('spec.distinguisherMethod.type', distinguisherMethod, ['ByNamespace', 'ByUser']);
+      faults.notSupported('spec.distinguisherMethod.type', { Type: distinguisherMethod.type ?? '' }, [
+        'ByNamespace',
+        'ByUser',
+      ]);
     const level = spec?.priorityLevelConfiguration?.name;
     const field = 'spec.priorityLevelConfiguration.name';
     if (!level) faults.required(field, 'must reference a priority level');

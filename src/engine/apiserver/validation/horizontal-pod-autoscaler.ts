@@ -12,7 +12,6 @@ import { dnsLabelFaults, pathSegmentFaults } from '../../api/names.ts';
 import type { DeepReadonly, Quantity } from '../../api/object.ts';
 import { quantityMillis } from '../../api/quantities.ts';
 import type { ReasonCause } from '../../api/status.ts';
-import { validateSelector } from './affinity.ts';
 import { validateMetadata } from './metadata.ts';
 
 const STABILIZATION_SECONDS_MAX = 3_600;
@@ -59,6 +58,11 @@ function validateSpec(
     const rules = behavior?.[direction];
     if (rules) validateRules(rules, `spec.behavior.${direction}`, faults);
   }
+  if (minReplicas === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External'))
+    faults.forbidden(
+      'spec.metrics',
+      'must specify at least one Object or External metric to support scaling to zero replicas',
+    );
 }
 
 function validateReference(
@@ -127,7 +131,6 @@ function validateSource(source: Source, given: AnySource, field: string, faults:
   } else {
     if (!metric.name) faults.required(`${field}.metric.name`, 'must specify a metric name');
     else faults.allInvalid(`${field}.metric.name`, metric.name, pathSegmentFaults(metric.name));
-    if (metric.selector) validateSelector(metric.selector, `${field}.metric.selector`, faults);
   }
   validateTarget(target, `${field}.target`, faults);
   const { value, averageValue, averageUtilization } = target;

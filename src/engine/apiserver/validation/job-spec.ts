@@ -121,7 +121,7 @@ function validateFailureRule(
         containerName,
         'must be one of the container or initContainer names in the pod template',
       );
-    if (values.length === 0) faults.invalid(`${at}.values`, values, 'at least one value is required');
+    if (values.length === 0) faults.invalid(`${at}.values`, null, 'at least one value is required');
     else if (values.length > EXIT_CODES_MAX) faults.tooMany(`${at}.values`, values.length, EXIT_CODES_MAX);
     const seen = new Set<number>();
     let isOrdered = true;

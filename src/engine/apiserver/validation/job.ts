@@ -21,8 +21,10 @@ const labels = {
 
 export function validate(job: DeepReadonly<Job>): readonly ReasonCause[] {
   const { metadata, spec = { template: {} } } = job;
-  const faults = validateMetadata(metadata);
-  if (!spec.manualSelector) validateGeneratedSelector(job, spec, faults);
+  // Labels that come from the template are reported there.
+  const { labels: own, ...others } = metadata;
+  const faults = validateMetadata(own?.[labels.uid[0]] === metadata.uid ? others : metadata);
+  if (!spec.manualSelector && spec.selector) validateGeneratedSelector(job, spec, faults);
   validateSpec(spec, faults);
   const { name = '' } = metadata;
   const last = `${name}-${(spec.completions ?? 0) - 1}`;
@@ -34,7 +36,7 @@ export function validate(job: DeepReadonly<Job>): readonly ReasonCause[] {
 function validateSpec(spec: Spec, faults: Faults): void {
   validateJobFields(spec, 'spec', faults);
   const { selector, template } = spec;
-  if (!selector) return faults.required('spec.selector');
+  if (!selector) faults.required('spec.selector');
   const before = faults.causes.length;
   validateSelector(selector, 'spec.selector', faults);
   const templateLabels = template.metadata?.labels;
@@ -76,6 +78,7 @@ const immutable = [
 export function validateUpdate(job: DeepReadonly<Job>, old: DeepReadonly<Job>): readonly ReasonCause[] {
   const faults = new Faults();
   const [spec, was] = [job.spec ?? { template: {} }, old.spec ?? { template: {} }];
+  validateSpec(spec, faults);
   validateCompletions(spec, was, faults);
   faults.immutable('spec.selector', spec.selector, was.selector);
   validateTemplateUpdate(job, old, faults);

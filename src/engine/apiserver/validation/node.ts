@@ -24,9 +24,15 @@ export function validate(node: DeepReadonly<Node>): readonly ReasonCause[] {
 }
 
 /** An update is held to what a new Node is, and to more. */
-export function validateUpdate(node: DeepReadonly<Node>, old: DeepReadonly<Node>): readonly ReasonCause[] {
+export const validateUpdate = (node: DeepReadonly<Node>, old: DeepReadonly<Node>): readonly ReasonCause[] => [
+  ...validate(node),
+  ...validateChange(node, old),
+];
+
+export const status = { validateUpdate: validateChange };
+
+function validateChange(node: DeepReadonly<Node>, old: DeepReadonly<Node>): readonly ReasonCause[] {
   const faults = new Faults();
-  faults.causes.push(...validate(node));
   validateResources(node, faults);
   const seen: string[] = [];
   node.status?.addresses?.forEach(({ type, address }, i) => {
@@ -40,8 +46,13 @@ export function validateUpdate(node: DeepReadonly<Node>, old: DeepReadonly<Node>
   if (providerID && providerID !== node.spec?.providerID)
     faults.forbidden('spec.providerID', 'node updates may not change providerID except from "" to valid');
   validateTaints(node, faults);
+  if (node.spec?.externalID !== old.spec?.externalID)
+    faults.forbidden('spec.externalID', 'may not be updated');
   return faults.causes;
 }
+
+export const warnings = ({ spec }: DeepReadonly<Node>): readonly string[] =>
+  spec?.externalID ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes'] : [];
 
 function validateResources({ status = {} }: DeepReadonly<Node>, faults: Faults): void {
   for (const part of ['capacity', 'allocatable'] as const)

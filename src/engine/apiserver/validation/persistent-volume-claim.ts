@@ -1,4 +1,5 @@
 /** Faults of a PersistentVolumeClaim. Source: pkg/apis/core/validation `ValidatePersistentVolumeClaim`, `…Update`. */
+
 import type {
   PersistentVolumeClaim,
   PersistentVolumeClaimSpec,
@@ -7,11 +8,12 @@ import type {
 } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
 import { dnsLabelFaults, dnsSubdomainFaults } from '../../api/names.ts';
-import { type DeepReadonly, deepCopy, deepEqual } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy, deepEqual, type ObjectMeta } from '../../api/object.ts';
 import { compareQuantities } from '../../api/quantities.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateSelector } from './affinity.ts';
 import { validateAnnotations, validateLabels, validateMetadata } from './metadata.ts';
+import { warnOfFraction } from './rare-warnings.ts';
 import { structDiff } from './struct-diff.ts';
 import { validateAccessModes, validateClassAndMode, validateSize } from './volume-claims.ts';
 
@@ -171,4 +173,18 @@ export function validateClaimTemplate(
     if (key !== 'annotations' && key !== 'labels' && value !== null)
       faults.forbidden(`${field}.metadata.${key}`, 'cannot be set');
   validateClaimSpec(spec ?? {}, `${field}.spec`, faults);
+}
+
+export const classAnnotationWarnings = ({ annotations }: DeepReadonly<ObjectMeta>): string[] =>
+  annotations?.[CLASS_ANNOTATION] === undefined
+    ? []
+    : [
+        `metadata.annotations[${CLASS_ANNOTATION}]: deprecated since v1.8; use "storageClassName" attribute instead`,
+      ];
+
+export function warnings({ metadata, spec }: DeepReadonly<PersistentVolumeClaim>): readonly string[] {
+  const found = classAnnotationWarnings(metadata);
+  for (const part of ['requests', 'limits'] as const)
+    warnOfFraction(spec?.resources?.[part], 'storage', `spec.resources.${part}`, (text) => found.push(text));
+  return found;
 }

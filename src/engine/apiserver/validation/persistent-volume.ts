@@ -1,4 +1,5 @@
 /** Faults of a PersistentVolume. Source: pkg/apis/core/validation `ValidatePersistentVolume`, `…Update`. */
+
 import type { PersistentVolume, PersistentVolumeSpec, SecretReference } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
 import { dnsLabelFaults, dnsSubdomainFaults, localPathFaults } from '../../api/names.ts';
@@ -15,6 +16,8 @@ import {
   validateIscsi,
   validateNetworkVolume,
 } from './network-volumes.ts';
+import { classAnnotationWarnings } from './persistent-volume-claim.ts';
+import { deprecatedVolumes } from './rare-warnings.ts';
 import { structDiff } from './struct-diff.ts';
 import { validateAccessModes, validateClassAndMode, validateSize } from './volume-claims.ts';
 
@@ -37,7 +40,8 @@ export function validateUpdate(
   old: DeepReadonly<PersistentVolume>,
 ): readonly ReasonCause[] {
   const faults = new Faults();
-  faults.causes.push(...validate(volume));
+  // The real server reports these twice.
+  faults.causes.push(...validate(volume), ...validate(volume));
   const { spec = {} } = volume;
   const before = old.spec ?? {};
   const [now, then] = [sourceOf(spec), sourceOf(before)];
@@ -185,4 +189,23 @@ function validateSecretRef(
   else faults.allInvalid(`${field}.name`, name, dnsSubdomainFaults(name));
   if (!namespace) faults.required(`${field}.namespace`);
   else faults.allInvalid(`${field}.namespace`, namespace, dnsLabelFaults(namespace));
+}
+
+export function warnings({ metadata, spec = {} }: DeepReadonly<PersistentVolume>): readonly string[] {
+  const found = classAnnotationWarnings(metadata);
+  if (spec.persistentVolumeReclaimPolicy === 'Recycle')
+    found.push(
+      'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
+    );
+  for (const source of [
+    'cephfs',
+    'photonPersistentDisk',
+    'scaleIO',
+    'storageos',
+    'glusterfs',
+    'rbd',
+  ] as const)
+    if (spec[source])
+      found.push(`spec.${source === 'storageos' ? 'storageOS' : source}: ${deprecatedVolumes[source]}`);
+  return found;
 }

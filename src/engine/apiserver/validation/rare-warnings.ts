@@ -36,7 +36,7 @@ const deprecatedAnnotations: Readonly<Record<string, string>> = {
   'security.alpha.kubernetes.io/sysctls': 'non-functional in v1.11+; use the "sysctls" field instead',
   'security.alpha.kubernetes.io/unsafe-sysctls': 'non-functional in v1.11+; use the "sysctls" field instead',
 };
-const deprecatedVolumes: Readonly<Partial<Record<keyof Volume, string>>> = {
+export const deprecatedVolumes: Readonly<Partial<Record<keyof Volume, string>>> = {
   photonPersistentDisk: 'deprecated in v1.11, non-functional in v1.16+',
   gitRepo: 'deprecated in v1.11, and disabled by default in v1.33+',
   scaleIO: 'deprecated in v1.16, non-functional in v1.22+',
@@ -167,7 +167,7 @@ export function warnOfResources({ resources }: DeepReadonly<Container>, path: st
 }
 
 /** Bytes are whole; so many of them that thousandths do not fit into 64 bits are taken for a fraction, too. */
-function warnOfFraction(
+export function warnOfFraction(
   quantities: Readonly<Record<string, Quantity>> | undefined,
   resource: string,
   field: string,

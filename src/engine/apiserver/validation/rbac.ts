@@ -5,6 +5,7 @@ import { dnsSubdomainFaults, pathSegmentFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ClusterRole, PolicyRule, Role, RoleBinding, Subject } from '../../api/rbac-v1.ts';
 import type { ReasonCause } from '../../api/status.ts';
+import { validateSelector } from './affinity.ts';
 import { validateMetadata } from './metadata.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
@@ -24,6 +25,11 @@ export function validateClusterRole(role: DeepReadonly<ClusterRole>): readonly R
       'at least one clusterRoleSelector required if aggregationRule is non-nil',
     );
   }
+  role.aggregationRule?.clusterRoleSelectors?.forEach((selector, i) => {
+    const [field, before] = [`aggregationRule.clusterRoleSelectors[${i}]`, faults.causes.length];
+    validateSelector(selector, field, faults);
+    if (faults.causes.length > before) faults.invalid(field, null, 'invalid label selector.');
+  });
   return [...validateRole(role), ...faults.causes];
 }
 

@@ -119,8 +119,9 @@ function validateQuantity(
   validateAmount(name, quantity, field, faults);
   before();
   if (!isHugePages(name)) return;
-  const page = quantityValue(name.slice(HUGE_PAGES.length));
-  if (quantityValue(quantity) % page !== 0)
+  const size = name.slice(HUGE_PAGES.length);
+  const page = /^\d+(\.\d+)?([KMGTPE]i|[kMGTPE])?$/.test(size) ? quantityValue(size) : 0;
+  if (page === 0 || quantityValue(quantity) % page !== 0)
     faults.invalid(field, quantity, `${quantity} is not positive integer multiple of ${name}`);
 }
 

@@ -37,5 +37,5 @@ export function validateUpdate(
 ): readonly ReasonCause[] {
   const faults = new Faults();
   faults.immutable('handler', runtimeClass.handler, old.handler);
-  return faults.causes;
+  return [...validate(runtimeClass), ...faults.causes];
 }

@@ -26,7 +26,11 @@ export const ipAddress = {
   },
   validateUpdate: ({ spec }: DeepReadonly<IPAddress>, old: DeepReadonly<IPAddress>) => {
     const faults = new Faults();
-    faults.immutable('spec.parentRef', spec?.parentRef, old.spec?.parentRef);
+    const [now, was] = [spec, old.spec].map((each) => {
+      const { group = '', resource = '', namespace = '', name = '' } = each?.parentRef ?? {};
+      return { Group: group, Resource: resource, Namespace: namespace, Name: name };
+    });
+    faults.immutable('spec.parentRef', now, was);
     return faults.causes;
   },
 } satisfies Validation<IPAddress>;

@@ -11,7 +11,7 @@ export function validateSignerName(name: string, field: string, faults: Faults):
     return faults.invalid(
       field,
       name,
-      'must be a fully qualified domain and path of the form "example.com/signer-name"',
+      "must be a fully qualified domain and path of the form 'example.com/signer-name'",
     );
   for (const fault of dnsSubdomainFaults(domain))
     faults.invalid(field, domain, `validating label "${domain}": ${fault}`);

@@ -10,7 +10,6 @@ import type { ReasonCause } from '../../api/status.ts';
 import { validateSelector } from './affinity.ts';
 import { validateAnnotations, validateLabels, validateMetadata } from './metadata.ts';
 import { validateClaimSpec } from './persistent-volume-claim.ts';
-import { isZeroShare, validateShare, validateShareMost } from './shares.ts';
 import { templateWarnings } from './template-warnings.ts';
 import { validateTemplate } from './workload.ts';
 
@@ -129,13 +128,7 @@ function validateStrategy(strategy: Spec['updateStrategy'], faults: Faults): voi
       rollingUpdate,
       "only allowed for updateStrategy 'RollingUpdate'",
     );
-  const { partition, maxUnavailable } = rollingUpdate;
-  faults.notNegative(`${field}.rollingUpdate.partition`, partition);
-  if (maxUnavailable === undefined) return;
-  const share = `${field}.rollingUpdate.maxUnavailable`;
-  validateShare(share, maxUnavailable, faults);
-  if (isZeroShare(maxUnavailable)) faults.invalid(share, maxUnavailable, 'cannot be 0');
-  validateShareMost(share, maxUnavailable, faults);
+  faults.notNegative(`${field}.rollingUpdate.partition`, rollingUpdate.partition);
 }
 
 export const warnings = ({ spec }: DeepReadonly<StatefulSet>): readonly string[] => [

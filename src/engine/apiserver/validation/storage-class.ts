@@ -55,5 +55,5 @@ export function validateUpdate(
   const faults = new Faults();
   for (const field of ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'] as const)
     faults.immutable(field, object[field], old[field]);
-  return faults.causes;
+  return [...validate(object), ...faults.causes];
 }

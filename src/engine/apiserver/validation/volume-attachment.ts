@@ -16,6 +16,8 @@ export function validate({ metadata, spec }: DeepReadonly<VolumeAttachment>): re
   const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
   if (!inlineVolumeSpec && persistentVolumeName === undefined) faults.required('spec.source', one);
   else if (inlineVolumeSpec && persistentVolumeName !== undefined) faults.forbidden('spec.source', one);
+  else if (persistentVolumeName === '')
+    faults.required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName');
   faults.allInvalid('spec.nodeName', nodeName, dnsSubdomainFaults(nodeName));
   return faults.causes;
 }
@@ -26,5 +28,5 @@ export function validateUpdate(
 ): readonly ReasonCause[] {
   const faults = new Faults();
   faults.immutable('spec', object.spec, old.spec);
-  return faults.causes;
+  return [...validate(object), ...faults.causes];
 }

@@ -6,6 +6,7 @@ import {
   type AdmissionPlugin,
   concerns,
   isDefaultClass,
+  type KubeObject,
   type PersistentVolumeClaim,
   type StorageClass,
 } from '#engine';
@@ -19,16 +20,18 @@ export const DefaultStorageClass = {
     const { metadata, spec = {} } = attributes.object as PersistentVolumeClaim;
     const named = metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName;
     if (named !== undefined) return;
-    // If there are several, the newest one wins. If they're equally old, it's the first by name.
-    const [newest] = server
-      .list<StorageClass>('storage.k8s.io', 'storageclasses')
-      .filter(isDefaultClass)
-      .sort((a, b) => (isBefore(a, b) ? -1 : 1));
+    const newest = newestOf(
+      server.list<StorageClass>('storage.k8s.io', 'storageclasses').filter(isDefaultClass),
+    );
     if (newest?.metadata.name) spec.storageClassName = newest.metadata.name;
   },
 } satisfies AdmissionPlugin;
 
-function isBefore({ metadata: a }: StorageClass, { metadata: b }: StorageClass): boolean {
+/** If there are several defaults, the newest one wins. If they're equally old, it's the first by name. */
+export const newestOf = (classes: KubeObject[]): KubeObject | undefined =>
+  classes.sort((a, b) => (isBefore(a, b) ? -1 : 1))[0];
+
+function isBefore({ metadata: a }: KubeObject, { metadata: b }: KubeObject): boolean {
   const [created, other] = [a.creationTimestamp ?? '', b.creationTimestamp ?? ''];
   return created === other ? (a.name ?? '') < (b.name ?? '') : created > other;
 }

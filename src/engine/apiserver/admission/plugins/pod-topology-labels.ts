@@ -1,22 +1,27 @@
 /**
  * Copies the zone and region of the node to the Binding when a Pod is bound. From there, they become labels
- * of the Pod.
+ * of the Pod. A Pod that's created with a nodeName gets them right away.
  * Source: plugin/pkg/admission/podtopologylabels, 1.36.4.
  */
-import { type AdmissionPlugin, type Binding, concerns, type Node } from '#engine';
+import { type AdmissionPlugin, type Binding, concerns, type Node, type Pod } from '#engine';
 
 const labels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
 
+const nodeOf = (object: unknown): string | undefined =>
+  (object as Binding).target?.name ?? (object as Pod).spec?.nodeName;
+
 export const PodTopologyLabels = {
   name: 'PodTopologyLabels',
-  handles: (attributes) => attributes.operation === 'CREATE' && concerns(attributes, 'pods/binding'),
+  handles: (attributes) =>
+    attributes.operation === 'CREATE' &&
+    concerns(attributes, 'pods', 'pods/binding') &&
+    nodeOf(attributes.object) !== undefined,
 
   admit({ object }, { server }) {
-    const binding = object as Binding;
-    const node = server.lookup<Node>('', 'nodes', '', binding.target.name ?? '');
+    const node = server.lookup<Node>('', 'nodes', '', nodeOf(object) ?? '');
     for (const label of labels) {
       const value = node?.metadata.labels?.[label];
-      if (value !== undefined) binding.metadata.labels = { ...binding.metadata.labels, [label]: value };
+      if (value !== undefined) object.metadata.labels = { ...object.metadata.labels, [label]: value };
     }
   },
 } satisfies AdmissionPlugin;

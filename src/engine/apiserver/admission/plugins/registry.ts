@@ -1,6 +1,6 @@
 /** The plugins that are modelled; order.ts says in which order they are asked. */
 import type { AdmissionPlugin } from '../../../plugin-api/admission/admission.ts';
-import { whenCreated } from '../on-demand/when-created.ts';
+import { whenWritten } from '../on-demand/when-written.ts';
 import { whereThereAre } from '../on-demand/where-there-are.ts';
 import { PodSecurityOnDemand } from '../pod-security-on-demand.ts';
 import { DefaultTolerationSeconds } from './default-toleration-seconds.ts';
@@ -24,14 +24,34 @@ export const plugins: readonly AdmissionPlugin[] = [
   PodSecurityOnDemand,
   Priority,
   DefaultTolerationSeconds,
-  whenCreated('DefaultStorageClass', ['persistentvolumeclaims'], async () => {
-    const { DefaultStorageClass } = await import('../on-demand/default-storage-class.ts');
-    return DefaultStorageClass;
-  }),
-  whenCreated('StorageObjectInUseProtection', ['persistentvolumeclaims', 'persistentvolumes'], async () => {
-    const { StorageObjectInUseProtection } = await import('../on-demand/storage-object-in-use-protection.ts');
-    return StorageObjectInUseProtection;
-  }),
+  whenWritten('DefaultStorageClass', 'admit', 'CREATE', 'persistentvolumeclaims'),
+  whenWritten(
+    'StorageObjectInUseProtection',
+    'admit',
+    'CREATE',
+    'persistentvolumeclaims',
+    'persistentvolumes',
+  ),
+  whenWritten('PersistentVolumeClaimResize', 'validate', 'UPDATE', 'persistentvolumeclaims'),
+  whenWritten(
+    'CertificateApproval',
+    'validate',
+    'UPDATE',
+    'certificatesigningrequests/approval.certificates.k8s.io',
+  ),
+  whenWritten(
+    'CertificateSigning',
+    'validate',
+    'UPDATE',
+    'certificatesigningrequests/status.certificates.k8s.io',
+  ),
+  whenWritten(
+    'CertificateSubjectRestriction',
+    'validate',
+    'CREATE',
+    'certificatesigningrequests.certificates.k8s.io',
+  ),
+  whenWritten('DefaultIngressClass', 'admit', 'CREATE', 'ingresses.networking.k8s.io'),
   RuntimeClass,
   PodTopologyLabels,
   whereThereAre('resourcequotas', 'ResourceQuota', async () => {

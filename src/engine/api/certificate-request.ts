@@ -2,8 +2,8 @@
  * What a request for a certificate says (PKCS #10, RFC 2986), and whether it's one that a kubelet may make. The signature
  * isn't checked. Source: pkg/apis/certificates/helpers.go, 1.36.4.
  */
-import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
-import { contentOf, type DerValue, objectIdentifier, readDer } from '../api/der.ts';
+import { fromBase64, fromUtf8 } from './base64-text.ts';
+import { contentOf, type DerValue, objectIdentifier, readDer } from './der.ts';
 
 export interface CertificateRequest {
   /** The values of each attribute of the subject, by the attribute's object identifier. */

@@ -1,0 +1,12 @@
+/**
+ * To approve a CertificateSigningRequest, you also need the permission to approve for its signer.
+ * Source: plugin/pkg/admission/certificates/approval, 1.36.4.
+ */
+import { type AdmissionPlugin, concerns } from '#engine';
+import { checkSigner } from './signer-access.ts';
+
+export const CertificateApproval: AdmissionPlugin = {
+  name: 'CertificateApproval',
+  handles: (attributes) => concerns(attributes, 'certificatesigningrequests/approval.certificates.k8s.io'),
+  validate: (attributes, context) => checkSigner('approve', attributes, context),
+};

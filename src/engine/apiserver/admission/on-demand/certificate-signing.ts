@@ -1,0 +1,19 @@
+/**
+ * To change the status of a CertificateSigningRequest, you also need the permission to sign for its signer.
+ * Source: plugin/pkg/admission/certificates/signing, 1.36.4.
+ */
+import { type AdmissionPlugin, concerns, deepEqual } from '#engine';
+import type { CertificateSigningRequest } from '../../../api/certificates-v1.ts';
+import { checkSigner } from './signer-access.ts';
+
+const statusOf = (request: unknown): object => (request as CertificateSigningRequest).status ?? {};
+
+export const CertificateSigning: AdmissionPlugin = {
+  name: 'CertificateSigning',
+  handles: (attributes) => concerns(attributes, 'certificatesigningrequests/status.certificates.k8s.io'),
+
+  validate(attributes, context) {
+    if (!deepEqual(statusOf(attributes.object), statusOf(attributes.oldObject)))
+      checkSigner('sign', attributes, context);
+  },
+};

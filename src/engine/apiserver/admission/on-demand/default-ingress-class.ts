@@ -1,0 +1,29 @@
+/**
+ * Adds the default IngressClass to Ingresses that don't name one.
+ * Source: plugin/pkg/admission/network/defaultingressclass, 1.36.4.
+ */
+import { type AdmissionPlugin, concerns } from '#engine';
+import type { Ingress } from '../../../api/networking-v1.ts';
+import { newestOf } from './default-storage-class.ts';
+
+export const DefaultIngressClass: AdmissionPlugin = {
+  name: 'DefaultIngressClass',
+  handles: (attributes) =>
+    attributes.operation === 'CREATE' && concerns(attributes, 'ingresses.networking.k8s.io'),
+
+  admit({ object }, { server }) {
+    const { metadata, spec } = object as Ingress;
+    if (
+      !spec ||
+      (spec.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class']) !== undefined
+    )
+      return;
+    const defaults = server
+      .list('networking.k8s.io', 'ingressclasses')
+      .filter(
+        (each) => each.metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
+      );
+    const name = newestOf(defaults)?.metadata.name;
+    if (name) spec.ingressClassName = name;
+  },
+};

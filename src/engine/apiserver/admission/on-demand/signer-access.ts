@@ -1,0 +1,27 @@
+/** Source: plugin/pkg/admission/certificates/util.go, 1.36.4. */
+import { type AdmissionAttributes, type AdmissionContext, refused } from '#engine';
+import type { CertificateSigningRequest } from '../../../api/certificates-v1.ts';
+
+/** Rejects the request unless a rule allows the verb for its signer, or for all signers of the domain: `example.com/*`. */
+export function checkSigner(
+  verb: string,
+  attributes: AdmissionAttributes,
+  { server }: AdmissionContext,
+): void {
+  const signer = (attributes.oldObject as CertificateSigningRequest).spec?.signerName ?? '';
+  const allows = (name: string): boolean =>
+    server.authorize({
+      user: attributes.user,
+      isResourceRequest: true,
+      path: '',
+      verb,
+      group: 'certificates.k8s.io',
+      namespace: '',
+      resource: 'signers',
+      subresource: '',
+      name,
+      fieldSelector: [],
+    }).decision === 'Allow';
+  if (!allows(signer) && !allows(`${signer.split('/')[0]}/*`))
+    throw refused(attributes, `user not permitted to ${verb} requests with signerName "${signer}"`);
+}

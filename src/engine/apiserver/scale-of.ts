@@ -1,0 +1,28 @@
+/** An object's Scale: how many Pods it keeps up, in the same form for every kind. */
+import type { Scale } from '../api/autoscaling-v1.ts';
+import type { DeepReadonly, KubeObject } from '../api/object.ts';
+
+/** Where an object has its numbers. */
+export interface Scaling {
+  read(object: DeepReadonly<KubeObject>): {
+    readonly replicas: number;
+    readonly current: number;
+    /** Which Pods are counted, as text. */
+    readonly selector: string;
+  };
+  write(draft: KubeObject, replicas: number): void;
+}
+
+export function scaleOf(object: DeepReadonly<KubeObject>, scaling: Scaling): Scale {
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
+  const { replicas, current, selector } = scaling.read(object);
+  return {
+    kind: 'Scale',
+    apiVersion: 'autoscaling/v1',
+    metadata: {
+      ...{ name, namespace, uid, resourceVersion, creationTimestamp },
+    } as Scale['metadata'],
+    spec: { ...(replicas !== 0 && { replicas }) },
+    status: { replicas: current, ...(selector && { selector }) },
+  };
+}

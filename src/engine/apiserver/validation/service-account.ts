@@ -1,0 +1,18 @@
+/** What a ServiceAccount is warned about. Source: pkg/registry/core/serviceaccount/strategy.go. */
+import type { ServiceAccount } from '../../api/core-v1.ts';
+import type { DeepReadonly } from '../../api/object.ts';
+
+const MOUNTABLE_SECRETS = 'kubernetes.io/enforce-mountable-secrets';
+
+const isEnforced = (account?: DeepReadonly<ServiceAccount>): boolean =>
+  account?.metadata.annotations?.[MOUNTABLE_SECRETS] !== undefined;
+
+export const warnings = (
+  account: DeepReadonly<ServiceAccount>,
+  old?: DeepReadonly<ServiceAccount>,
+): readonly string[] =>
+  isEnforced(account) && !isEnforced(old)
+    ? [
+        `metadata.annotations[${MOUNTABLE_SECRETS}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`,
+      ]
+    : [];
