@@ -12,7 +12,7 @@
 - id: admission-webhook
   word: admission webhook
   forms: [mutating webhook, validating webhook, webhook]
-  text: A program that the API server checks with before it stores an object. It can reject the object (kubectl then says `admission webhook … denied the request`), and a mutating webhook can also change it.
+  text: A program that the API server calls before it stores an object. It can reject the object (kubectl then says `admission webhook … denied the request`), and a mutating webhook can also change it.
 - id: alpn
   word: ALPN
   text: The part of a TLS handshake where the client and the server agree on which protocol to use. kubectl and the API server choose HTTP/2, which shows up in the handshake as `h2`.
@@ -35,7 +35,7 @@
 - id: cgroup
   word: cgroup
   forms: [cgroups]
-  text: A group of processes. Linux measures how much CPU and memory they use together, and limits it. That’s how a container’s `resources.limits` are enforced.
+  text: A group of processes. Linux measures and limits their combined CPU and memory use. That’s how a container’s `resources.limits` are enforced.
 - id: cni
   word: CNI
   text: The Container Network Interface, which is how container runtimes call network plugins. Plugins such as Calico or Cilium connect your Pod to the network and give it an IP address.

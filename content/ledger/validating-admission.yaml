@@ -35,7 +35,7 @@ waived:
     - So a rule against
     - That's harder than it sounds
   direction:
-    - The one-pod command runs one of
+    - The one-pod command runs the webhook
     - Replace MY_IP with
     - Then start the webhook
     - Then create a Pod

@@ -30,13 +30,17 @@ test('the table is what the imports of the plugins say', () => {
   );
 });
 
-const unaffected = 'Your edits only affect this plugin. Plugins with similar code';
+const sentence = (swapped: string, others: string): string =>
+  `Your edits only affect ${swapped}. Plugins with similar code (${others}) stay as they are.`;
 
 test.each([
   [[], []],
   [['NodeName'], []],
-  [['NodeAffinity'], [`${unaffected} (TaintToleration, PodTopologySpread) stay as they are.`]],
-  [['NodeAffinity', 'PodTopologySpread'], [`${unaffected} (TaintToleration) stay as they are.`]],
+  [['NodeAffinity'], [sentence('NodeAffinity', 'TaintToleration, PodTopologySpread')]],
+  [
+    ['NodeAffinity', 'PodTopologySpread'],
+    [sentence('NodeAffinity and PodTopologySpread', 'TaintToleration')],
+  ],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
@@ -70,6 +74,6 @@ test('the decision says what the plugins beside a swapped one keep', async () =>
     caption: 'Only one node is left, so there’s nothing to score.',
   });
   expect(await whyOf(['PodTopologySpread'])).toMatchObject({
-    caption: `Only one node is left, so there’s nothing to score. ${unaffected} (TaintToleration, NodeAffinity) stay as they are.`,
+    caption: `Only one node is left, so there’s nothing to score. ${sentence('PodTopologySpread', 'TaintToleration, NodeAffinity')}`,
   });
 });
