@@ -134,12 +134,12 @@ async function main(words: readonly string[]): Promise<number> {
       return kubectl(`kubectl ${words.map(shellQuoted).join(' ')}`, environment);
     });
     stopTyping?.();
-    show(stdout.slice(shown.stdout), stderr.slice(shown.stderr), screen === undefined);
     writeOutput(command, files);
     await openLocalPorts(sim, (why) => {
       process.stderr.write(`${why && `${why}\n`}error: lost connection to pod\n`);
       process.exit(1);
     });
+    show(stdout.slice(shown.stdout), stderr.slice(shown.stderr), screen === undefined);
     return exitCode;
   } catch (error) {
     // A file that can't be written, or a port that's taken.

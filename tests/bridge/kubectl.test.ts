@@ -118,7 +118,6 @@ describe('kubectl over HTTP', () => {
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (screen += part));
       const shows = async (pattern: RegExp) => {
         await expect.poll(() => screen, { timeout: 15_000 }).toMatch(pattern);
-        return pattern.exec(screen)?.[1];
       };
       return { stdin: child.stdin, shows, exitCode: once(child, 'close').then(([code]) => code) };
     }
@@ -138,13 +137,17 @@ describe('kubectl over HTTP', () => {
       });
     });
 
-    test('exec -it is a shell that answers each line', async () => {
-      const { stdin, shows, exitCode } = start('exec -it web -- sh', true);
-      stdin.write('echo $((6 * 7))\r');
-      await shows(/\r\n42\r\n/);
-      stdin.write('exit\r');
-      expect(await exitCode).toBe(0);
-    });
+    test.each(['exec -it web -- sh', 'run shell -it --image busybox'])(
+      '%s shows each line, and its answer',
+      async (words) => {
+        const { stdin, shows, exitCode } = start(words, true);
+        await shows(/# $/);
+        stdin.write('echo $((6 * 7))\r');
+        await shows(/# echo \$\(\(6 \* 7\)\)\r\n42\r\n/);
+        stdin.write('exit\r');
+        expect(await exitCode).toBe(0);
+      },
+    );
 
     test('run -i --rm attaches, passes a pipe on, and deletes the Pod', async () => {
       const { stdin, shows, exitCode } = start('run once -i --rm --restart=Never --image busybox -- rev');
@@ -168,7 +171,7 @@ describe('kubectl over HTTP', () => {
       const port = await freePort('127.0.0.1');
       await start(`port-forward web ${port}:80`).shows(/Forwarding from 127.0.0.1/);
       const page = () => fetch(`http://127.0.0.1:${port}/`).then((response) => response.text());
-      await expect.poll(page).toContain('Welcome to nginx!');
+      expect(await page()).toContain('Welcome to nginx!');
       await log.shows(/"GET \/ HTTP\/1.1" 200/);
     });
 
@@ -185,7 +188,7 @@ describe('kubectl over HTTP', () => {
       const port = await freePort('127.0.0.1');
       await start(`proxy --port ${port}`).shows(/Starting to serve/);
       const pod = () => fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods/web`);
-      await expect.poll(async () => (await pod()).json()).toMatchObject({ metadata: { name: 'web' } });
+      expect(await (await pod()).json()).toMatchObject({ metadata: { name: 'web' } });
     });
   });
 

@@ -8,26 +8,23 @@ const [CTRL_C, CTRL_D, CTRL_U, DELETE] = ['\x03', '\x04', '\x15', '\x7f'];
 const LINE_MAX = 4_095;
 
 export interface TerminalEnds {
-  /** Whether the container shows each line itself once it's entered. */
-  readonly echoesLines: boolean;
   show(text: string): void;
   enter(text: string): void;
   interrupt(): void;
 }
 
 /** Returns the function that takes the keys. */
-export function lineEditor({ echoesLines, show, enter, interrupt }: TerminalEnds): (keys: string) => void {
+export function lineEditor({ show, enter, interrupt }: TerminalEnds): (keys: string) => void {
   const line: string[] = [];
   const erase = (count: number): void => show('\b \b'.repeat(line.splice(-count).length));
   const press = (key: string): void => {
     if (key === '\r' || key === '\n') {
       enter(`${line.join('')}\n`);
-      if (echoesLines) erase(line.length);
-      else show('\n');
+      show('\n');
       line.length = 0;
     } else if (key === CTRL_C) {
       line.length = 0;
-      show(echoesLines ? '^C' : '^C\n');
+      show('^C\n');
       interrupt();
     } else if (key === CTRL_D) enter(line.splice(0).join('') || CTRL_D);
     else if (key === CTRL_U) erase(line.length);

@@ -72,7 +72,7 @@ function connect(session: Session, client: Client, isAttach: boolean): (bytes: B
   });
   // The engine's shells have no job control, so interrupting a command ends the session.
   const interrupt = (): void => (awaitsInput ? enter('\n') : exit(130));
-  const take = tty ? lineEditor({ echoesLines: isAttach, show, enter, interrupt }) : enter;
+  const take = tty ? lineEditor({ show, enter, interrupt }) : enter;
   const decoder = new StringDecoder();
   return (bytes) => take(decoder.write(bytes));
 }
