@@ -31,7 +31,7 @@ export function keptRules(swapped: readonly string[]): string[] {
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));
   return others.length > 0
     ? [
-        `Your edits only affect ${swapped.join(' and ')}. Plugins with similar code (${others.join(', ')}) stay as they are.`,
+        `Other plugins call some of the same functions as ${swapped.join(' and ')}. To change the rule everywhere, edit these, too: ${others.join(', ')}.`,
       ]
     : [];
 }

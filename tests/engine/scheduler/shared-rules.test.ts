@@ -31,7 +31,7 @@ test('the table is what the imports of the plugins say', () => {
 });
 
 const sentence = (swapped: string, others: string): string =>
-  `Your edits only affect ${swapped}. Plugins with similar code (${others}) stay as they are.`;
+  `Other plugins call some of the same functions as ${swapped}. To change the rule everywhere, edit these, too: ${others}.`;
 
 test.each([
   [[], []],
