@@ -9,6 +9,7 @@ import { controllers } from '../controllers/registry.ts';
 import type { Trace } from '../trace/trace.ts';
 
 const noDriver = 'this cluster has no volume drivers';
+const noDevices = "the scheduler in this cluster doesn't allocate devices";
 const noQueues = 'the API server in this cluster never makes a request wait';
 
 /** Why nothing acts on it. */
@@ -21,6 +22,9 @@ export const idleKinds: Readonly<Record<string, string>> = {
   'CSIDriver.storage.k8s.io': noDriver,
   'CSINode.storage.k8s.io': noDriver,
   'CSIStorageCapacity.storage.k8s.io': noDriver,
+  'DeviceClass.resource.k8s.io': noDevices,
+  'ResourceClaim.resource.k8s.io': noDevices,
+  'ResourceSlice.resource.k8s.io': noDevices,
   'FlowSchema.flowcontrol.apiserver.k8s.io': noQueues,
   'PriorityLevelConfiguration.flowcontrol.apiserver.k8s.io': noQueues,
   'APIService.apiregistration.k8s.io':

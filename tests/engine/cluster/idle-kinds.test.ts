@@ -101,9 +101,6 @@ const others: Readonly<Record<string, string>> = {
   'RuntimeClass.node.k8s.io': 'the API server adds what they say to Pods',
   'PriorityClass.scheduling.k8s.io': 'the API server and the scheduler read them',
   'StorageClass.storage.k8s.io': 'the provisioner reads them',
-  'DeviceClass.resource.k8s.io': 'the scheduler reads them',
-  'ResourceClaim.resource.k8s.io': 'the scheduler allocates devices to them',
-  'ResourceSlice.resource.k8s.io': 'the scheduler reads them',
   'CustomResourceDefinition.apiextensions.k8s.io': 'the API server serves their resources',
   'MutatingAdmissionPolicy.admissionregistration.k8s.io': 'the API server asks them',
   'MutatingAdmissionPolicyBinding.admissionregistration.k8s.io': 'the API server asks them',
@@ -139,4 +136,11 @@ test('top says how to get metrics, and that works', async () => {
   await type(cluster, 'autoscale deployment web --max 3');
   await cluster.sleep('30s');
   expect(await type(cluster, 'top pods --no-headers')).toMatch(/^web-\S+ +\d+m +\d+Mi/);
+});
+
+test('a DeviceClass comes with a sentence, since no Pod gets a device', async () => {
+  const manifest = '{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}';
+  expect(await type(new Cluster(), 'create -f -', manifest)).toContain(
+    "Nothing acts on the DeviceClass: the scheduler in this cluster doesn't allocate devices.",
+  );
 });

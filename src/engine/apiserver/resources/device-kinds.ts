@@ -59,7 +59,7 @@ export const resourceSlices: Resource<ResourceSlice> = {
     metadata.generation = 1;
   },
   prepareForUpdate: countChanges,
-  loadValidation: async () => (await import('../validation/devices.ts')).resourceSlice,
+  loadValidation: () => import('../validation/resource-slice.ts'),
   fieldNames: ['spec.nodeName', 'spec.driver'],
   fields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),
   columns: columnsOf('Name', 'Node', 'Driver', 'Pool', 'Age'),
@@ -77,6 +77,7 @@ function defaultClaim(spec: ResourceClaimSpec | undefined): void {
     for (const request of [...(exactly ? [exactly] : []), ...firstAvailable]) {
       request.allocationMode ||= 'ExactCount';
       if (request.allocationMode === 'ExactCount') request.count ||= 1;
+      for (const toleration of request.tolerations ?? []) toleration.operator ||= 'Equal';
     }
   }
 }

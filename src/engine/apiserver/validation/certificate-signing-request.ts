@@ -39,7 +39,7 @@ function faultsOf({ metadata, spec, status }: Request): Faults {
   const faults = validateMetadata(metadata, () => []);
   const { request = '', signerName = '', usages: given = [], expirationSeconds } = spec ?? {};
   const fault = requestFault(request);
-  if (fault) faults.invalid('spec.request', request, fault);
+  if (fault) faults.invalid('spec.request', request || null, fault);
   if (given.length === 0) faults.required('spec.usages');
   given.forEach((usage, i) => {
     faults.oneOf(`spec.usages[${i}]`, usage, usages);

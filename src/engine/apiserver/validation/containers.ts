@@ -22,7 +22,7 @@ export function validateContainers(spec: DeepReadonly<PodSpec>, volumes: Volumes
     names.add(container.name);
     if (lifecycle || livenessProbe || readinessProbe || startupProbe)
       rareFields().validateLife(container, field, spec, faults);
-    if (container.restartPolicy || container.restartPolicyRules)
+    if (container.restartPolicy !== undefined || container.restartPolicyRules)
       rareFields().validateRestart(container, field, faults);
   });
   if (containers.some(({ ports }) => ports))

@@ -17,7 +17,10 @@ export function validate({ metadata, spec }: DeepReadonly<CSINode>): readonly Re
     faults.notNegative(`${field}.allocatable.count`, allocatable?.count);
     if (seen.has(name)) faults.duplicate(`${field}.name`, name);
     seen.add(name);
-    for (const key of topologyKeys) faults.allInvalid(field, key, qualifiedNameFaults(key));
+    for (const key of topologyKeys) {
+      if (key === '') faults.required(field);
+      faults.allInvalid(field, key, qualifiedNameFaults(key));
+    }
   });
   return faults.causes;
 }

@@ -1,6 +1,12 @@
-/** Faults of device classes, claims and slices. Source: pkg/apis/resource/validation. */
+/** Faults of device classes and claims. Source: pkg/apis/resource/validation. */
+
 import { Faults } from '../../api/faults.ts';
-import { dnsLabelFaults, dnsSubdomainFaults } from '../../api/names.ts';
+import {
+  dnsLabelFaults,
+  dnsSubdomainFaults,
+  labelValueFaults,
+  qualifiedNameFaults,
+} from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type {
   DeviceClass,
@@ -12,10 +18,11 @@ import type {
   ResourceClaim,
   ResourceClaimSpec,
   ResourceClaimTemplate,
-  ResourceSlice,
 } from '../../api/resource-v1.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
+import { parse } from '../../cel/parse.ts';
 import type { Validation } from '../resource.ts';
+import { deviceTaintEffects, validateAttributeName, validateDeviceDriver } from './device-names.ts';
 import { validateMetadata } from './metadata.ts';
 
 const REQUESTS_MAX = 32;
@@ -23,7 +30,6 @@ const CONSTRAINTS_MAX = 32;
 const CONFIG_MAX = 32;
 const SELECTORS_MAX = 32;
 const SUBREQUESTS_MAX = 8;
-const DEVICES_MAX = 128;
 const RESERVED_MAX = 256;
 
 const requestReference =
@@ -94,22 +100,6 @@ export const resourceClaimTemplate: Validation<ResourceClaimTemplate> = {
   },
 };
 
-export const resourceSlice: Validation<ResourceSlice> = {
-  validate: ({ metadata, spec }) => {
-    const faults = validateMetadata(metadata);
-    validateSlice(spec, faults);
-    return faults.causes;
-  },
-  validateUpdate: ({ spec }, old) => {
-    const faults = new Faults();
-    validateSlice(spec, faults);
-    faults.immutable('spec.driver', spec?.driver, old.spec?.driver);
-    faults.immutable('spec.pool.name', spec?.pool.name, old.spec?.pool.name);
-    faults.immutable('spec.nodeName', spec?.nodeName, old.spec?.nodeName);
-    return faults.causes;
-  },
-};
-
 function validateClaim(
   spec: DeepReadonly<ResourceClaimSpec> | undefined,
   field: string,
@@ -128,6 +118,8 @@ function validateClaim(
     for (const each of firstAvailable) names.add(`${name}/${each.name}`);
   const checkReferences = (references: readonly string[] = [], where: string): void =>
     references.forEach((name, i) => {
+      for (const part of name.split('/'))
+        faults.allInvalid(`${where}.requests[${i}]`, part, dnsLabelFaults(part));
       if (!names.has(name)) faults.invalid(`${where}.requests[${i}]`, name, requestReference);
       if (references.indexOf(name) < i) faults.duplicate(`${where}.requests[${i}]`, name);
     });
@@ -166,7 +158,13 @@ function validateRequest(
 }
 
 function validateExactly(
-  { deviceClassName, selectors, allocationMode, count = 0 }: DeepReadonly<ExactDeviceRequest>,
+  {
+    deviceClassName,
+    selectors,
+    allocationMode,
+    count = 0,
+    tolerations = [],
+  }: DeepReadonly<ExactDeviceRequest>,
   field: string,
   faults: Faults,
 ): void {
@@ -179,6 +177,15 @@ function validateExactly(
   } else if (allocationMode === 'ExactCount') {
     if (count <= 0) faults.invalid(`${field}.count`, count, 'must be greater than zero');
   } else faults.notSupported(`${field}.allocationMode`, allocationMode, ['All', 'ExactCount']);
+  for (const [i, { key, operator, value = '', effect }] of tolerations.entries()) {
+    const at = `${field}.tolerations[${i}]`;
+    if (key) faults.allInvalid(`${at}.key`, key, qualifiedNameFaults(key));
+    if (operator === 'Equal') faults.allInvalid(`${at}.value`, value, labelValueFaults(value));
+    if (operator === 'Exists' && value)
+      faults.invalid(`${at}.value`, value, 'must be empty for operator `Exists`');
+    faults.oneOf(`${at}.operator`, operator, ['Equal', 'Exists']);
+    if (effect) faults.oneOf(`${at}.effect`, effect, deviceTaintEffects);
+  }
 }
 
 function validateSelectors(
@@ -189,8 +196,17 @@ function validateSelectors(
   if (selectors.length > SELECTORS_MAX) faults.tooMany(field, selectors.length, SELECTORS_MAX);
   selectors.forEach(({ cel }, i) => {
     if (!cel) faults.required(`${field}[${i}].cel`);
-    else if (!cel.expression) faults.required(`${field}[${i}].cel.expression`);
+    else validateSyntax(cel.expression ?? '', `${field}[${i}].cel.expression`, faults);
   });
+}
+
+/** Nothing here evaluates a selector, so its types aren't checked. */
+function validateSyntax(expression: string, field: string, faults: Faults): void {
+  try {
+    parse(expression);
+  } catch (error) {
+    faults.invalid(field, expression, `compilation failed: ${(error as Error).message}`);
+  }
 }
 
 function validateConstraint(
@@ -205,8 +221,13 @@ function validateConstraint(
     );
   const name = matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
   const value = matchAttribute ?? distinctAttribute ?? '';
-  if (value === '') faults.required(`${field}.${name}`, 'name required');
-  else if (!value.includes('/')) faults.invalid(`${field}.${name}`, value, 'must include a domain');
+  validateAttributeName(value, `${field}.${name}`, faults);
+  if (!value.includes('/'))
+    faults.invalid(
+      `${field}.${name}`,
+      value,
+      'a fully qualified name must be a domain and a name separated by a slash',
+    );
 }
 
 function validateOpaque(
@@ -216,34 +237,8 @@ function validateOpaque(
 ): void {
   if (!opaque) return faults.required(`${field}.opaque`);
   const { driver, parameters } = opaque;
-  if (!driver) faults.required(`${field}.opaque.driver`);
-  else faults.allInvalid(`${field}.opaque.driver`, driver, dnsSubdomainFaults(driver.toLowerCase()));
+  validateDeviceDriver(driver, `${field}.opaque.driver`, faults);
   if (parameters === undefined || parameters === null) faults.required(`${field}.opaque.parameters`);
   else if (typeof parameters !== 'object' || Array.isArray(parameters))
     faults.invalid(`${field}.opaque.parameters`, '<value omitted>', 'parameters must be a valid JSON object');
-}
-
-function validateSlice(spec: DeepReadonly<ResourceSlice['spec']>, faults: Faults): void {
-  const { driver, pool, devices = [], nodeName, nodeSelector, allNodes, perDeviceNodeSelection } = spec ?? {};
-  if (!driver) faults.required('spec.driver');
-  else faults.allInvalid('spec.driver', driver, dnsSubdomainFaults(driver.toLowerCase()));
-  const { name = '', generation = 0, resourceSliceCount = 0 } = pool ?? {};
-  if (!name) faults.required('spec.pool.name');
-  for (const part of name ? name.split('/') : [])
-    faults.allInvalid('spec.pool.name', part, dnsSubdomainFaults(part));
-  if (resourceSliceCount <= 0)
-    faults.invalid('spec.pool.resourceSliceCount', resourceSliceCount, 'must be greater than zero');
-  if (generation < 0)
-    faults.invalid('spec.pool.generation', generation, 'must be greater than or equal to zero');
-  const ways = [nodeName, nodeSelector, allNodes, perDeviceNodeSelection].filter(Boolean).length;
-  const sentence =
-    'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
-  if (ways === 0) faults.required('spec', sentence);
-  else if (ways > 1) faults.invalid('spec', null, `${sentence}, but multiple fields are set`);
-  if (devices.length > DEVICES_MAX) faults.tooMany('spec.devices', devices.length, DEVICES_MAX);
-  devices.forEach((device, i) => {
-    faults.allInvalid(`spec.devices[${i}].name`, device.name, dnsLabelFaults(device.name));
-    if (devices.findIndex((other) => other.name === device.name) < i)
-      faults.duplicate(`spec.devices[${i}].name`, device.name);
-  });
 }

@@ -42,7 +42,12 @@ export function validateJobFields(spec: DeepReadonly<JobSpec>, field: string, fa
   if (podFailurePolicy) validateFailurePolicy(spec, `${field}.podFailurePolicy.rules`, faults);
   if (spec.successPolicy) {
     if (completionMode === 'Indexed') validateSuccessPolicy(spec, `${field}.successPolicy.rules`, faults);
-    else faults.invalid(`${field}.successPolicy`, spec.successPolicy, 'requires indexed completion mode');
+    else
+      faults.invalid(
+        `${field}.successPolicy`,
+        internalForm(spec.successPolicy),
+        'requires indexed completion mode',
+      );
   }
   const replacements = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];
   faults.oneOf(`${field}.podReplacementPolicy`, spec.podReplacementPolicy, replacements);
@@ -188,3 +193,12 @@ function validateSuccessRule(
   if (succeededIndexes !== undefined)
     atMost(indexes, 'the number of indexes in the specified succeededIndexes field');
 }
+
+/** A policy as Go prints the server's own type of it. */
+const internalForm = ({ rules }: NonNullable<DeepReadonly<JobSpec>['successPolicy']>): object => ({
+  Rules:
+    rules?.map(({ succeededIndexes = null, succeededCount = null }) => ({
+      SucceededIndexes: succeededIndexes,
+      SucceededCount: succeededCount,
+    })) ?? null,
+});

@@ -33,7 +33,17 @@ export function validateUpdate(pod: DeepReadonly<Pod>, old: DeepReadonly<Pod>): 
   if (first && status.hostIP !== first.ip)
     faults.invalid('status.hostIPs[0].ip', first.ip, 'must be equal to `hostIP`');
   validateAddresses(status.hostIPs, old.status.hostIPs, 'status.hostIPs', faults);
+  validateClaimStatuses(pod, faults);
   return faults.causes;
+}
+
+function validateClaimStatuses({ spec, status }: DeepReadonly<Pod>, faults: Faults): void {
+  status.resourceClaimStatuses?.forEach(({ name = '', resourceClaimName: claim }, i) => {
+    const at = `status.resourceClaimStatuses[${i}]`;
+    if (!spec.resourceClaims?.some((each) => each.name === name))
+      faults.invalid(`${at}.name`, name, 'must match the name of an entry in `spec.resourceClaims`');
+    if (claim !== undefined) faults.allInvalid(`${at}.resourceClaimName`, claim, dnsSubdomainFaults(claim));
+  });
 }
 
 function validateGeneration(value: number, field: string, faults: Faults): void {

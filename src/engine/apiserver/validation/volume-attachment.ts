@@ -27,6 +27,16 @@ export function validateUpdate(
   old: DeepReadonly<VolumeAttachment>,
 ): readonly ReasonCause[] {
   const faults = new Faults();
-  faults.immutable('spec', object.spec, old.spec);
+  faults.immutable('spec', internalForm(object), internalForm(old));
   return [...validate(object), ...faults.causes];
 }
+
+/** A spec as Go prints the server's own type of it. */
+const internalForm = ({ spec: { attacher, source, nodeName } }: DeepReadonly<VolumeAttachment>): object => ({
+  Attacher: attacher,
+  Source: {
+    PersistentVolumeName: source?.persistentVolumeName ?? null,
+    InlineVolumeSpec: source?.inlineVolumeSpec ?? null,
+  },
+  NodeName: nodeName,
+});

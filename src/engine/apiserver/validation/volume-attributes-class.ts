@@ -17,7 +17,8 @@ export function validate({
 }: DeepReadonly<VolumeAttributesClass>): readonly ReasonCause[] {
   const faults = validateMetadata(metadata);
   if (!driverName) faults.required('driverName');
-  else faults.allInvalid('driverName', driverName, qualifiedNameFaults(driverName.toLowerCase()));
+  else
+    faults.allInvalid('driverName', driverName.toLowerCase(), qualifiedNameFaults(driverName.toLowerCase()));
   const entries = Object.entries(parameters);
   if (entries.length > PARAMETERS_MAX) {
     faults.tooLong('parameters', PARAMETERS_MAX);
