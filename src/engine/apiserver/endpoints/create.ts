@@ -95,7 +95,7 @@ export async function createObject(
   context.warnings.push(...((await server.sim.complete(() => warnings?.(object))) ?? []));
   await authorize?.();
   await server.admission.validate({ ...asked, object, name: object.metadata.name ?? '' }, context);
-  if ((resourceVersion || '0') !== '0')
+  if (!dryRun && (resourceVersion || '0') !== '0')
     throw (await server.sim.load(() => import('./versions.ts'))).versionOfNew();
   const whole = await server.sim.complete(() => context.codec.finished(object, resource));
   checkStoredSize(request, whole);

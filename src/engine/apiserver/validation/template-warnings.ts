@@ -13,4 +13,6 @@ export const templateWarnings = (
     spec: { containers: [] },
     ...template,
     metadata: { ...template?.metadata, name: 'template' },
-  } as unknown as DeepReadonly<Pod>).map((text) => `${field}.${text}`);
+  } as unknown as DeepReadonly<Pod>).map(
+    (text) => `${field}.${text.replace(/(?<= (with|use) )(?=spec\.)/g, `${field}.`)}`,
+  );
