@@ -16,6 +16,7 @@ export interface PortMapping {
   protocol: string;
   containerPort: number;
   hostPort: number;
+  hostIp?: string;
 }
 
 export interface LinuxContainerResources {

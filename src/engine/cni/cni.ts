@@ -3,14 +3,21 @@
  * by side, the list's plugins one after the other, each with the result of the one before it. DEL goes backwards.
  * Source: containerd/go-cni 1.1, containernetworking/cni libcni; golden/story/nginx.json (setup.cni and cni-call).
  */
-import type { PortMapping } from '../api/cri-v1.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { micros, millis } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import { hostLocal } from './host-local.ts';
 import { loopback } from './loopback.ts';
-import type { CniConfig, CniEnvironment, CniPlugin, CniPlugins, CniResult, CniState } from './plugin.ts';
+import type {
+  CniConfig,
+  CniEnvironment,
+  CniPlugin,
+  CniPlugins,
+  CniResult,
+  CniState,
+  PortMapping,
+} from './plugin.ts';
 import { portmap } from './portmap.ts';
 import { ptp } from './ptp.ts';
 

@@ -69,10 +69,10 @@ export function forwardedPort(
 ): { address: string; port: number } | undefined {
   for (const { runtimeConfig, prevResult } of portMaps.values()) {
     const mapping = runtimeConfig?.portMappings.find(
-      ({ hostPort, protocol }) => hostPort === port && /tcp/i.test(protocol),
+      ({ HostPort, Protocol }) => HostPort === port && Protocol === 'tcp',
     );
     if (mapping)
-      return { address: withoutPrefix(prevResult?.ips?.[0]?.address ?? ''), port: mapping.containerPort };
+      return { address: withoutPrefix(prevResult?.ips?.[0]?.address ?? ''), port: mapping.ContainerPort };
   }
   return undefined;
 }

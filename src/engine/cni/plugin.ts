@@ -1,5 +1,4 @@
 /** What CNI plugins get and return. Source: the CNI specification 1.0. */
-import type { PortMapping } from '../api/cri-v1.ts';
 import type { RandomStream } from '../sim/random.ts';
 
 export interface CniResult {
@@ -66,4 +65,12 @@ export interface CniContext {
   readonly random: RandomStream;
   /** Runs the IPAM plugin with the same command, configuration and environment. */
   delegate(): Promise<CniResult | undefined>;
+}
+
+/** A port of the node that leads to a Pod. containerd writes the names of its Go fields. */
+export interface PortMapping {
+  readonly HostPort: number;
+  readonly ContainerPort: number;
+  readonly Protocol: string;
+  readonly HostIP: string;
 }

@@ -2,7 +2,7 @@
 
 import { networkOf } from '../cni/node-network.ts';
 import { SIGKILL } from '../linux/signals.ts';
-import { ps } from '../runc/rare-commands.ts';
+import { ensureRemoved, ps, remove } from '../runc/rare-commands.ts';
 import { noteExit, noteSandboxExit } from './container-exit.ts';
 import { processesOf } from './container-processes.ts';
 import { kernelOf, runningOn } from './kernel.ts';
@@ -31,8 +31,15 @@ export function powerOff(node: Node): void {
 /** containerd has started again, and asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
 export async function recover(node: Node): Promise<void> {
   for (const owner of runningOn(node)) {
-    if ('sandbox' in owner) owner.isRecovered = true;
     await ps(node.runc, owner.id);
+    if (!('sandbox' in owner)) continue;
+    owner.isRecovered = true;
+    if (owner.processes?.exitCode === undefined) continue;
+    // It has ended in the meantime. containerd removes it without asking how.
+    owner.reason = 'Unknown';
+    noteExit(node, owner, UNKNOWN_EXIT_CODE);
+    await remove(node.runc, owner.id);
+    await ensureRemoved(node.runc, owner.id);
   }
 }
 

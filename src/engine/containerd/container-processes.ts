@@ -19,6 +19,7 @@ import { ContainerLog } from './container-log.ts';
 import { cgroupOf, kernelOf, namespacesOf, ownerOfNamespace, runningOn, sandboxOf } from './kernel.ts';
 import { podNetwork } from './pod-network.ts';
 import { rootFilesystem } from './root-filesystem.ts';
+import { isStopped } from './systemctl.ts';
 import { IDLE_BYTES, type Node, nodeNameOf, type Sandbox, type Task, tasksIn } from './task.ts';
 
 /** Also a program that has nothing to do takes this long. So the kubelet sees its container run once, as recorded. */
@@ -58,7 +59,8 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     group.exitCode = exitCode;
     for (const told of group.whenOver) told(exitCode);
     if (group.cgroup.oomKills > 0) task.reason = 'OOMKilled';
-    if (!task.stopping) await exitContainer(node, task, exitCode);
+    // While containerd is stopped, nobody takes note of the end.
+    if (!task.stopping && !isStopped(node, 'containerd')) await exitContainer(node, task, exitCode);
   });
   return group;
 }

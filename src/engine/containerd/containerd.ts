@@ -88,7 +88,8 @@ export class Containerd implements CriRuntime {
   // region: run-pod-sandbox
   async RunPodSandbox({ config }: CriRequest<'RunPodSandbox'>): Promise<CriResponse<'RunPodSandbox'>> {
     const { sim, emit, random, cni, runc, images, sandboxes } = this.#node;
-    const { metadata: pod, portMappings, linux } = config;
+    const { metadata: pod, linux } = config;
+    const portMappings = config.portMappings && (await this.#sandboxSetup()).portsForCni(config);
     const id = random.hex(64);
     const network: SandboxNetwork | undefined =
       linux.securityContext.namespaceOptions.network === 'NODE'

@@ -5,11 +5,20 @@
 import { CriError, type PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { SandboxNetwork } from '../cni/cni.ts';
+import type { PortMapping } from '../cni/plugin.ts';
 import { forgetNetwork, removeNetwork } from '../cni/remove.ts';
 import type { OciNamespace, OciSpec } from '../runc/oci-spec.ts';
 import { PAUSE_IMAGE, volatileDirectory } from './oci-spec.ts';
 import { checkLevel, idMappings, userOf } from './security-context.ts';
 import type { Node } from './task.ts';
+
+export const portsForCni = ({ portMappings = [] }: DeepReadonly<PodSandboxConfig>): PortMapping[] =>
+  portMappings.map(({ hostPort, containerPort, protocol, hostIp = '' }) => ({
+    HostPort: hostPort,
+    ContainerPort: containerPort,
+    Protocol: protocol.toLowerCase(),
+    HostIP: hostIp,
+  }));
 
 /** Throws a CriError. */
 export function securedSandboxSpec(

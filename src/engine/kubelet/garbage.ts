@@ -2,6 +2,7 @@
  * Takes away what nobody needs any more: old containers and sandboxes, and all that's left of deleted pods.
  * Source: pkg/kubelet/kuberuntime/kuberuntime_gc.go, kubelet_pods.go (`HandlePodCleanups`), 1.36.4.
  */
+import type { Pod } from '../api/core-v1.ts';
 import { type ContainerStatus, CriError } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { baseName, makeDirectories, parentOf } from '../linux/files.ts';
@@ -40,16 +41,33 @@ export function removeFromDisk({ sim, nodeName }: WorkerContext, path: string): 
 const isGone = ({ workers, volumes }: WorkerContext, uid: string): boolean =>
   !workers.has(uid) && !volumes.mounted.has(uid);
 
+/** As much of a deleted pod as its containers' labels say. */
+function podOf(labels: Readonly<Record<string, string>>): Pod {
+  const [name = '', namespace = '', uid = ''] = ['name', 'namespace', 'uid'].map(
+    (field) => labels[`io.kubernetes.pod.${field}`],
+  );
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace, uid },
+    spec: { containers: [] },
+    status: {},
+  };
+}
+
 /** Stops what's running for pods that were deleted while no kubelet was there to see it. */
 export async function stopOrphans(context: WorkerContext): Promise<void> {
-  const { sim, cri, pleg } = context;
+  const { sim, cri, pleg, events } = context;
   for (const [uid, { sandboxes, containers }] of [...pleg.cache])
     if (isGone(context, uid))
       await attempt(async () => {
         sim.step = 21;
-        for (const { id, state } of containers)
-          if (state === 'CONTAINER_RUNNING')
-            await cri.call('StopContainer', { containerId: id, timeout: '2' });
+        for (const { id, state, metadata, labels } of containers) {
+          if (state !== 'CONTAINER_RUNNING') continue;
+          const { name } = metadata;
+          events.record(podOf(labels), 'Normal', 'Killing', `Stopping container ${name}`, name);
+          await cri.call('StopContainer', { containerId: id, timeout: '2' });
+        }
         sim.step = 17;
         for (const { id, state } of sandboxes)
           if (state === 'SANDBOX_READY') await cri.call('StopPodSandbox', { podSandboxId: id });

@@ -26,8 +26,8 @@ export function withWishes(
   const { spec } = pod;
   const portMappings = spec.containers
     .flatMap(({ ports = [] }) => ports)
-    .flatMap(({ protocol = 'TCP', containerPort, hostPort }) =>
-      hostPort ? { protocol, containerPort, hostPort } : [],
+    .flatMap(({ protocol = 'TCP', containerPort, hostPort, hostIP }) =>
+      hostPort ? { protocol, containerPort, hostPort, ...(hostIP && { hostIp: hostIP }) } : [],
     );
   // pause always has the default seccomp profile.
   const { seccomp, apparmor, ...user } = securityContextOf(pod, { name: '' });

@@ -86,6 +86,21 @@ test('a Pod that is deleted by force runs until the kubelet is back', async () =
   await cluster.start('kubelet/node-1');
   await cluster.sleep('5s');
   expect(reached(cluster, 'exited').map(({ container }) => container)).toEqual(['web', 'pause']);
+  expect((await cluster.kubectl('get events')).stdout).toContain('Stopping container web');
+});
+
+test('a container that ends while containerd is stopped loses its exit code', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.kubectl('run job --image busybox --restart Never -- sleep 8');
+  await cluster.sleep('4s');
+  await cluster.stop('containerd/node-1');
+  await cluster.sleep('10s');
+  await cluster.start('containerd/node-1');
+  await cluster.until({ pod: 'job', phase: 'Failed' });
+  expect(cluster.pod('job')?.status.containerStatuses?.[0]?.state?.terminated).toMatchObject({
+    exitCode: 255,
+    reason: 'Unknown',
+  });
 });
 
 test('a quick restart of the kubelet changes no Pod', async () => {

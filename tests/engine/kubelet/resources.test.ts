@@ -30,21 +30,24 @@ test('a node that is low on memory evicts the Pod that uses more than it request
   expect(cluster.node('small')?.spec.taints ?? []).toEqual([]);
 });
 
-test('a Pod is evicted if its emptyDir is too full', async () => {
-  const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'writer', {
-    containers: [
-      shell('app', 'seq 1000 > /data/numbers; sleep 600', {
-        volumeMounts: [{ name: 'data', mountPath: '/data' }],
-      }),
-    ],
-    volumes: [{ name: 'data', emptyDir: { sizeLimit: '1Ki' } }],
-  });
-  await cluster.until({ pod: 'writer', phase: 'Failed' });
-  expect(cluster.pod('writer')?.status.message).toBe(
-    'Usage of EmptyDir volume "data" exceeds the limit "1Ki". ',
-  );
-});
+test.each(['seq 1000', 'head -c 2097152 /dev/zero'])(
+  'a Pod is evicted if %s fills its emptyDir',
+  async (writer) => {
+    const cluster = new Cluster({ nodes: 1 });
+    await createPod(cluster, 'writer', {
+      containers: [
+        shell('app', `${writer} > /data/numbers; sleep 600`, {
+          volumeMounts: [{ name: 'data', mountPath: '/data' }],
+        }),
+      ],
+      volumes: [{ name: 'data', emptyDir: { sizeLimit: '1Ki' } }],
+    });
+    await cluster.until({ pod: 'writer', phase: 'Failed' });
+    expect(cluster.pod('writer')?.status.message).toBe(
+      'Usage of EmptyDir volume "data" exceeds the limit "1Ki". ',
+    );
+  },
+);
 
 test.each([
   ['NotRequired', 0],

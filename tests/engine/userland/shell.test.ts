@@ -89,5 +89,9 @@ test('a trap runs when the command that runs has ended, and `wait` ends at once'
     at: 4_000_000,
   });
   const waiting = "trap 'echo bye; exit 3' TERM; sleep 100 & wait";
-  expect((await new TestContainer().sh(waiting, { signals })).at).toBe(3_000_000);
+  expect(await new TestContainer().sh(waiting, { signals })).toMatchObject({
+    stdout: 'bye\n',
+    exitCode: 3,
+    at: 3_000_000,
+  });
 });

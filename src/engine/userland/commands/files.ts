@@ -29,6 +29,7 @@ export const userName = (id: number): string => users[id] ?? String(id);
 const ls: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'laA1hRtrdFinS');
   const { files } = process.group;
+  const sorted = operands.toSorted();
   const line = (name: string, node: FileNode): string => {
     const target = node.kind === 'link' && flags.has('l') ? ` -> ${node.target}` : '';
     return flags.has('l') ? `${longEntry(node, flags.has('h'), process.sim.now)} ${name}${target}` : name;
@@ -50,11 +51,11 @@ const ls: Program = async (process, args) => {
       await show(`${path === '/' ? '' : path}/${name}`);
     }
   };
-  return forEachOperand(process, operands.length > 0 ? operands : ['.'], async (operand, path) => {
+  return forEachOperand(process, operands.length > 0 ? sorted : ['.'], async (operand, path) => {
     const { node } = files.find(path, { follow: !flags.has('l') || operand.endsWith('/') });
     const real = node.kind === 'link' && !flags.has('l') ? files.find(path).node : node;
     if (real.kind !== 'directory' || flags.has('d')) return process.print(`${line(operand, node)}\n`);
-    if (operands.length > 1) await process.print(`${operand === operands[0] ? '' : '\n'}${operand}:\n`);
+    if (operands.length > 1) await process.print(`${operand === sorted[0] ? '' : '\n'}${operand}:\n`);
     await show(path);
   });
 };

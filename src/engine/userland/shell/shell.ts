@@ -86,6 +86,7 @@ export class Shell implements ShellState {
     let status: number;
     try {
       status = await this.evaluate(text);
+      await this.#runTraps();
     } catch (error) {
       if (!(error instanceof Leave)) throw error;
       status = error.status;
