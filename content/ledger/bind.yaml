@@ -32,5 +32,3 @@ waived:
     - When the scheduler placed the second
     - So for 4 ms
     - This time, there are two nodes
-  direction:
-    - If any of these steps

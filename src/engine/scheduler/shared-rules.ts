@@ -31,7 +31,7 @@ export function keptRules(swapped: readonly string[]): string[] {
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));
   return others.length > 0
     ? [
-        `Other plugins call some of the same functions as ${swapped.join(' and ')}. To change the rule everywhere, edit these, too: ${others.join(', ')}.`,
+        `Other plugins call some of the same functions as ${swapped.join(' and ')}. To make your change apply everywhere, edit those plugins, too: ${others.join(', ')}.`,
       ]
     : [];
 }

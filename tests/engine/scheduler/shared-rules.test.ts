@@ -31,7 +31,7 @@ test('the table is what the imports of the plugins say', () => {
 });
 
 const sentence = (swapped: string, others: string): string =>
-  `Other plugins call some of the same functions as ${swapped}. To change the rule everywhere, edit these, too: ${others}.`;
+  `Other plugins call some of the same functions as ${swapped}. To make your change apply everywhere, edit those plugins, too: ${others}.`;
 
 test.each([
   [[], []],
