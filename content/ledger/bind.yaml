@@ -31,4 +31,4 @@ waived:
     - To find out, we created two
     - When the scheduler placed the second
     - So for 4 ms
-    - This time, there are two nodes
+    - Each node only had room for

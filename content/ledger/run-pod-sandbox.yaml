@@ -32,7 +32,7 @@ waived:
   said again:
     - The NSFS column shows the file
     - crictl ps lists the containers on
-    - But ps already shows a new
+    - But the ordinary Linux ps command
     - You can count on pause
     - That's also why crictl ps doesn't
   direction:

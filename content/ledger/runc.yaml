@@ -66,7 +66,7 @@ claims:
     - { source: pkg/kubelet/apis/config/v1beta1/defaults.go, function: SetDefaults_KubeletConfiguration }
 waived:
   guess:
-    - If your own program is missing
+    - If the container's program doesn't exist
   direction:
     - Run these commands as root
     - The second one prints

@@ -30,8 +30,6 @@ export function keptRules(swapped: readonly string[]): string[] {
   const sharing = Object.values(sharedRules).filter((plugins) => plugins.some(isSwapped));
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));
   return others.length > 0
-    ? [
-        `Other plugins call some of the same functions as ${swapped.join(' and ')}. To make your change apply everywhere, edit those plugins, too: ${others.join(', ')}.`,
-      ]
+    ? [`Editing ${swapped.join(' or ')} doesn’t change related plugins (${others.join(', ')}).`]
     : [];
 }

@@ -31,16 +31,13 @@ test('the table is what the imports of the plugins say', () => {
 });
 
 const sentence = (swapped: string, others: string): string =>
-  `Other plugins call some of the same functions as ${swapped}. To make your change apply everywhere, edit those plugins, too: ${others}.`;
+  `Editing ${swapped} doesn’t change related plugins (${others}).`;
 
 test.each([
   [[], []],
   [['NodeName'], []],
   [['NodeAffinity'], [sentence('NodeAffinity', 'TaintToleration, PodTopologySpread')]],
-  [
-    ['NodeAffinity', 'PodTopologySpread'],
-    [sentence('NodeAffinity and PodTopologySpread', 'TaintToleration')],
-  ],
+  [['NodeAffinity', 'PodTopologySpread'], [sentence('NodeAffinity or PodTopologySpread', 'TaintToleration')]],
 ])('swapping %j leaves %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
