@@ -1,153 +1,27 @@
 /**
- * Go's templates, as far as people use them to print objects: fields, variables, `range`, `if`, `with`, pipelines and
- * the functions that kubectl has. Source: text/template; k8s.io/cli-runtime/pkg/printers/template.go.
+ * Go's templates, as far as people use them to print objects: fields, variables, `range`, `if`, `with`, named templates,
+ * pipelines and the functions that kubectl has.
+ * Source: text/template; k8s.io/cli-runtime/pkg/printers/template.go.
  */
 import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
 import { goText, goType } from '../api/go-values.ts';
 import { escapeQuery } from '../api/request-text.ts';
+import {
+  MAIN,
+  type Node,
+  type Operand,
+  Parser,
+  type Pipeline,
+  type Templates,
+} from './go-template-parser.ts';
 
-type Node =
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'jump'; readonly to: 'break' | 'continue' }
-  | { readonly kind: 'print'; readonly pipeline: Pipeline }
-  | {
-      readonly kind: 'if' | 'range' | 'with';
-      readonly pipeline: Pipeline;
-      readonly body: readonly Node[];
-      readonly otherwise: readonly Node[];
-    };
-
-interface Pipeline {
-  /** `$i, $name := …`. */
-  readonly variables: readonly string[];
-  /** `$name = …` changes a variable that's declared further out. */
-  readonly assigns: boolean;
-  readonly commands: readonly (readonly Operand[])[];
-}
-
-type Operand =
-  | { readonly kind: 'value'; readonly value: unknown }
-  | { readonly kind: 'function'; readonly name: string }
-  /** `.a.b`, `$x.a`, `(…).a`. */
-  | { readonly kind: 'path'; readonly from: string | Pipeline; readonly fields: readonly string[] };
-
-/** Throws an Error in Go's words. */
-export function parseTemplate(text: string, allowMissingKeys = true): (data: unknown) => string {
-  const nodes = new Parser(text).template();
-  return (data) => new Run(data, text, allowMissingKeys).print(nodes, data);
-}
-
-/** A quoted text, a number, a variable, a field, a name, or a mark. */
-const token = /\s*("(?:\\.|[^"\\])*"|`[^`]*`|-?\d+(?:\.\d+)?|\$\w*|\.(?:\w+)?|\w+|:=|[(),|=])/y;
-
-class Parser {
-  readonly #parts: string[];
-  #words: string[] = [];
-
-  constructor(text: string) {
-    // A minus sign takes the white space beside an action away.
-    const trimmed = text.replace(/\s*\{\{-\s/g, '{{ ').replace(/\s-\}\}\s*/g, ' }}');
-    this.#parts = trimmed.split(/(\{\{(?:"(?:\\.|[^"\\])*"|`[^`]*`|[^"`}]|\}(?!\}))*\}\})/);
-  }
-
-  template(): readonly Node[] {
-    const { nodes, end } = this.#nodes();
-    if (end) throw new Error(`template: output:1: unexpected {{${end}}}`);
-    return nodes;
-  }
-
-  /** Up to `{{end}}` or `{{else}}`. */
-  #nodes(): { readonly nodes: Node[]; readonly end: string | undefined } {
-    const nodes: Node[] = [];
-    for (let part = this.#parts.shift(); part !== undefined; part = this.#parts.shift()) {
-      if (!part.startsWith('{{')) {
-        if (part.includes('{{')) throw new Error('template: output:1: unclosed action');
-        if (part) nodes.push({ kind: 'text', text: part });
-        continue;
-      }
-      if (!part.endsWith('}}')) throw new Error('template: output:1: unclosed action');
-      const action = part.slice(2, -2).trim();
-      if (action.startsWith('/*')) continue;
-      if (action === 'end' || /^else\b/.test(action)) return { nodes, end: action };
-      const [, kind] = /^(if|range|with)\b/.exec(action) ?? [];
-      if (kind) nodes.push(this.#block(kind as 'if' | 'range' | 'with', action.slice(kind.length)));
-      else if (action === 'break' || action === 'continue') nodes.push({ kind: 'jump', to: action });
-      else nodes.push({ kind: 'print', pipeline: this.#pipelineOf(action) });
-    }
-    return { nodes, end: undefined };
-  }
-
-  #block(kind: 'if' | 'range' | 'with', condition: string): Node {
-    if (!condition.trim()) throw new Error(`template: output:1: missing value for ${kind}`);
-    const pipeline = this.#pipelineOf(condition);
-    const { nodes: body, end } = this.#nodes();
-    if (end === undefined) throw new Error('template: output:1: unexpected EOF');
-    const [, next, rest = ''] = /^else\s+(if|with)\b(.*)$/s.exec(end) ?? [];
-    if (next) return { kind, pipeline, body, otherwise: [this.#block(next as 'if' | 'with', rest)] };
-    const otherwise = end === 'else' ? this.#nodes().nodes : [];
-    return { kind, pipeline, body, otherwise };
-  }
-
-  #pipelineOf(text: string): Pipeline {
-    this.#words = [];
-    token.lastIndex = 0;
-    const end = text.trimEnd().length;
-    while (token.lastIndex < end) {
-      const at = token.lastIndex;
-      const found = token.exec(text);
-      if (!found)
-        throw new Error(
-          `template: output:1: unexpected ${JSON.stringify(text.slice(at).trim()[0])} in command`,
-        );
-      // A field that follows without a space belongs to what stands before it.
-      const joined = /^\.\w/.test(found[1] ?? '') && !/^\s/.test(found[0]) && at > 0;
-      this.#words.push(`${joined ? '\0' : ''}${found[1]}`);
-    }
-    const pipeline = this.#pipeline();
-    if (this.#words.length > 0)
-      throw new Error(`template: output:1: unexpected ${JSON.stringify(this.#words[0])} in operand`);
-    return pipeline;
-  }
-
-  #pipeline(): Pipeline {
-    const assigned = this.#words.findIndex((word) => word === ':=' || word === '=');
-    const assigns = this.#words[assigned] === '=';
-    const variables =
-      assigned < 0 ? [] : this.#words.splice(0, assigned + 1).filter((word) => word.startsWith('$'));
-    const commands: Operand[][] = [[]];
-    while (this.#words.length > 0 && this.#words[0] !== ')') {
-      const word = this.#words.shift() as string;
-      if (word === '|') commands.push([]);
-      else commands.at(-1)?.push(this.#operand(word));
-    }
-    if (commands.some((command) => command.length === 0))
-      throw new Error('template: output:1: missing value for command');
-    return { variables, assigns, commands };
-  }
-
-  #operand(word: string): Operand {
-    if (/^["`]/.test(word))
-      return { kind: 'value', value: word.startsWith('`') ? word.slice(1, -1) : JSON.parse(word) };
-    if (/^-?\d/.test(word)) return { kind: 'value', value: Number(word) };
-    if (['true', 'false', 'nil'].includes(word))
-      return { kind: 'value', value: word === 'nil' ? null : word === 'true' };
-    if (word === '(') {
-      const from = this.#pipeline();
-      if (this.#words.shift() !== ')') throw new Error('template: output:1: unclosed left paren');
-      return { kind: 'path', from, fields: this.#fields() };
-    }
-    if (word === '.' || word.startsWith('$')) return { kind: 'path', from: word, fields: this.#fields() };
-    if (word.startsWith('.')) return { kind: 'path', from: '.', fields: [word.slice(1), ...this.#fields()] };
-    if (!Object.hasOwn(functions, word))
-      throw new Error(`template: output:1: function ${JSON.stringify(word)} not defined`);
-    return { kind: 'function', name: word };
-  }
-
-  #fields(): string[] {
-    const fields: string[] = [];
-    while (this.#words[0]?.startsWith('\0')) fields.push((this.#words.shift() as string).slice(2));
-    return fields;
-  }
+/** Both steps throw an Error in Go's words. What a template prints before it fails is still written. */
+export function parseTemplate(
+  text: string,
+  allowMissingKeys = true,
+): (data: unknown, write: (text: string) => void) => void {
+  const templates = new Parser(text, Object.keys(functions)).templates();
+  return (data, write) => new Run({ text, templates, allowMissingKeys, write }, MAIN, data, 0).start();
 }
 
 const isTrue = (value: unknown): boolean =>
@@ -247,33 +121,90 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   base64decode: (value) => fromUtf8(fromBase64(String(value))),
 };
 
+function* countTo(end: number): Generator<[number, number]> {
+  for (let each = 0; each < end; each++) yield [each, each];
+}
+
+interface Job {
+  readonly text: string;
+  readonly templates: Templates;
+  readonly allowMissingKeys: boolean;
+  write(text: string): void;
+}
+
+/** Go gives up at a depth of 100,000, which JavaScript's stack has no room for. */
+const DEPTH_MAX = 400;
+
+/** One call of a template. It doesn't see its caller's variables. */
 class Run {
+  readonly #job: Job;
+  readonly #name: string;
+  readonly #depth: number;
   #variables: Readonly<Record<string, { value: unknown }>>;
   /** Nothing more is printed until the innermost `range` has seen it. */
   #jump: 'break' | 'continue' | undefined;
+  /** Where the current action starts. */
+  #at = 0;
 
-  readonly #text: string;
-  readonly #allowMissingKeys: boolean;
-
-  constructor(data: unknown, text: string, allowMissingKeys: boolean) {
-    this.#text = text;
-    this.#allowMissingKeys = allowMissingKeys;
+  constructor(job: Job, name: string, data: unknown, depth: number) {
+    this.#job = job;
+    this.#name = name;
+    this.#depth = depth;
     this.#variables = { $: { value: data } };
   }
 
-  print(nodes: readonly Node[], dot: unknown): string {
-    const outside = this.#variables;
-    const printed = nodes.map((node) => (this.#jump ? '' : this.#node(node, dot))).join('');
-    this.#variables = outside;
-    return printed;
+  start(): void {
+    this.#print(this.#job.templates.get(this.#name) ?? [], this.#variables.$?.value);
   }
 
-  #node(node: Node, dot: unknown): string {
-    if (node.kind === 'text') return node.text;
-    if (node.kind === 'jump') {
-      this.#jump = node.to;
-      return '';
-    }
+  #print(nodes: readonly Node[], dot: unknown): void {
+    const outside = this.#variables;
+    for (const node of nodes) if (!this.#jump) this.#node(node, dot);
+    this.#variables = outside;
+  }
+
+  #fault(at: number, quoted: string, why: string): Error {
+    const lines = this.#job.text.slice(0, at).split('\n');
+    const place = `${MAIN}:${lines.length}:${lines.at(-1)?.length}`;
+    return new Error(`template: ${place}: executing ${JSON.stringify(this.#name)} at <${quoted}>: ${why}`);
+  }
+
+  /** Where a path is in the current action. Go points at its second field, if it has one. */
+  #placeOf(path: string): number {
+    return this.#job.text.indexOf(path, this.#at) + Math.max(0, path.indexOf('.', 1));
+  }
+
+  #invoke({ name, pipeline, at }: Node & { kind: 'template' }, dot: unknown): void {
+    const quoted = JSON.stringify(name);
+    const fault = (why: string): Error =>
+      this.#fault(
+        at + this.#job.text.slice(at).search(/["`]/),
+        `{{template ${quoted}${pipeline ? ` ${pipeline.text}` : ''}}}`,
+        why,
+      );
+    if (!this.#job.templates.has(name)) throw fault(`template ${quoted} not defined`);
+    if (this.#depth === DEPTH_MAX) throw fault(`exceeded maximum template depth (${DEPTH_MAX})`);
+    new Run(this.#job, name, pipeline && this.#value(pipeline, dot), this.#depth + 1).start();
+  }
+
+  #entries(value: unknown, { text: source = '' }: Pipeline): Iterable<readonly [unknown, unknown]> {
+    if (Array.isArray(value)) return value.entries();
+    if (Number.isInteger(value)) return countTo(value as number);
+    if (typeof (value ?? {}) === 'object')
+      return Object.entries(value ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+    const last = source.split(/\s/).at(-1) ?? '';
+    throw this.#fault(this.#placeOf(last), last, `range can't iterate over ${text(value)}`);
+  }
+
+  #node(node: Node, dot: unknown): void {
+    this.#at = node.at;
+    if (node.kind === 'text') this.#job.write(node.text);
+    else if (node.kind === 'jump') this.#jump = node.to;
+    else if (node.kind === 'template') this.#invoke(node, dot);
+    else this.#evaluate(node, dot);
+  }
+
+  #evaluate(node: Node & { kind: 'print' | 'if' | 'range' | 'with' }, dot: unknown): void {
     const value = this.#value(node.pipeline, dot);
     const [first, second] = node.pipeline.variables;
     const named = (more: Readonly<Record<string, unknown>>): void => {
@@ -283,30 +214,22 @@ class Run {
         else this.#variables = { ...this.#variables, [name]: { value: each } };
       }
     };
-    if (node.kind === 'print') {
-      if (first === undefined) return text(value);
-      named({ [first]: value });
-      return '';
-    }
     if (node.kind !== 'range') {
       if (first !== undefined) named({ [first]: value });
-      if (!isTrue(value)) return this.print(node.otherwise, dot);
-      return this.print(node.body, node.kind === 'with' ? value : dot);
+      if (node.kind === 'print') this.#job.write(first === undefined ? text(value) : '');
+      else if (isTrue(value)) this.#print(node.body, node.kind === 'with' ? value : dot);
+      else this.#print(node.otherwise, dot);
+      return;
     }
-    const entries: [unknown, unknown][] = Array.isArray(value)
-      ? value.map((item, index) => [index, item])
-      : Object.entries(value ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
-    if (entries.length === 0) return this.print(node.otherwise, dot);
-    let printed = '';
-    for (const [key, item] of entries) {
+    for (const [key, item] of this.#entries(value, node.pipeline)) {
       if (second !== undefined) named({ [first as string]: key, [second]: item });
       else if (first !== undefined) named({ [first]: item });
-      printed += this.print(node.body, item);
+      this.#print(node.body, item);
       const ends = this.#jump === 'break';
       this.#jump = undefined;
       if (ends) break;
     }
-    return printed;
+    if (!isTrue(value)) this.#print(node.otherwise, dot);
   }
 
   #value({ commands }: Pipeline, dot: unknown): unknown {
@@ -322,14 +245,16 @@ class Run {
     return value;
   }
 
-  /** An error quotes the first call of the function. */
+  /** An error quotes the action's first call of the function. */
   #call(name: string, args: readonly unknown[]): unknown {
     try {
       return functions[name]?.(...args);
     } catch (error) {
-      const call = new RegExp(`\\b${name}\\b[^|)}]*?(?=\\s*[|)}])`).exec(this.#text);
-      throw new Error(
-        `template: output:1:${call?.index}: executing "output" at <${call?.[0]}>: error calling ${name}: ${(error as Error).message}`,
+      const call = new RegExp(`\\b${name}\\b[^|)}]*?(?=\\s*[|)}])`).exec(this.#job.text.slice(this.#at));
+      throw this.#fault(
+        this.#at + (call?.index ?? 0),
+        call?.[0] ?? name,
+        `error calling ${name}: ${(error as Error).message}`,
       );
     }
   }
@@ -338,20 +263,15 @@ class Run {
     if (operand.kind === 'value') return operand.value;
     if (operand.kind === 'function') return functions[operand.name]?.();
     const { from, fields } = operand;
-    if (typeof from === 'string' && from !== '.' && !(from in this.#variables))
-      throw new Error(`template: output:1: undefined variable ${JSON.stringify(from)}`);
     let value =
       typeof from === 'string' ? (from === '.' ? dot : this.#variables[from]?.value) : this.#value(from, dot);
     const path = `.${fields.join('.')}`;
-    const fault = (why: string): Error => {
-      const column = this.#text.indexOf(path) + Math.max(0, path.indexOf('.', 1));
-      return new Error(`template: output:1:${column}: executing "output" at <${path}>: ${why}`);
-    };
+    const fault = (why: string): Error => this.#fault(this.#placeOf(path), path, why);
     for (const field of fields) {
       if ((typeof value !== 'object' && value !== undefined) || Array.isArray(value))
         throw fault(`can't evaluate field ${field} in type interface {}`);
       value = (value as Readonly<Record<string, unknown>> | null | undefined)?.[field];
-      if (value === undefined && !this.#allowMissingKeys)
+      if (value === undefined && !this.#job.allowMissingKeys)
         throw fault(`map has no entry for key ${JSON.stringify(field)}`);
     }
     return value;

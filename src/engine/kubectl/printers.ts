@@ -74,14 +74,20 @@ function goTemplatePrinter(session: Session, template: string, lenient: boolean)
     () => parseTemplate(template, lenient),
     (message) => `error parsing template ${template}, ${message}`,
   );
-  return (object) =>
+  return (object) => {
+    let printed = '';
     attempt(
-      () => print(object),
+      () =>
+        print(object, (text) => {
+          printed += text;
+        }),
       (message) => {
-        session.stdout += `Error executing template: ${message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${goJson(object, '', session.accept === accept.json)}\n\tobject given to template engine was:\n\t\t${goText(object)}\n\n`;
+        session.stdout += `${printed}Error executing template: ${message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${goJson(object, '', session.accept === accept.json)}\n\tobject given to template engine was:\n\t\t${goText(object)}\n\n`;
         return `error executing template ${quote(template)}: ${message}`;
       },
     );
+    return printed;
+  };
 }
 
 /** The error of a template, in kubectl's words. */
