@@ -8,10 +8,10 @@ import { firstDifference } from '../../golden/difference.ts';
 
 const text = readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8');
 
-async function differenceIn(recording: unknown) {
-  const [only] = wire.cases(recording, '');
-  if (!only) throw new Error('The recording has no case.');
-  const { expected, actual } = await only.compare();
+async function differenceIn(recording: unknown, connection = 0) {
+  const golden = [...wire.cases(recording, '')][connection];
+  if (!golden) throw new Error('The recording has no such case.');
+  const { expected, actual } = await golden.compare();
   return firstDifference(expected, actual);
 }
 
@@ -51,4 +51,28 @@ test.each([
   ['"EOF"', '"reset"', 'closed'],
 ])('a recording in which %s is %s differs', async (before, after, place) => {
   expect((await differenceIn(JSON.parse(text.replaceAll(before, after))))?.path).toContain(place);
+});
+
+test('a recording of exec is played, and its WebSocket is reported as missing', async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.sleep('5s');
+  await cluster.kubectl('exec nginx -- ls');
+  const http1 = [
+    {
+      dir: 'client',
+      text: 'GET /api/v1/namespaces/default/pods/nginx/exec HTTP/1.1\r\nUpgrade: websocket\r\n\r\n',
+    },
+    { dir: 'server', text: 'HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n\r\n' },
+  ];
+  const recording = {
+    ...JSON.parse(text),
+    server: 'https://172.18.0.2:6443',
+    argv: ['kubectl', 'exec', 'nginx', '--', 'ls'],
+    connections: [record(await cluster.wire()), { tlsRecords: [], http1 }],
+  };
+  expect(await differenceIn(recording)).toBeUndefined();
+  expect(await differenceIn(recording, 1)).toMatchObject({
+    expected: 'a connection that switches to websocket',
+  });
 });

@@ -5,6 +5,7 @@
 import { HpackEncoder } from '../../../src/engine/wire/http2/hpack-encoder.ts';
 import type { Adapter, Comparison } from '../adapter.ts';
 import { play } from './wire/playback.ts';
+import { upgradeOf } from './wire/recorded-server.ts';
 import { record } from './wire/recorder.ts';
 import type { RecordedConnection, RecordedFrame, WireRecording } from './wire/recording.ts';
 import { stableParts } from './wire/stable-parts.ts';
@@ -18,24 +19,27 @@ export const wire: Adapter = {
     return recording.connections.map((connection, index) => ({
       topic: 'wire',
       name: index === 0 ? recording.name : `${recording.name}-${index + 1}`,
-      compare: () => compare(recording, connection, index),
+      compare: () => compare(recording, connection),
     }));
   },
 };
 
-async function compare(
-  recording: WireRecording,
-  recorded: RecordedConnection,
-  index: number,
-): Promise<Comparison> {
+async function compare(recording: WireRecording, recorded: RecordedConnection): Promise<Comparison> {
   const wires = await play(recording);
-  const own = wires[index];
+  const upgrade = upgradeOf(recorded);
+  if (upgrade)
+    return {
+      expected: { connection: `a connection that switches to ${upgrade}` },
+      actual: { connection: "none: the engine doesn't compute the bytes of exec, attach and port-forward" },
+    };
+  const plain = recording.connections.filter((connection) => !upgradeOf(connection));
+  const own = wires[plain.indexOf(recorded)];
   const stable = (connection: RecordedConnection) =>
     stableParts(connection, recorded, recording.terminatedByRecorder);
   const blocks = (recorded.http2 ?? []).filter(({ headers, hpackHex }) => headers && hpackHex);
   return {
     expected: {
-      connections: recording.connections.length,
+      connections: plain.length,
       ...stable(recorded),
       hpack: blocks.map(({ hpackHex }) => hpackHex),
     },

@@ -9,13 +9,13 @@ import {
   type Watch,
 } from '../../../../src/engine/api/client.ts';
 import type { KubeObject, WatchEvent } from '../../../../src/engine/api/object.ts';
-import type { OutputPiece, ProcessStream } from '../../../../src/engine/api/pod-streams.ts';
 import { requestBody, requestTarget } from '../../../../src/engine/api/request-text.ts';
 import { TransportError } from '../../../../src/engine/api/transport-error.ts';
 import { builtIn } from '../../../../src/engine/apiserver/discovery/discovery.ts';
 import { Documents } from '../../../../src/engine/apiserver/open-api/documents.ts';
 import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
+import { endedStream } from '../ended-stream.ts';
 import type { Chunk, KubectlCase, RecordedRequest } from './recording.ts';
 import { steadyHeaders, steadyTarget } from './steady.ts';
 
@@ -62,7 +62,10 @@ export class RecordedServer implements Transport {
     if (delay) await this.#sim.sleep(delay);
     if (status === 0) throw new TransportError('EOF');
     const headers = this.#headersOf(recorded);
-    if (status === 101 || chunks) return { status, headers, body: this.#stream(chunks ?? []) };
+    if (status === 101 || chunks) {
+      const texts = chunks?.map(({ data = '' }) => data);
+      return { status, headers, body: endedStream(this.#sim, texts, this.#streamError) };
+    }
     return { status, headers, body: await this.#sim.load(() => this.#bodyOf(recorded)) };
   }
 
@@ -105,21 +108,6 @@ export class RecordedServer implements Transport {
   #release(): void {
     while (this.#waiting[0] && this.#waiting[0].requests <= this.requests.length)
       this.#waiting.shift()?.send();
-  }
-
-  #stream(chunks: readonly Chunk[]): ProcessStream {
-    const output = new Channel<OutputPiece>(this.#sim, 'recorded stream');
-    for (const { data = '' } of chunks) output.send({ stream: 'stdout', text: data });
-    output.close();
-    return {
-      output,
-      reads: new Channel(this.#sim, 'recorded reads'),
-      close: () => {},
-      write: () => {},
-      endInput: () => {},
-      exitCode: 0,
-      error: this.#streamError,
-    };
   }
 
   /** The first recorded request with this method and path. Its other parts are compared at the end. */

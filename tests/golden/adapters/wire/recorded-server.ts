@@ -15,6 +15,7 @@ import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { micros } from '../../../../src/engine/sim/time.ts';
 import type { RequestHandler } from '../../../../src/engine/wire/connection.ts';
 import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
+import { endedStream } from '../ended-stream.ts';
 import { framesOf, groupFrames, type RecordedConnection, type RecordedFrame } from './recording.ts';
 
 export interface RecordedMessage {
@@ -39,6 +40,10 @@ export function exchangesOf(
     response: joined(frames.filter(({ dir }) => dir === 'server')),
   }));
 }
+
+/** The protocol that a connection's first request asks to switch to, such as `websocket`. */
+export const upgradeOf = (connection: RecordedConnection): string | undefined =>
+  exchangesOf(connection)[0]?.request.headers['upgrade'];
 
 function joined(frames: readonly RecordedFrame[]): RecordedMessage {
   const headers = frames.flatMap((frame) => frame.headers ?? []);
@@ -69,6 +74,8 @@ export class RecordedServer implements RequestHandler {
 
   async handle(request: ApiRequest): Promise<ApiResponse> {
     const recorded = this.#take(request);
+    if (recorded?.headers[':status'] === '101')
+      return { status: 101, headers: {}, body: endedStream(this.#sim) };
     const own = await this.#sim.load(() => this.#cluster.request({ ...request, managedFields: true }));
     if (!recorded || recorded.headers['content-type']?.includes('APIGroupDiscoveryList')) return own;
     const { headers, allHeaders, body, data } = recorded;

@@ -1,0 +1,19 @@
+import type { OutputPiece, ProcessStream } from '../../../src/engine/api/pod-streams.ts';
+import { Channel } from '../../../src/engine/sim/channel.ts';
+import type { Simulation } from '../../../src/engine/sim/simulation.ts';
+
+/** The stream of a process that has printed these texts and exited. */
+export function endedStream(sim: Simulation, texts: readonly string[] = [], error?: string): ProcessStream {
+  const output = new Channel<OutputPiece>(sim, 'recorded stream');
+  for (const text of texts) output.send({ stream: 'stdout', text });
+  output.close();
+  return {
+    output,
+    reads: new Channel(sim, 'recorded reads'),
+    close: () => {},
+    write: () => {},
+    endInput: () => {},
+    exitCode: 0,
+    error,
+  };
+}
