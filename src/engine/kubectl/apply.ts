@@ -29,8 +29,9 @@ import { getNamed } from './named-object.ts';
 import { cacheOldOpenApi, cacheOpenApi } from './open-api-client.ts';
 import { outputFlags } from './output.ts';
 import { ifFound, isConflict } from './printed-error.ts';
-import { reportingOf, writeQuery } from './reporting.ts';
+import { reportingFor, writeQuery } from './reporting.ts';
 import { apiVersionOf, resourcePath } from './resources.ts';
+import { dryRunOf } from './run.ts';
 import type { Session } from './session.ts';
 import { sorted } from './sorted.ts';
 import { patchesConflict, threeWayPatch } from './three-way-patch.ts';
@@ -66,7 +67,8 @@ interface Applied {
 export async function apply(session: Session): Promise<void> {
   const { flags, command, environment } = session;
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
-  const { dryRun, report } = await reportingOf(session);
+  // A bad `-o` only shows once there's something to print, so the objects are still applied.
+  const dryRun = await dryRunOf(session);
   checkFlags(flags, dryRun);
   const { manifests, errors } = await manifestsOf(session, 'apply');
   // Whole objects are printed at the end, as one list.
@@ -82,17 +84,18 @@ export async function apply(session: Session): Promise<void> {
     if (deletionTimestamp)
       session.stderr += `Warning: Detected changes to resource ${name} which is currently being deleted.\n`;
     items.push(object);
-    if (!printsObjects) report(object, outcome);
+    if (!printsObjects) (await reportingFor(session, dryRun)).report(object, outcome);
   });
   verbose(session, 4, 'apply.go:546', 'Running apply post-processor function');
   const list = { kind: 'List', apiVersion: 'v1', metadata: {}, items };
   if (printsObjects)
-    (await reportingOf(session, true)).report(
+    (await reportingFor(session, dryRun, true)).report(
       items.length > 1 ? { ...list, ...(sorted({ items }) as object) } : (sorted(items[0]) as KubeObject),
       '',
     );
   if (!flags.on('prune')) return;
   const { prunable } = await environment.sim.load(() => import('./prune.ts'));
+  const { report } = await reportingFor(session, dryRun);
   for await (const info of prunable(session, items)) {
     const body = { kind: 'DeleteOptions', apiVersion: 'v1', ...deleteOptions(session, dryRun) };
     if (dryRun !== 'client')

@@ -243,27 +243,33 @@ interface SelfSubjectReview extends KubeObject {
 
 export const whoAmIFlags: FlagSpecs = outputFlags;
 
+/** Tries each version until the server has one. */
+async function reviewSelf(
+  session: Session,
+  [version, ...older]: readonly string[],
+): Promise<SelfSubjectReview> {
+  const apiVersion = `authentication.k8s.io/${version}`;
+  try {
+    return await session.request({
+      method: 'POST',
+      path: `/apis/${apiVersion}/selfsubjectreviews`,
+      body: { kind: 'SelfSubjectReview', apiVersion, metadata: {}, status: { userInfo: {} } },
+    });
+  } catch (error) {
+    if (!isNotFound(error) || older.length === 0) throw error;
+    return reviewSelf(session, older);
+  }
+}
+
 export async function whoAmI(session: Session): Promise<void> {
   const printer = await printerFor(session, {});
-  const review = await session
-    .request<SelfSubjectReview>({
-      method: 'POST',
-      path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
-      body: {
-        kind: 'SelfSubjectReview',
-        apiVersion: 'authentication.k8s.io/v1',
-        metadata: {},
-        status: { userInfo: {} },
-      },
-    })
-    .catch((error: unknown) => {
-      if (isNotFound(error))
-        throw new CommandError('the selfsubjectreviews API is not enabled in the cluster');
-      if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
-      throw new CommandError(
-        'the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it',
-      );
-    });
+  const review = await reviewSelf(session, ['v1', 'v1beta1', 'v1alpha1']).catch((error: unknown) => {
+    if (isNotFound(error)) throw new CommandError('the selfsubjectreviews API is not enabled in the cluster');
+    if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
+    throw new CommandError(
+      'the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it',
+    );
+  });
   const { username, uid, groups = [], extra = {} } = review.status.userInfo;
   session.stdout += printer
     ? printer(review as never)

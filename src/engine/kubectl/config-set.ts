@@ -232,9 +232,18 @@ const textFields = {
   contexts: /^(cluster|user|namespace)$/,
 };
 
+function parseBool(text: string): boolean {
+  const truth = boolOf(text);
+  if (truth === undefined)
+    throw new CommandError(`strconv.ParseBool: parsing ${quote(text)}: invalid syntax`);
+  return truth;
+}
+
 /** `current-context`, or `contexts.NAME.namespace`; without a field, the whole entry. */
 function withProperty(config: Config, property: string, value: string | undefined): Config {
   if (property === 'current-context') return { ...config, currentContext: value ?? '' };
+  if (property === 'preferences.colors' || (property === 'preferences' && value === undefined))
+    return { ...config, kept: parseBool(value ?? 'false') ? { preferences: { colors: true } } : {} };
   if (value === undefined && /^(clusters|users|contexts)$/.test(property))
     return { ...config, [property]: new Map() };
   const [, kind, rest = ''] = /^(clusters|users|contexts)\.(.+)$/.exec(property) ?? [];
@@ -246,13 +255,16 @@ function withProperty(config: Config, property: string, value: string | undefine
   const dot = rest.lastIndexOf('.');
   const [name, field] = [rest.slice(0, dot), rest.slice(dot + 1)];
   const isSwitch = list === 'clusters' && ['insecure-skip-tls-verify', 'disable-compression'].includes(field);
+  if (list === 'users' && value !== undefined && /\.exec\.\w+$/.test(rest))
+    throw new CommandError(`unable to parse one or more field values of ${property}`);
   if (dot < 0 || !(value === undefined || isSwitch || textFields[list].test(field)))
     throw new CommandError(`can't set a map to a value: ${property}`);
   if (value === undefined && !entries.has(name))
     throw new CommandError(`current map key \`${name}\` is invalid`);
-  if (isSwitch && value !== undefined && boolOf(value) === undefined)
-    throw new CommandError(`strconv.ParseBool: parsing ${quote(value)}: invalid syntax`);
-  entries.set(name, present({ ...entries.get(name), [field]: isSwitch ? boolOf(value ?? '') : value }));
+  entries.set(
+    name,
+    present({ ...entries.get(name), [field]: isSwitch ? parseBool(value ?? 'false') : value }),
+  );
   return { ...config, [list]: entries } as Config;
 }
 

@@ -6,7 +6,7 @@ import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import type { Creatable } from './creatable.ts';
 import { CommandError, usageError } from './errors.ts';
-import type { FlagSpecs } from './flags.ts';
+import { type FlagSpecs, quote } from './flags.ts';
 import { asGoPrints, type Generator, whole } from './generator.ts';
 import { fieldValidation } from './manifests.ts';
 import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
@@ -57,6 +57,8 @@ export async function createKind(kind: Creatable): Promise<Verb> {
 
 async function create(session: Session, generator: Generator, kind: Creatable): Promise<void> {
   const { flags, command } = session;
+  const missing = generator.required?.filter((flag) => !flags.changed(flag)) ?? [];
+  if (missing.length > 0) throw new CommandError(`required flag(s) ${missing.map(quote).join(', ')} not set`);
   const before = session.flags.beforeDash;
   const [name = '', ...words] = flags.args;
   if (before !== 1) throw usageError(command, `exactly one NAME is required, got ${before}`);

@@ -1,7 +1,6 @@
 /** `kubectl create service` and `create ingress`. Source: k8s.io/kubectl/pkg/cmd/create/create_{service,ingress}.go. */
 import { dnsSubdomainFaults } from '../api/name-faults.ts';
 import { portNameFaults } from '../api/text-formats.ts';
-import { require } from './create-workload.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import type { Generator } from './generator.ts';
@@ -10,10 +9,10 @@ import type { Generator } from './generator.ts';
 function service(type: string, own: FlagSpecs): Generator {
   return {
     flags: { tcp: { kind: 'strings' }, ...own },
+    required: type === 'ExternalName' ? ['external-name'] : [],
     failure: `failed to create ${type} service: `,
     build(session, name) {
       const { flags } = session;
-      if (type === 'ExternalName') require(session, 'external-name');
       const address = flags.get('clusterip');
       const pairs = flags.all('tcp').flatMap((list) => list.split(','));
       if (address !== 'None' && pairs.length === 0 && type !== 'ExternalName')

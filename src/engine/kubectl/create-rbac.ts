@@ -50,6 +50,7 @@ export const roleBinding: Generator = {
 
 export const clusterRoleBinding: Generator = {
   flags: bindingFlags,
+  required: ['clusterrole'],
   failure: 'failed to create clusterrolebinding: ',
   build: ({ flags }) => bindingOf(flags, 'clusterrolebinding'),
 };

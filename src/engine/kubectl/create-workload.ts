@@ -13,11 +13,11 @@ export const deployment: Generator = {
     port: { kind: 'int', initial: '-1' },
     replicas: { kind: 'int', short: 'r', initial: '1' },
   },
+  required: ['image'],
   failure: 'failed to create deployment: ',
   takesCommand: true,
   build(session, name, command) {
     const { flags } = session;
-    require(session, 'image');
     const images = flags.all('image').flatMap((list) => list.split(','));
     if (images.length > 1 && command.length > 0)
       throw new CommandError('cannot specify multiple --image options and command');
@@ -48,12 +48,6 @@ function containerName({ environment: { sim } }: Session, image: string): string
   const random = sim.random('kubectl');
   const end = Array.from({ length: 5 }, () => letters[random.below(letters.length)]).join('');
   return `${name.replace(/[_.]/g, '-')}-${end}`;
-}
-
-/** Throws a CommandError, as for flags that a command marks as required. */
-export function require({ flags }: Session, ...names: readonly string[]): void {
-  const missing = names.filter((name) => !flags.changed(name)).map((name) => `"${name}"`);
-  if (missing.length > 0) throw new CommandError(`required flag(s) ${missing.join(', ')} not set`);
 }
 
 const podSpec = (name: string, image: string, command: readonly string[], restartPolicy: string): Json => ({
@@ -104,11 +98,11 @@ async function ofCronJob(session: Session, from: string) {
 
 export const cronJob: Generator = {
   flags: { image: { kind: 'string' }, restart: { kind: 'string' }, schedule: { kind: 'string' } },
+  required: ['image', 'schedule'],
   failure: 'failed to create cronjob: ',
   takesCommand: true,
   build(session, name, command) {
     const { flags } = session;
-    require(session, 'image', 'schedule');
     const spec = podSpec(name, flags.get('image'), command, flags.get('restart') || 'OnFailure');
     return {
       spec: {

@@ -17,6 +17,8 @@ export type Content = Readonly<Record<string, unknown>> & {
 
 export interface Generator {
   readonly flags: FlagSpecs;
+  /** Flags that have to be given. They're checked before anything else. */
+  readonly required?: readonly string[];
   /** Stands before what the server refuses, such as `failed to create deployment: `. */
   readonly failure?: string;
   /** More words than a name are a command, behind `--` or not. */

@@ -5,6 +5,7 @@ import { StatusError } from '../api/status.ts';
 import { targetsOf } from './discovery.ts';
 import { aggregate, CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
+import { verbose } from './klog.ts';
 import { listError } from './lists.ts';
 import { checkNamed, getNamed } from './named-object.ts';
 import { outputFlags, printerFor } from './output.ts';
@@ -38,6 +39,9 @@ export const getFlags: FlagSpecs = {
   'watch-only': { kind: 'bool' },
 };
 
+const NOT_A_TABLE =
+  'Unable to decode server response into a Table. Falling back to hardcoded types: attempt to decode non-Table object';
+
 export async function get(session: Session): Promise<void> {
   const { flags } = session;
   check(session);
@@ -53,13 +57,10 @@ export async function get(session: Session): Promise<void> {
   if (output && output !== 'wide') {
     const fetched = await fetchAll<KubeObject | KubeList>(session, targets, accept.json, {});
     // An unknown format is refused only now: the real one asks the server first, too.
-    return printObjects(
-      session,
-      targets,
-      fetched,
-      (await printerFor(session, { forGet: true, sorted: true })) as Printer,
-      sort,
-    );
+    const printer = (await printerFor(session, { forGet: true, sorted: true })) as Printer;
+    const expectsTable = flags.on('server-print') && !/custom-columns|json|^yaml$/.test(flags.get('output'));
+    if (expectsTable && fetched.answers.length > 0) verbose(session, 2, 'table_printer.go:45', NOT_A_TABLE);
+    return printObjects(session, targets, fetched, printer, sort);
   }
   printTables(
     session,

@@ -11,7 +11,13 @@ export function jsonPatched(document: unknown, operations: unknown): unknown {
     throw new CommandError(
       `json: cannot unmarshal ${jsonKind(operations)} into Go value of type jsonpatch.Patch`,
     );
+  const incomplete = operations.find((each) => ['add', 'replace'].includes(each?.op) && !('value' in each));
+  if (incomplete)
+    throw new CommandError(
+      `invalid operation ${goJson(incomplete, '', true)}: failed to decode 'value': operation, missing value field: missing value`,
+    );
   return operations.reduce((current, operation: PatchOperation) => {
+    if (operation?.op === 'move' || operation?.op === 'copy') requireSource(current, operation);
     try {
       // Unlike the server, kubectl only replaces what's there.
       if (operation?.op === 'replace' && operation.path)
@@ -21,6 +27,26 @@ export function jsonPatched(document: unknown, operations: unknown): unknown {
       throw error instanceof PatchError ? new CommandError(wordsFor(operation, error.message)) : error;
     }
   }, document);
+}
+
+/** Throws a CommandError if there's nothing at `from`. */
+function requireSource(document: unknown, { op, from = '' }: PatchOperation): void {
+  const has = (path: string): boolean => {
+    try {
+      if (path) applyJsonPatch(document, [{ op: 'remove', path }]);
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  if (has(from)) return;
+  const [, parent = '', key] = /^(.*)\/(.*)$/s.exec(from) ?? [];
+  if (key === undefined || !has(parent))
+    throw new CommandError(
+      `${op} operation does not apply: doc is missing from path: ${from}: missing value`,
+    );
+  const place = op === 'move' ? `path: '${key}'` : `from: '${from}'`;
+  throw new CommandError(`error in ${op} for ${place}: unable to get nonexistent key: ${key}: missing value`);
 }
 
 function wordsFor(operation: PatchOperation, message: string): string {

@@ -28,6 +28,8 @@ type Path = readonly Step[];
 type Node =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'path'; readonly path: Path }
+  /** An `{end}` without a range, which is only an error once it's reached. */
+  | { readonly kind: 'end' }
   | { readonly kind: 'range'; readonly path: Path; readonly body: readonly Node[] };
 
 /** Throws a CommandError in the parser's words. */
@@ -55,6 +57,7 @@ export class JsonPath {
   #run(nodes: readonly Node[], current: unknown): unknown[][] {
     return nodes.flatMap((node) => {
       if (node.kind === 'text') return [[node.text]];
+      if (node.kind === 'end') throw new CommandError('not in range, nothing to end');
       const found = this.#walk([current], node.path);
       return node.kind === 'path' ? [found] : found.flatMap((value) => this.#run(node.body, value));
     });
@@ -190,14 +193,16 @@ function parseTemplate(template: string): Node[] {
     const { range, end, path } = parser.action();
     at = parser.at;
     if (end) {
-      if (open.length === 1) throw new CommandError('not in range, nothing to end');
-      open.pop();
+      if (open.length === 1) top.push({ kind: 'end' });
+      else open.pop();
     } else if (range) {
       const body: Node[] = [];
       top.push({ kind: 'range', path, body });
       open.push(body);
     } else top.push({ kind: 'path', path });
   }
+  // Without its `{end}`, the body of a range runs once more, on what's outside the range.
+  for (let body = open.pop(); body; body = open.pop()) open.at(-1)?.push(...body);
   return root;
 }
 
@@ -351,19 +356,6 @@ function parseFilter(text: string): Step {
     operator,
     right: new ActionParser(right).path(),
   };
-}
-
-/** Splits at a separator that stands in neither quotes nor braces. */
-export function splitOutsideQuotes(text: string, separator: string): string[] {
-  const parts = [''];
-  let mark = '';
-  for (const char of text) {
-    if (mark) mark = char === mark ? '' : mark;
-    else if (char === '"' || char === "'") mark = char;
-    if (char === separator && !mark) parts.push('');
-    else parts[parts.length - 1] += char;
-  }
-  return parts;
 }
 
 const escapes: Readonly<Record<string, string>> = {

@@ -5,6 +5,7 @@ import type { KubeList } from '../api/object.ts';
 import type { OutputStream } from '../api/pod-streams.ts';
 import { StatusError } from '../api/status.ts';
 import { EPOCH_SECONDS, type Micros, parseDuration, parseRfc3339, rfc3339, seconds } from '../sim/time.ts';
+import { MISSING } from './builder.ts';
 import { CommandError, ExitError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { listError } from './lists.ts';
@@ -48,6 +49,7 @@ export async function logs(session: Session): Promise<void> {
   if ((word === undefined && !selector) || more.length > 0) throw usageError(command, USAGE);
   if (word !== undefined && selector)
     throw usageError(command, 'only a selector (-l) or a POD name is allowed');
+  if (word === '') throw new CommandError(MISSING);
   const container = inline ?? flags.get('container');
   const sinceTime = flags.get('since-time') && inUtc(flags.get('since-time'));
   const pods = word === undefined ? await selected(session, selector) : await named(session, word);

@@ -76,12 +76,13 @@ function patch(object: unknown, type: string, text: string, kind: string): unkno
   try {
     value = JSON.parse(text);
   } catch {
-    value = null;
+    value = undefined;
   }
   if (type === 'merge') {
     if (typeof value !== 'object' || value === null) throw new CommandError('Invalid JSON Patch');
     return applyMergePatch(object, value);
   }
-  if (jsonKind(value) !== 'object') throw new CommandError('invalid JSON document');
+  if (value === null) return object;
+  if (value === undefined || jsonKind(value) !== 'object') throw new CommandError('invalid JSON document');
   return applyStrategicMergePatch(object, value, patchSchema('', kind));
 }

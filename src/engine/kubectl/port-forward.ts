@@ -27,7 +27,7 @@ export async function portForward(session: Session): Promise<void> {
     throw usageError(command, 'TYPE/NAME and list of ports are required for port-forward');
   const object = await objectNamed(session, word);
   const [pod] = await podsOf(session, object);
-  const pairs = specs.map((spec) =>
+  const named = specs.map((spec) =>
     portsOf(spec, pod, object.kind === 'Service' ? (object as Service) : undefined),
   );
   const path = `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}`;
@@ -37,6 +37,7 @@ export async function portForward(session: Session): Promise<void> {
       `unable to forward port because pod is not running. Current status=${status.phase}`,
     );
   const hosts = hostsOf(flags);
+  const pairs = named.map(parsePorts);
   const forwarder = await wrapped(
     'error upgrading connection: ',
     upgrade<PortForwarder<LocalServer>>(session, { path: `${path}/portforward` }, [
@@ -67,16 +68,26 @@ function hostsOf(flags: Flags): string[] {
   });
 }
 
+interface Ports<T> {
+  readonly local: T;
+  readonly remote: T;
+}
+
 /** `8080:80`, `80`, `:80` for any local port, or with a port's name. */
-function portsOf(spec: string, pod: Pod, service: Service | undefined): { local: number; remote: number } {
+function portsOf(spec: string, pod: Pod, service: Service | undefined): Ports<string> {
   const [first = '', named = first] = spec.split(/:(.*)/s);
   if (!named) throw new CommandError('remote port cannot be empty');
   const front = service && servicePort(service, named);
   const target =
     front && (service.spec?.clusterIP === 'None' ? front.port : (front.targetPort ?? front.port));
   const remote = containerPort(pod, String(target ?? named));
-  if (remote === 0) throw new CommandError('remote port must be > 0');
-  return { local: first === named ? (front?.port ?? remote) : portNumber('local', first || '0'), remote };
+  return { local: first === named ? String(front?.port ?? remote) : first || '0', remote };
+}
+
+function parsePorts({ local, remote }: Ports<string>): Ports<number> {
+  const ports = { local: portNumber('local', local), remote: portNumber('remote', remote) };
+  if (ports.remote === 0) throw new CommandError('remote port must be > 0');
+  return ports;
 }
 
 function servicePort({ metadata, spec }: Service, word: string) {
@@ -91,14 +102,14 @@ function servicePort({ metadata, spec }: Service, word: string) {
   );
 }
 
-function containerPort({ metadata, spec }: Pod, word: string): number {
+function containerPort({ metadata, spec }: Pod, word: string): string {
   const ports = spec.containers
     .flatMap((container) => container.ports ?? [])
     .filter((port) => port.name === word || String(port.containerPort) === word);
   if (ports.length > 0 && ports.every(({ protocol }) => protocol === 'UDP'))
     throw new CommandError(`UDP protocol is not supported for ${word}`);
-  if (/^\d+$/.test(word)) return portNumber('remote', word);
-  if (ports[0]) return ports[0].containerPort;
+  if (/^\d+$/.test(word)) return word;
+  if (ports[0]) return String(ports[0].containerPort);
   throw new CommandError(`Pod '${metadata.name}' does not have a named port '${word}'`);
 }
 

@@ -122,7 +122,7 @@ function jsonPathPrinter(template: string, asJson: boolean, lenient: boolean): P
   };
 }
 
-function parsed(template: string, allowMissingKeys = true): JsonPath {
+function parsed(template: string, allowMissingKeys: boolean): JsonPath {
   try {
     return new JsonPath(template, { allowMissingKeys });
   } catch (error) {
@@ -143,18 +143,27 @@ function customColumnsPrinter(
     const colon = part.indexOf(':');
     if (colon < 0)
       throw new CommandError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
-    return { header: part.slice(0, colon), path: parsed(relaxed(part.slice(colon + 1))) };
+    return { header: part.slice(0, colon), path: relaxed(part.slice(colon + 1)) };
   });
+  const headerRow = columns.map(({ header }) => header);
   return (object) => {
+    // kubectl has printed the headers by the time it reads the paths.
+    const paths = attempt(
+      () => columns.map(({ path }) => new JsonPath(path, { allowMissingKeys: true })),
+      (message) => {
+        if (headers) session.stdout += alignColumns([headerRow], widths);
+        return message;
+      },
+    );
     const rows = (object.items ?? [object]).map((item) =>
-      columns.map(({ path }) => {
+      paths.map((path) => {
         const values = attempt(() => path.find(item).flat(), String);
         return values.length === 0
           ? '<none>'
           : values.map((value) => (value === null ? '<none>' : goText(value))).join(',');
       }),
     );
-    if (headers) rows.unshift(columns.map(({ header }) => header));
+    if (headers) rows.unshift(headerRow);
     headers = false;
     return alignColumns(rows, widths);
   };

@@ -26,7 +26,16 @@ export interface Reporting {
  * @param notesDryRun false for the verbs that leave out `(dry run)`
  */
 export async function reportingOf(session: Session, typed = false, notesDryRun = true): Promise<Reporting> {
-  const dryRun = await dryRunOf(session);
+  return reportingFor(session, await dryRunOf(session), typed, notesDryRun);
+}
+
+/** The same, for a verb that has already read `--dry-run`. */
+export async function reportingFor(
+  session: Session,
+  dryRun: DryRun,
+  typed = false,
+  notesDryRun = true,
+): Promise<Reporting> {
   const printer = await printerFor(session, { sorted: !typed });
   return {
     dryRun: session.flags.on('local') ? 'client' : dryRun,

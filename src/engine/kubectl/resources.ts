@@ -119,6 +119,7 @@ const findTypes = (word: string, types: Types): ResourceType[] => [
 
 export function parseTargets(args: readonly string[], types: Types = resourceTypes): Target[] {
   const [first = '', ...names] = args;
+  refuseMixedForms(args);
   if (args.some((arg) => arg.includes('/'))) return args.map((arg) => slashed(arg, types));
   if (names.length > 0 && inCategory(first, types).length > 1)
     throw new CommandError('you must specify only one resource');
@@ -127,13 +128,16 @@ export function parseTargets(args: readonly string[], types: Types = resourceTyp
   );
 }
 
-function slashed(arg: string, types: Types): Target {
-  const parts = arg.split('/');
-  if (parts.length === 1) {
+/** If one word is `TYPE/NAME`, all have to be. */
+export function refuseMixedForms(args: readonly string[]): void {
+  if (new Set(args.map((arg) => arg.includes('/'))).size > 1)
     throw new CommandError(
       "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
     );
-  }
+}
+
+function slashed(arg: string, types: Types): Target {
+  const parts = arg.split('/');
   const [resource = '', name = ''] = parts;
   if (parts.length !== 2)
     throw new CommandError('arguments in resource/name form may not have more than one slash');

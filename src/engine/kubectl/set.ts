@@ -10,6 +10,7 @@ import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { parsePairs, resourcesAndPairs } from './pairs.ts';
 import { writingFlags } from './reporting.ts';
+import { refuseMixedForms } from './resources.ts';
 import type { Session } from './session.ts';
 
 const commonFlags: FlagSpecs = {
@@ -216,6 +217,7 @@ function subjectsOf({ flags }: Session, namespace: string): Subject[] {
 }
 
 export function requireResources(session: Session, resources: readonly string[]): void {
+  refuseMixedForms(resources);
   if (resources.length > 0 || namesFiles(session)) return;
   throw new CommandError('one or more resources must be specified as <resource> <name> or <resource>/<name>');
 }

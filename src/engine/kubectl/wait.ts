@@ -21,7 +21,7 @@ import { targetsOf } from './discovery.ts';
 import { aggregate, CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { eventsOf } from './informer.ts';
-import { JsonPath, relaxed, splitOutsideQuotes } from './jsonpath.ts';
+import { JsonPath, relaxed } from './jsonpath.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
@@ -140,7 +140,7 @@ function conditionStatus(object: KubeObject, type: string): string | undefined {
 }
 
 function jsonPathCondition(input: string): Condition {
-  const [expression = '', expected, ...more] = splitOutsideBraces(input);
+  const [expression = '', expected, ...more] = splitAtEquals(input);
   if (more.length > 0) {
     throw new CommandError(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
@@ -168,12 +168,8 @@ function jsonPathCondition(input: string): Condition {
   };
 }
 
-/** `{.a[?(@.b=="c")]}=d`: the equals sign that counts stands behind the braces. */
-function splitOutsideBraces(input: string): string[] {
-  const end = input.lastIndexOf('}') + 1;
-  const [first = '', ...rest] = splitOutsideQuotes(input.slice(end), '=');
-  return [input.slice(0, end) + first, ...rest];
-}
+/** `==` belongs to a filter, so only a single `=` separates the value. */
+const splitAtEquals = (input: string): string[] => input.split(/(?<=(?:^|[^=])(?:==)*)=(?!=)/);
 
 async function untilCreated(
   session: Session,

@@ -4,7 +4,7 @@ import type { ConnectionLog } from './connection-log.ts';
 
 /** `172.18.0.2:6443`. */
 export const authorityOf = ({ server = apiServerAddress }: ConnectionLog): string =>
-  server.replace(/^\w+:\/\/|\/.*/g, '');
+  server.replace(/^\w+:\/\/([^/]*@)?|[/?#].*/g, '');
 
 /** The name or address that the server's certificate has to list. */
 export const hostOf = (log: ConnectionLog): string =>

@@ -41,6 +41,15 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
       const { currentContext } = changed;
       if (currentContext !== config.currentContext)
         change(currentContext ? target : fileWith((each) => each.currentContext), () => ({ currentContext }));
+      // Merged kubeconfigs have no preferences, so these were just set. Without `colors`, they're left out.
+      if (changed.kept) {
+        const { preferences } = changed.kept;
+        const hasThem = (each: Config) => each.kept?.preferences;
+        if (Boolean(preferences) !== configs.some(hasThem))
+          change(fileWith(hasThem), ({ kept: { preferences: _, ...rest } = {} }) => ({
+            kept: { ...rest, ...changed.kept },
+          }));
+      }
       for (const kind of kinds)
         for (const name of new Set([...config[kind].keys(), ...changed[kind].keys()])) {
           const entry = changed[kind].get(name);

@@ -6,8 +6,8 @@ export interface Config {
   readonly users: ReadonlyMap<string, AuthInfo>;
   readonly contexts: ReadonlyMap<string, ContextEntry>;
   readonly currentContext: string;
-  /** `preferences` and `extensions`, which kubectl only keeps. */
-  readonly kept?: object;
+  /** Fields that have no effect, but stay in their file. */
+  readonly kept?: { readonly preferences?: unknown; readonly extensions?: unknown };
 }
 
 /** Where to. Paths are relative to the file that has the entry. */

@@ -1,5 +1,6 @@
 /** Sends kubectl's requests: credentials, protobuf, time limits, the cache and retries. Source: k8s.io/client-go/rest. */
 
+import { base64 } from '../../api/base64.ts';
 import type { ApiRequest, ApiResponse, Transport, Watch } from '../../api/client.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { ApiStatus } from '../../api/status.ts';
@@ -86,6 +87,9 @@ export class RestClient implements Client {
     const { server, timeout, uncompressed, repeatedHeaders } = session.config;
     const plain = session.withHeaders(request);
     const headers = { ...plain.headers, ...session.config.headers };
+    const { prefix, userInfo } = parseServer(server);
+    if (userInfo)
+      headers.authorization = `Basic ${base64(userInfo.includes(':') ? userInfo : `${userInfo}:`)}`;
     if (uncompressed || headers.upgrade) delete headers['accept-encoding'];
     if (headers.upgrade) delete headers.accept;
     const isTyped = headers.accept === accept.protobuf && headers['content-type'] === accept.json;
@@ -93,7 +97,7 @@ export class RestClient implements Client {
     if (bodyBytes) headers['content-type'] = PROTOBUF;
     return {
       ...plain,
-      path: parseServer(server).prefix + request.path,
+      path: prefix + request.path,
       headers,
       ...(bodyBytes && { bodyBytes }),
       ...(repeatedHeaders && { repeatedHeaders }),

@@ -8,12 +8,16 @@ export interface ServerUrl {
   readonly origin: string;
   /** What goes before every path. */
   readonly prefix: string;
+  /** `user:password`, if that comes before the host. */
+  readonly userInfo: string;
 }
 
 export function parseServer(server: string): ServerUrl {
+  const [, start = '', userInfo = '', rest = ''] =
+    /^([a-z\d]+:\/\/)?(?:([^/?#]*)@)?([^?#]*)/.exec(server) ?? [];
   const [, origin = '', scheme = 'http', host = '', port = scheme === 'https' ? '443' : '80', prefix = ''] =
-    /^((?:([a-z\d]+):\/\/)?([^/]*?)(?::(\d+))?)(\/.*)?$/s.exec(server) ?? [];
-  return { scheme, host, port, origin, prefix: prefix.replace(/\/+$/, '') };
+    /^((?:([a-z\d]+):\/\/)?([^/]*?)(?::(\d+))?)(\/.*)?$/s.exec(start + rest) ?? [];
+  return { scheme, host, port, origin, userInfo, prefix: prefix.replace(/\/+$/, '') };
 }
 
 /** The address that a server has after its name is looked up. */
