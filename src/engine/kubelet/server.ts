@@ -60,7 +60,7 @@ async function stream(
     return { status: 200, body: await connect(stdin, query.stdin === 'true') };
   } catch (error) {
     if (!(error instanceof CriError)) throw error;
-    return { status: 500, body: String(error) };
+    return { status: 500, body: error.message };
   }
 }
 

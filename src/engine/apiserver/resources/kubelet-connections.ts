@@ -131,7 +131,9 @@ async function ask(
     stdin: request.bodyText ?? '',
   });
   if (status < 400) return body;
-  if (status === 500) throw internalError(`error executing command in container: ${body}`);
+  // The runtime's stream server says "Internal error", and the API server says it again.
+  if (status === 500)
+    throw internalError(internalError(`error executing command in container: ${body}`).message);
   throw status === 404 ? new StatusError(404, 'NotFound', String(body)) : badRequest(String(body));
 }
 
