@@ -1,7 +1,7 @@
 import type { Namespace } from '../../api/core-v1.ts';
 import type { Resource } from '../resource.ts';
 
-const loadValidation = () => import('../validation/namespace.ts');
+const rules = () => import('./namespace-rules.ts');
 
 /** Source: pkg/registry/core/namespace. What deletes a namespace's content is a controller. */
 export const namespaces: Resource<Namespace> = {
@@ -24,31 +24,16 @@ export const namespaces: Resource<Namespace> = {
     draft.spec = { ...draft.spec, finalizers: [...(old.spec?.finalizers ?? [])] };
     draft.status = { ...(old.status as Namespace['status']) };
   },
-  loadValidation,
+  loadValidation: rules,
   markDeleted: (draft) => {
     draft.status = { ...draft.status, phase: 'Terminating' };
   },
   isHeld: ({ spec }) => (spec?.finalizers?.length ?? 0) > 0,
-  fieldNames: ['status.phase'],
-  fields: ({ status }) => ({ 'status.phase': status?.phase ?? '' }),
+  loadFields: rules,
   loadTable: async () => (await import('./small-tables.ts')).namespaceTable,
   subresources: {
-    status: {
-      update: {
-        prepareForUpdate: (draft, old) => {
-          draft.spec = { finalizers: [...(old.spec?.finalizers ?? [])] };
-        },
-        loadValidation: async () => (await loadValidation()).status,
-      },
-    },
-    finalize: {
-      update: {
-        prepareForUpdate: (draft, old) => {
-          draft.status = { ...(old.status as Namespace['status']) };
-        },
-        loadValidation: async () => (await loadValidation()).finalize,
-      },
-    },
+    status: { loadWhole: async () => (await rules()).status },
+    finalize: { loadWhole: async () => (await rules()).finalize },
   },
 };
 
