@@ -68,5 +68,5 @@ waived:
     - kubectl describe pod tells
     - You can also stop
     - To bring it back
-    - This is the report
+    - This is the request where the
     - This is how long
