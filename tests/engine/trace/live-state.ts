@@ -5,10 +5,10 @@
 
 import type { Cluster } from '#engine';
 import { objectKey } from '../../../src/engine/api/object.ts';
+import type { Components } from '../../../src/engine/cluster/components.ts';
 import type { RegistryImage } from '../../../src/engine/containerd/registry.ts';
 import { formatReference } from '../../../src/engine/containerd/registry.ts';
 import type { Node as Runtime, Sandbox } from '../../../src/engine/containerd/task.ts';
-import type { Etcd } from '../../../src/engine/etcd/etcd.ts';
 import type { KeyValueStore } from '../../../src/engine/etcd/key-value-store.ts';
 import type { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
 import type { PodWorker } from '../../../src/engine/kubelet/pod-worker.ts';
@@ -43,8 +43,7 @@ interface TappedNode {
 }
 
 export function tap(cluster: Cluster): Tapped {
-  const etcd = privateField<Etcd>(cluster, '#etcd');
-  const scheduler = privateField<object>(cluster, '#scheduler');
+  const { etcd, scheduler, kubelets } = privateField<Components>(cluster, '#components');
   const queue = privateField<SchedulingQueue>(scheduler, '#queue');
   return {
     store: etcd.store,
@@ -56,7 +55,7 @@ export function tap(cluster: Cluster): Tapped {
       nominated: privateField(queue, '#nominatedNode'),
       byNode: privateField(queue, '#nominatedByNode'),
     },
-    nodes: privateField<readonly Kubelet[]>(cluster, '#kubelets').map(tapNode),
+    nodes: kubelets.map(tapNode),
   };
 }
 

@@ -41,6 +41,8 @@ const littleHappens = new Set([
   'client/overrides.ts',
   'client/two-files.ts',
   'errors/connection-refused.ts',
+  'errors/expired.ts',
+  'errors/server-down.ts',
   'errors/unauthorized.ts',
   'errors/unknown-authority.ts',
 ]);
