@@ -4,17 +4,19 @@ const cluster = new Cluster();
 await cluster.kubectl('run nginx --image nginx');
 await cluster.until({ pod: 'nginx', phase: 'Running' });
 
-let free = cluster.trace.ofKind('kubelet.pod')[0]?.at ?? 0;
-const answers = cluster.trace.ofKind('cri.answered');
-for (const { at, data } of answers) {
-  bar('(waiting)', at - data.micros - free);
-  bar(data.method, data.micros);
-  free = at;
-}
+// Each part lasts until the next one begins.
+let part = '(waiting)';
+let since: number =
+  cluster.trace.ofKind('kubelet.pod')[0]?.at ?? 0;
+const calls = cluster.trace.ofKind('cri.called');
+for (const { at, data } of calls)
+  if (/Run|Pull|Create|Start/.test(data.method))
+    begin(data.method, at);
+begin('', cluster.trace.ofKind('sync.finished')[0]?.at ?? 0);
 
-function bar(what: string, micros: number): void {
-  const millis = Math.round(micros / 1000);
-  if (millis < 10) return;
+function begin(next: string, at: number): void {
+  const millis = Math.round((at - since) / 1000);
   const time = `${millis} ms`.padStart(7);
-  console.log(what.padEnd(15) + time, '█'.repeat(millis / 10));
+  console.log(part.padEnd(15) + time, '█'.repeat(millis / 10));
+  [part, since] = [next, at];
 }
