@@ -35,7 +35,7 @@ test('of a long run the page has the beginning, and gets more when asked, until 
   await run(page, "import { Cluster } from '#engine';\nawait new Cluster({ nodes: 700 }).sleep('21s');\n");
   const player = page.locator('one-pod-player');
   const length = () => player.getByRole('slider').getAttribute('max').then(Number);
-  const more = player.getByRole('button', { name: 'Get more' });
+  const more = player.getByRole('button', { name: 'Load more events' });
   await player.getByRole('button', { name: 'Details', exact: true }).click();
   await expect(more).toHaveText(/^Load more events \(\d+ left\)$/);
   const kept = Number(/\d+/.exec((await more.textContent()) ?? '')?.[0]);
