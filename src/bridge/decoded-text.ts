@@ -7,3 +7,6 @@ export function decodedText(bytes: Uint8Array): string {
   const encoding = { 65534: 'utf-16le', 65279: 'utf-16be' }[(first << 8) | second] ?? 'utf-8';
   return new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
 }
+
+/** The same without the mark, for readers that don't expect one. */
+export const plainText = (bytes: Uint8Array): string => decodedText(bytes).replace(/^\ufeff/, '');

@@ -12,6 +12,7 @@ import { cellErrorFrom } from '../programs/errors.ts';
 import type { EngineNames } from '../programs/link.ts';
 import { originalPosition } from '../programs/linked-module.ts';
 import type { CellError } from '../programs/protocol.ts';
+import { plainText } from './decoded-text.ts';
 import { DEFAULT_PORT, listen } from './http.ts';
 
 /** Put in by the build. */
@@ -73,7 +74,7 @@ function sources(within = ''): Record<string, string> {
     const path = within ? `${within}/${entry.name}` : entry.name;
     if (entry.isDirectory()) {
       if (!/^(?:node_modules|engine|\..*)$/.test(entry.name)) Object.assign(found, sources(path));
-    } else if (/\.[jt]s$/.test(entry.name)) found[path] = readFileSync(path, 'utf8');
+    } else if (/\.[jt]s$/.test(entry.name)) found[path] = plainText(readFileSync(path));
   }
   return found;
 }

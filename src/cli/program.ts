@@ -8,7 +8,7 @@ import { registerHooks } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Cluster, type ClusterOptions, host } from '#engine';
-import { decodedText } from '../bridge/decoded-text.ts';
+import { plainText } from '../bridge/decoded-text.ts';
 import { cellErrorFrom } from '../programs/errors.ts';
 import { readSource } from '../programs/link.ts';
 import { type LinkedModule, originalPosition } from '../programs/linked-module.ts';
@@ -85,7 +85,7 @@ function loadAsInTheBook(): void {
     load(url, context, next) {
       if (!url.endsWith(OWN)) return next(url, context);
       const path = fileURLToPath(url);
-      const module = readSource(decodedText(readFileSync(path)).replace(/^\uFEFF/, ''), relative('.', path));
+      const module = readSource(plainText(readFileSync(path)), relative('.', path));
       modules.set(url, module);
       return { format: 'module', source: module.js, shortCircuit: true };
     },

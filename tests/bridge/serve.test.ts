@@ -56,6 +56,21 @@ const kubectl = (server: string, ...words: string[]) =>
   });
 
 describe('one-pod', () => {
+  test('the program, manifests and patches may be in UTF-16', async () => {
+    const inUtf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+    const program = `import { Cluster } from '#engine';
+await new Cluster({ nodes: 1 }).kubectl('create configmap menu --from-literal a=café');`;
+    const manifest = 'apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: menu}\r\ndata: {b: crème}\r\n';
+    await writeFile(join(folder, 'menu.ts'), inUtf16(program));
+    await writeFile(join(folder, 'menu.yaml'), inUtf16(manifest).swap16());
+    await writeFile(join(folder, 'patch.json'), inUtf16('{"data":{"c":"thé"}}'));
+    const server = await address(onePod('menu.ts', '--port', '0'));
+    await kubectl(server, 'apply', '-f', 'menu.yaml');
+    expect(
+      await kubectl(server, ...'patch cm menu --patch-file patch.json -o jsonpath={.data}'.split(' ')),
+    ).toBe('{"a":"café","b":"crème","c":"thé"}');
+  });
+
   test('runs a program and then serves the cluster that it made, with the hooks that it has', async () => {
     await writeFile(
       join(folder, 'team.ts'),

@@ -5,6 +5,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
+import { plainText } from '../../bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
 /** A certificate and its private key, as PEM. Node's TLS options use the same names. */
@@ -46,8 +47,8 @@ export async function authorityIn(folder: string, commonName?: string): Promise<
 
 /** Reads a certificate and its key, and checks that they belong together. */
 export async function readKeyPair(certFile: string, keyFile: string): Promise<KeyPair> {
-  const cert = await readFile(certFile, 'utf8');
-  const key = await readFile(keyFile, 'utf8');
+  const cert = plainText(await readFile(certFile));
+  const key = plainText(await readFile(keyFile));
   try {
     if (new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) return { cert, key };
   } catch (cause) {

@@ -170,16 +170,16 @@ function inFolder(session: Session, name: string): readonly string[] {
   return found.length > 0 || isFolder(session, name) ? found.sort() : [name];
 }
 
-/** The text of a file, or of stdin for `-`. */
+/** The text of a file, or of stdin for `-`, without a byte order mark. */
 export function textOf({ environment }: Session, file: string): string {
-  if (file === '-') return environment.stdin ?? '';
+  if (file === '-') return (environment.stdin ?? '').replace(/^\ufeff/, '');
   const files = new Files(environment.files);
   if (/^https?:/.test(file))
     throw new CommandError(
       `unable to read URL ${quote(file)}: this kubectl can't reach the internet. Open the URL in another tab, and paste the manifest here.`,
     );
   if (!files.has(file)) throw new CommandError(`the path ${quote(file)} does not exist`);
-  return files.read(file);
+  return files.read(file).replace(/^\ufeff/, '');
 }
 
 async function manifest(

@@ -1,5 +1,6 @@
 /** `kubectl patch`. Source: k8s.io/kubectl/pkg/cmd/patch/patch.go. */
 
+import { jsonIfValid } from '../api/json-if-valid.ts';
 import { applyMergePatch } from '../api/json-patch.ts';
 import { deepEqual, type KubeObject } from '../api/object.ts';
 import { PatchError } from '../api/patch-error.ts';
@@ -63,14 +64,6 @@ export async function patch(session: Session): Promise<void> {
     if (flags.on('record') && dryRun === 'none') await patchObject(session, info, recorded(session, {}), {});
     report(after, deepEqual(info.object, after) ? 'patched (no change)' : 'patched');
   });
-}
-
-function jsonIfValid(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** YAML or JSON. */

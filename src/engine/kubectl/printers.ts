@@ -66,7 +66,7 @@ function templateOf({ environment }: Session, format: string, template: string):
     throw new CommandError(
       `error reading --template ${template}, open ${template}: no such file or directory`,
     );
-  return files.read(template);
+  return files.read(template).replace(/^\ufeff/, '');
 }
 
 function goTemplatePrinter(session: Session, template: string, lenient: boolean): Printer {

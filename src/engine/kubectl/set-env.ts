@@ -87,10 +87,13 @@ function variablesOf({ environment }: Session, words: readonly string[]): Variab
 }
 
 const inText = (text: string): EnvVar[] =>
-  text.split('\n').flatMap((line) => {
-    const [, name, value = ''] = /^([^=]+)=(.*)$/.exec(line.replace(/#.*/, '')) ?? [];
-    return name === undefined ? [] : [{ name, value }];
-  });
+  text
+    .replace(/^\ufeff/, '')
+    .split(/\r?\n/)
+    .flatMap((line) => {
+      const [, name, value = ''] = /^([^=]+)=(.*)$/.exec(line.replace(/#.*/, '')) ?? [];
+      return name === undefined ? [] : [{ name, value }];
+    });
 
 /** A variable for each key of the ConfigMap or Secret that `--from` names. */
 async function fromSource(session: Session): Promise<EnvVar[]> {

@@ -55,8 +55,8 @@ export class WorkElement extends HTMLElement {
     const file = input.files?.[0];
     if (!file) return;
     try {
-      const [work, { readWorkFile }] = await Promise.all([this.#open(), import('./work-file.ts')]);
-      const contents = readWorkFile(await file.text());
+      const [work, { openWorkFile }] = await Promise.all([this.#open(), import('./work-file.ts')]);
+      const contents = await openWorkFile(file);
       await work.merge(contents);
       await this.#draw();
       this.#say(work.trouble ?? `Added ${sizeOf(contents)}. Your work in this browser is still here, too.`);

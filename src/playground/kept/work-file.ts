@@ -1,4 +1,5 @@
 /** All of a reader's work as one file, so that it can be taken elsewhere: JSON with a version. */
+import { plainText } from '../../bridge/decoded-text.ts';
 import { download } from '../download.ts';
 import type { Revision } from './revision.ts';
 import type { Read, Solved } from './schema.ts';
@@ -14,6 +15,9 @@ export function writeWorkFile({ revisions, solved, read }: Contents): string {
 
 export const downloadWorkFile = (contents: Contents): void =>
   download(new Blob([writeWorkFile(contents)], { type: 'application/json' }), 'one-pod-work', 'json');
+
+export const openWorkFile = async (file: Blob): Promise<Contents> =>
+  readWorkFile(plainText(new Uint8Array(await file.arrayBuffer())));
 
 /** What the file holds. Throws an Error in words for the reader when it is no such file, or a damaged one. */
 export function readWorkFile(text: string): Contents {

@@ -52,6 +52,16 @@ test('a file in UTF-16 keeps its characters, in both byte orders', async () => {
     expect(await said(file, line)).toBe('łЖ中');
 });
 
+test('templates and variables may have a byte order mark and CRLF, too', async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('create deployment web --image nginx');
+  const { stdout } = await cluster.kubectl('set env deployment/web -e - -o jsonpath-file=values', {
+    stdin: '\ufeffA=café\r\nB=thé\r\n',
+    files: { values: '\ufeff{..env[*].value}' },
+  });
+  expect(stdout).toBe('café thé');
+});
+
 test('describe prints a line with 100,000 tabs', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create -f -', { stdin: map('one', `a: x${'\t'.repeat(100_000)}y`) });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Revision } from '../../../src/playground/kept/revision.ts';
-import { readWorkFile, writeWorkFile } from '../../../src/playground/kept/work-file.ts';
+import { openWorkFile, readWorkFile, writeWorkFile } from '../../../src/playground/kept/work-file.ts';
 
 const revision: Revision = { cell: 'a.ts', began: 1, at: 2, tab: 't', reason: 'typed', text: 'let a = 1;\n' };
 const contents = {
@@ -11,6 +11,12 @@ const contents = {
 
 test('a file holds all of it', () => {
   expect(readWorkFile(writeWorkFile(contents))).toEqual(contents);
+});
+
+test('a file that an editor saved as UTF-16 holds the same', async () => {
+  const work = { ...contents, revisions: [{ ...revision, text: '// café' }] };
+  const bytes = Buffer.from(`\ufeff${writeWorkFile(work)}`, 'utf16le');
+  expect(await openWorkFile(new Blob([bytes]))).toEqual(work);
 });
 
 test('a file of version 1 is read for ever', () => {
