@@ -53,7 +53,8 @@ export interface Subresource<T extends KubeObject = KubeObject> {
 /** Hooks get a draft, which they change, and the object that is stored. */
 export interface UpdateStrategy<T extends KubeObject = KubeObject> {
   prepareForUpdate?(draft: T, old: DeepReadonly<T>): void;
-  validateUpdate?(object: DeepReadonly<T>, old: DeepReadonly<T>): readonly ReasonCause[];
+  /** `sent` is the object before decoding, which still has its empty lists and maps. */
+  validateUpdate?(object: DeepReadonly<T>, old: DeepReadonly<T>, sent?: unknown): readonly ReasonCause[];
   /** Asked when admission has let a write pass, before it is validated. Throws a StatusError to refuse it. */
   confirm?(context: RequestContext, object: DeepReadonly<T>, old?: DeepReadonly<T>): Promise<void>;
   /** Loads the validation, where it is too much for what is not always asked for. */

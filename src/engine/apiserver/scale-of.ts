@@ -2,8 +2,12 @@
 import type { Scale } from '../api/autoscaling-v1.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 
+export const scaleKind = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
+
 /** Where an object has its numbers. */
 export interface Scaling {
+  /** Where the desired number is, such as `.spec.replicas`. */
+  readonly replicasPath: string;
   read(object: DeepReadonly<KubeObject>): {
     readonly replicas: number;
     readonly current: number;

@@ -156,6 +156,7 @@ function subresourcesOf(version: Version, schema: Schema): Record<string, Subres
     }),
     ...(scale &&
       scaleSubresource({
+        replicasPath: scale.specReplicasPath,
         read: (object) => ({
           replicas: Number(valuesAt(object, scale.specReplicasPath)[0] ?? 0),
           current: Number(valuesAt(object, scale.statusReplicasPath)[0] ?? 0),

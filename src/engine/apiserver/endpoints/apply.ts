@@ -35,21 +35,11 @@ export async function apply(
   const present = await presenter(context, resource);
   goCodec.checkSize(request);
   const options = writeOptions(request, 'ApplyOptions');
-  const yaml =
-    request.bodyText === undefined
-      ? undefined
-      : await server.sim.load(() => import('../../api/go-yaml/read-yaml.ts'));
+  const read = await yamlReaderFor(context);
   const warnings = [...context.warnings];
   const next = (stored: KubeObject | undefined, ownership: Ownership | undefined): NextState => {
     context.warnings.splice(0, Number.POSITIVE_INFINITY, ...warnings);
-    return appliedState(
-      context,
-      resource,
-      options,
-      configurationOf(request, yaml?.readYaml),
-      stored,
-      ownership,
-    );
+    return appliedState(context, resource, options, configurationOf(request, read), stored, ownership);
   };
   for (;;) {
     const stored = await found(context, resource);
@@ -101,11 +91,19 @@ function appliedState(
   const draft = goCodec.draft(object ?? live ?? {}, resource);
   checkNames(context, resource, draft);
   if (object !== undefined) resource.defaults?.(draft);
-  return { object: deepFreeze(draft), ownership: Ownership.known(deepFreeze(managedFields)) };
+  return { object: deepFreeze(draft), sent: object, ownership: Ownership.known(deepFreeze(managedFields)) };
 }
 
 /** The engine's own clients send objects, all others text, which may be JSON. */
-function configurationOf(request: ApiRequest, read: typeof readYaml | undefined): YamlDocument {
+export async function yamlReaderFor({
+  request,
+  server,
+}: RequestContext): Promise<typeof readYaml | undefined> {
+  if (request.bodyText === undefined) return undefined;
+  return (await server.sim.load(() => import('../../api/go-yaml/read-yaml.ts'))).readYaml;
+}
+
+export function configurationOf(request: ApiRequest, read: typeof readYaml | undefined): YamlDocument {
   let document: YamlDocument;
   try {
     document = read ? read(bodyText(request)) : { value: request.body, duplicates: [] };

@@ -26,13 +26,14 @@ export async function patch(
   resource: Resource,
   subresource: Subresource | undefined,
 ): Answer {
-  const { request } = context;
+  const { request, server } = context;
+  const { sim } = server;
   const type = await patchTypeOf(context, resource);
   if (type === 'application/apply-patch+yaml') {
-    const { apply } = await context.server.sim.load(() => import('./apply.ts'));
+    const { apply } = await sim.load(() => import('./apply.ts'));
     return apply(context, resource, subresource);
   }
-  await negotiate(request, resource, context.server.sim);
+  await negotiate(request, resource, sim);
   const { codec } = context;
   codec.checkSize(request);
   const options = writeOptions(request, 'PatchOptions');
@@ -48,10 +49,10 @@ export async function patch(
     checkNames(context, resource, draft);
     const given = takeManagedFields(draft);
     resource.defaults?.(draft);
-    return { object: deepFreeze(draft), given };
+    return { object: deepFreeze(draft), given, sent: patched };
   }).catch(async (error) => {
     throw error instanceof PatchError
-      ? (await context.server.sim.load(() => import('./patch-refusals.ts'))).notApplied(error, type)
+      ? (await sim.load(() => import('./patch-refusals.ts'))).notApplied(error, type)
       : error;
   });
 }

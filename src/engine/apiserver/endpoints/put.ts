@@ -1,4 +1,5 @@
 /** PUT. Source: k8s.io/apiserver/pkg/endpoints/handlers/update.go. */
+import { jsonIfValid } from '../../api/json-if-valid.ts';
 import { deepFreeze } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
 import { writeOptions } from '../decoding/options.ts';
@@ -31,10 +32,11 @@ export async function put(
   const given = takeManagedFields(draft);
   const object = deepFreeze(draft);
   const { uid } = object.metadata;
+  const sent = request.body ?? jsonIfValid(request.bodyText ?? '');
   try {
     return await write(context, resource, subresource?.update ?? resource, options, ({ metadata }) => {
       if (uid && uid !== metadata.uid) throw preconditionFailed(resource, info, 'UID', uid, metadata.uid);
-      return { object, given };
+      return { object, given, sent };
     });
   } catch (error) {
     if (subresource || !(error instanceof StatusError) || error.status.code !== 404) throw error;

@@ -14,13 +14,12 @@ import { writeOptions } from '../decoding/options.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { type Answer, inForm, methodNotAllowed, negotiate } from '../responses.ts';
-import { type Scaling, scaleOf } from '../scale-of.ts';
+import { type Scaling, scaleKind, scaleOf } from '../scale-of.ts';
 import { validateMetadata } from '../validation/metadata.ts';
 import { checkNames } from './draft.ts';
 import { unsupportedType } from './patch-refusals.ts';
+import type { NextScale } from './scale-apply.ts';
 import { write } from './update.ts';
-
-const scaleKind = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
 
 export async function answerScale(context: RequestContext, resource: Resource, scaling: Scaling): Answer {
   const { server, info, request } = context;
@@ -31,24 +30,26 @@ export async function answerScale(context: RequestContext, resource: Resource, s
   });
   if (info.verb === 'get') return answer(await context.storage.get(resource, info.namespace, info.name));
   if (info.verb === 'create') throw methodNotAllowed();
-  const [next, options] = info.verb === 'update' ? given(context, resource) : await patched(context);
+  const [next, options] =
+    info.verb === 'update' ? given(context, resource) : await patched(context, resource, scaling);
   // The object itself comes back, whatever form of its scale was asked for.
   const plain = { ...context, request: { ...request, headers: { ...request.headers, accept: '' } } };
-  const { body } = await write(plain, resource, resource, options, (current) => {
-    const { metadata, spec } = next(scaleOf(current, scaling));
+  const { body } = await write(plain, resource, resource, options, (current, before) => {
+    const { scale, ownership } = next(current, before);
+    validate(scale);
+    const { metadata, spec } = scale;
     check(resource, info.name, metadata, current);
     const draft = deepCopy<KubeObject>(current);
     scaling.write(draft, spec?.replicas ?? 0);
     draft.metadata.resourceVersion = metadata.resourceVersion ?? '';
-    return { object: deepFreeze(draft) };
+    return { object: deepFreeze(draft), ...(ownership && { ownership }) };
   });
   return answer(body as KubeObject);
 }
 
-type Next = (current: Scale) => DeepReadonly<Scale>;
 type Options = ReturnType<typeof writeOptions>;
 
-function given(context: RequestContext, resource: Resource): [Next, Options] {
+function given(context: RequestContext, resource: Resource): [NextScale, Options] {
   const { codec, request, warnings } = context;
   const read = () => writeOptions(request, 'UpdateOptions');
   const { draft, options } = codec.decode(request, scaleKind, read, warnings);
@@ -56,11 +57,15 @@ function given(context: RequestContext, resource: Resource): [Next, Options] {
   scale.metadata.name ??= context.info.name;
   checkNames(context, resource, draft);
   validate(scale);
-  return [() => scale, options];
+  return [() => ({ scale }), options];
 }
 
 /** Nothing in a Scale is a list, so that a strategic merge patch is a merge patch. */
-async function patched(context: RequestContext): Promise<[Next, Options]> {
+async function patched(
+  context: RequestContext,
+  resource: Resource,
+  scaling: Scaling,
+): Promise<[NextScale, Options]> {
   const { codec, request, warnings } = context;
   const [, form] =
     /^application\/(json|merge|strategic-merge|apply)-patch\+/.exec(
@@ -68,17 +73,19 @@ async function patched(context: RequestContext): Promise<[Next, Options]> {
     ) ?? [];
   if (!form) throw unsupportedType();
   const options = writeOptions(request, form === 'apply' ? 'ApplyOptions' : 'PatchOptions');
+  if (form === 'apply') {
+    const { appliedScale } = await context.server.sim.load(() => import('./scale-apply.ts'));
+    return [await appliedScale(context, resource, scaling, options), options];
+  }
   const isJson = form === 'json';
   const type = isJson ? 'application/json-patch+json' : 'application/merge-patch+json';
   const body = codec.patchBody(request, type);
-  const next: Next = (current) => {
-    const changed = changedBy(body, isJson, current);
+  const next: NextScale = (current) => {
+    const changed = changedBy(body, isJson, scaleOf(current, scaling));
     const draft = codec.patched(changed, { type, body }, scaleKind, options, (texts) =>
       warnings.push(...texts),
     );
-    const scale = draft as KubeObject as Scale;
-    validate(scale);
-    return scale;
+    return { scale: draft as KubeObject as Scale };
   };
   return [next, options];
 }

@@ -22,6 +22,8 @@ export interface NextState {
   readonly object: KubeObject;
   /** managedFields that were sent with it. */
   readonly given?: ManagedFields | undefined;
+  /** The object before decoding. */
+  readonly sent?: unknown;
   /** Who owns its fields, where that is known already. */
   readonly ownership?: Ownership;
 }
@@ -81,13 +83,13 @@ export async function write(
           : await server.sim.load(() => loadValidation(object));
       const faults = await server.sim.complete(() => [
         ...validateCommonFields(object.metadata, current.metadata, resource).causes,
-        ...(validateUpdate?.(object, current) ?? []),
+        ...(validateUpdate?.(object, current, state.sent) ?? []),
       ]);
       check(context, resource, object, faults);
       const { generation } = object.metadata;
       if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
         context.warnings.push(...warnings(object, current));
-      await context.server.admission.validate({ ...asked, object }, context);
+      await server.admission.validate({ ...asked, object }, context);
       const whole = context.codec.finished(object, resource);
       checkStoredSize(request, whole);
       const result = resource.storedAs ? resource.storedAs.toStorage(whole) : whole;

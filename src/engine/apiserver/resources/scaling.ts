@@ -25,6 +25,7 @@ const textOr = (text: string): string => (text === '<none>' ? '' : text);
 
 /** `isSet`: whether the selector is a set of labels, as a ReplicationController has it. */
 export const workloadScaling = (isSet = false): Scaling => ({
+  replicasPath: '.spec.replicas',
   read: (object) => {
     const { spec = {}, status } = object as Scalable;
     const selector = isSet

@@ -13,6 +13,7 @@ import type { DeepReadonly, Quantity } from '../../api/object.ts';
 import { quantityMillis } from '../../api/quantities.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateMetadata } from './metadata.ts';
+import { validateContainerResourceName } from './resources.ts';
 
 const STABILIZATION_SECONDS_MAX = 3_600;
 const PERIOD_SECONDS_MAX = 1_800;
@@ -124,6 +125,7 @@ function validateSource(source: Source, given: AnySource, field: string, faults:
   if (source === 'object') validateReference(describedObject, `${field}.describedObject`, false, faults);
   if (isResource) {
     if (!name) faults.required(`${field}.name`, 'must specify a resource name');
+    else if (source === 'containerResource') validateContainerResourceName(name, `${field}.name`, faults);
     if (source === 'containerResource') {
       if (!container) faults.required(`${field}.container`, 'must specify a container');
       else faults.allInvalid(`${field}.container`, container, dnsLabelFaults(container));

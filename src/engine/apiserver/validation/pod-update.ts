@@ -6,14 +6,18 @@ import type { ReasonCause } from '../../api/status.ts';
 import { goStruct } from '../decoding/go-struct.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
 import { validatePodState } from './pod.ts';
-import { structDiff } from './struct-diff.ts';
+import { structDiff, withEmpties } from './struct-diff.ts';
 
 const INT32_MAX = 2_147_483_647;
 const MUTABLE_FIELDS =
   'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
 
 /** Faults of a Pod's new state. Little may change once it is created. */
-export function validatePodUpdate(pod: DeepReadonly<Pod>, old: DeepReadonly<Pod>): ReasonCause[] {
+export function validatePodUpdate(
+  pod: DeepReadonly<Pod>,
+  old: DeepReadonly<Pod>,
+  sent?: unknown,
+): ReasonCause[] {
   const faults = validatePodState(pod);
   validateAnnotationsUpdate(pod, old, faults);
   for (const part of ['containers', 'initContainers'] as const) {
@@ -36,8 +40,12 @@ export function validatePodUpdate(pod: DeepReadonly<Pod>, old: DeepReadonly<Pod>
   if (deepEqual(pod.spec, old.spec)) return faults.causes;
   const munged = frozenPart(pod, old);
   if (old.spec.schedulingGates?.length) relaxGated(munged, old.spec, faults);
-  if (!deepEqual(munged, old.spec))
-    faults.forbidden('spec', `${MUTABLE_FIELDS}\n${structDiff('PodSpec', old.spec, munged)}`);
+  if (deepEqual(munged, old.spec)) return faults.causes;
+  // The real server builds these lists again before it compares, so it doesn't show that they were sent empty.
+  const rebuilt = { initContainers: undefined, tolerations: undefined, schedulingGates: undefined };
+  const given = { ...(sent as Partial<Pod> | undefined)?.spec, ...rebuilt };
+  const diff = structDiff('PodSpec', old.spec, withEmpties(munged, given));
+  faults.forbidden('spec', `${MUTABLE_FIELDS}\n${diff}`);
   return faults.causes;
 }
 

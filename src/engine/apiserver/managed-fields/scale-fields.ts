@@ -1,0 +1,55 @@
+/**
+ * Who owns the number of replicas, as an object shows it and as its Scale does.
+ * Source: k8s.io/apimachinery/pkg/util/managedfields/scalehandler.go.
+ */
+import type { ManagedFieldsEntry } from '../../api/object.ts';
+import { FieldSet } from './field-set.ts';
+import { decoded, encoded, identifierOf, managerOf } from './managers.ts';
+import type { Entries } from './tracking.ts';
+import type { OwnedSet } from './updater.ts';
+
+/** Where a version of a kind has its number of replicas. */
+export interface ReplicasField {
+  readonly apiVersion: string;
+  readonly replicasPath: string;
+}
+
+const ofScale: ReplicasField = { apiVersion: 'autoscaling/v1', replicasPath: '.spec.replicas' };
+
+/** The managedFields of an object's Scale. */
+export const scaleFields = (entries: Entries, parent: ReplicasField): ManagedFieldsEntry[] =>
+  encoded({ managers: replicasOwners(entries, parent, ofScale), times: new Map() });
+
+/** The object's managedFields after a write to its Scale, which decides who owns the number of replicas. */
+export function parentFields(entries: Entries, scale: Entries, parent: ReplicasField): ManagedFieldsEntry[] {
+  const before = decoded(entries as readonly ManagedFieldsEntry[]);
+  const managers = replicasOwners(scale, ofScale, parent);
+  for (const [identifier, owned] of before.managers) {
+    const set = managers.has(identifier)
+      ? owned.set.union(setOf(parent))
+      : owned.set.difference(setOf(parent));
+    if (!set.isEmpty) managers.set(identifier, { ...owned, set });
+  }
+  // As in the real server, a new owner's entry has no time.
+  return encoded({ managers, times: before.times });
+}
+
+/** The managers that own the field `from`, as owners of the field `to` and nothing else. */
+function replicasOwners(entries: Entries, from: ReplicasField, to: ReplicasField): Map<string, OwnedSet> {
+  const { apiVersion } = to;
+  const owners = new Map<string, OwnedSet>();
+  for (const [identifier, { set, applied }] of decoded(entries as readonly ManagedFieldsEntry[]).managers) {
+    if (set.intersection(setOf(from)).isEmpty) continue;
+    owners.set(identifierOf({ ...managerOf(identifier), apiVersion }), {
+      set: setOf(to),
+      apiVersion,
+      applied,
+    });
+  }
+  return owners;
+}
+
+function setOf({ replicasPath }: ReplicasField): FieldSet {
+  const names = replicasPath.split('.').slice(1);
+  return FieldSet.of([names.map((name) => `f:${name}`)]);
+}
