@@ -105,13 +105,8 @@ export async function write(
         const { state, current: seen } = latest as NonNullable<typeof latest>;
         const isPlain = !state.ownership && state.given === undefined && deepEqual(state.object, seen);
         if (isPlain || ended) return false;
-        const { managedFieldsOf, sameOwners } = await server.sim.load(
-          () => import('../managed-fields/view.ts'),
-        );
-        const [next, last] = [changed, current].map((object) =>
-          managedFieldsOf(resource, seen, storage.ownership(object)),
-        ) as [ManagedFields, ManagedFields];
-        return !sameOwners(next, last);
+        const { sameOwners } = await server.sim.load(() => import('../managed-fields/view.ts'));
+        return !sameOwners(resource, seen, storage.ownership(changed), storage.ownership(current));
       },
     },
   );

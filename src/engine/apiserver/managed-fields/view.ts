@@ -25,9 +25,14 @@ export function withManagedFields(
   return Object.freeze({ ...object, metadata: Object.freeze({ ...object.metadata, managedFields }) });
 }
 
-/** Whether two lists say the same, but for when. */
-export const sameOwners = (one: ManagedFields, other: ManagedFields): boolean =>
-  timeless(one) === timeless(other);
+/** Whether two ownerships of an object say the same, but for when. */
+export const sameOwners = (
+  resource: Resource,
+  object: DeepReadonly<KubeObject>,
+  one: Ownership | undefined,
+  other: Ownership | undefined,
+): boolean =>
+  timeless(managedFieldsOf(resource, object, one)) === timeless(managedFieldsOf(resource, object, other));
 
 const timeless = (entries: ManagedFields): string =>
   JSON.stringify(entries.map((entry) => ({ ...entry, time: undefined })));
