@@ -1,6 +1,7 @@
 /** A node without its kubelet, its runtime, or power. */
 import { expect, test } from 'vitest';
-import { Cluster } from '#engine';
+import { type Authorizer, Cluster, noOpinion } from '#engine';
+import { Node } from '../../../src/engine/apiserver/authorizers/node.ts';
 import { containerOf, createPod, nginx, output, reached } from './pods.ts';
 
 async function withWeb(): Promise<Cluster> {
@@ -141,4 +142,28 @@ test('the kubelet corrects a status that someone else has written', async () => 
   await cluster.kubectl(`patch pod web --subresource status -p '{"status":{"phase":"Pending"}}'`);
   expect(cluster.pod('web')?.status.phase).toBe('Pending');
   await cluster.until({ pod: 'web', phase: 'Running' }, { deadline: '10s' });
+});
+
+test("the first status is skipped if the Node authorizer doesn't know the Pod yet", async () => {
+  let firstRead: number | undefined;
+  const lagging: Authorizer = {
+    ...Node,
+    authorize(attributes, objects) {
+      const { verb, resource, user } = attributes;
+      const isRead = verb === 'get' && resource === 'pods' && user.name === 'system:node:node-1';
+      if (isRead) firstRead ??= cluster.now;
+      return isRead && cluster.now === firstRead ? noOpinion() : Node.authorize(attributes, objects);
+    },
+  };
+  const cluster: Cluster = new Cluster({ nodes: 1, authorizers: [lagging] });
+  await createPod(cluster, 'web', { containers: [nginx] });
+  await cluster.sleep('15s');
+  const patches = cluster.trace
+    .ofKind('request.sent')
+    .filter(({ data }) => data.method === 'PATCH' && data.path.endsWith('/pods/web/status'));
+  const hasSandbox = expect.objectContaining({ type: 'PodReadyToStartContainers', status: 'True' });
+  expect(patches.map(({ data }) => data.body)).toMatchObject([
+    { status: { conditions: expect.arrayContaining([hasSandbox]) } },
+    { status: { phase: 'Running' } },
+  ]);
 });
