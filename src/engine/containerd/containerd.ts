@@ -106,7 +106,8 @@ export class Containerd implements CriRuntime {
       }
       image = images.find(PAUSE_IMAGE) ?? (await images.pull(PAUSE_IMAGE));
       spec = sandboxSpec(id, config, image.settings, network?.netns);
-      if (!isPlain) spec = (await this.#sandboxSetup()).securedSandboxSpec(id, spec, config);
+      if (!isPlain || linux.resources.memoryLimitInBytes)
+        spec = await (await this.#sandboxSetup()).prepare(this.#node, id, spec, config);
     } catch (error) {
       throw await (await this.#sandboxSetup()).abandon(this.#node, network, error);
     }

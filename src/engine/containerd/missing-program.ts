@@ -6,11 +6,10 @@ import { CriError } from '../api/cri-v1.ts';
 import { goQuote } from '../api/go-quote.ts';
 import { absolutePath } from '../linux/files.ts';
 import type { MountNamespace } from '../linux/mounts.ts';
-import { callDetails } from '../runc/call-details.ts';
 import type { OciSpec } from '../runc/oci-spec.ts';
 import { EPOCH_SECONDS, micros } from '../sim/time.ts';
 import { noteExit } from './container-exit.ts';
-import { bundleOf } from './oci-spec.ts';
+import { type CreateFailure, failCreate, OUT_OF_MEMORY } from './failed-create.ts';
 import { MountError, rootFilesystem } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, type Task } from './task.ts';
 
@@ -20,29 +19,24 @@ const NEVER = micros(-EPOCH_SECONDS * 1_000_000);
 /** Mounts the container's files, and returns the path of its program. Or the container ends, and this rejects. */
 export async function findProgram(node: Node, task: Task): Promise<string | undefined> {
   const { id, spec, sandbox } = task;
-  const fail = async (why: string, before: RegExp): Promise<never> => {
-    await node.runc.create(id, bundleOf(id), spec, callDetails(spec), before);
-    throw startError(
-      node,
-      task,
-      `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${why}`,
-    );
+  const fail = async (failure: CreateFailure): Promise<never> => {
+    throw startError(node, task, await failCreate(node, id, spec, failure));
   };
   if (sandbox.state !== 'SANDBOX_READY')
     throw startError(node, task, `sandbox container "${sandbox.id}" is not running`);
-  if ((spec.linux.resources.memory?.limit ?? IDLE_BYTES) < IDLE_BYTES)
-    return fail('container init was OOM-killed (memory limit too low?)', /^pivot_root/);
+  if ((spec.linux.resources.memory?.limit ?? IDLE_BYTES) < IDLE_BYTES) return fail(OUT_OF_MEMORY);
   try {
     task.files = rootFilesystem(node, task);
   } catch (error) {
     if (!(error instanceof MountError)) throw error;
-    return fail(`error during container init: ${error.message}`, /dev.null/);
+    return fail({ why: `error during container init: ${error.message}`, before: /dev.null/ });
   }
   // An image that the engine knows nothing about names no program.
   const [name] = spec.process.args;
   if (name === undefined) return undefined;
   const found = lookPath(task.files, spec, name);
-  return 'path' in found ? found.path : fail(`error during container init: ${found.error}`, /^openat/);
+  if ('path' in found) return found.path;
+  return fail({ why: `error during container init: ${found.error}`, before: /^openat/ });
 }
 
 /** Finds a program as Go's `exec.LookPath` does, with its errors. */

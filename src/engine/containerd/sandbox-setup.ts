@@ -7,10 +7,13 @@ import type { DeepReadonly } from '../api/object.ts';
 import type { SandboxNetwork } from '../cni/cni.ts';
 import type { PortMapping } from '../cni/plugin.ts';
 import { forgetNetwork, removeNetwork } from '../cni/remove.ts';
+import { podMemoryLimit } from '../linux/pod-cgroups.ts';
 import type { OciNamespace, OciSpec } from '../runc/oci-spec.ts';
+import { ensureRemoved } from '../runc/rare-commands.ts';
+import { failCreate, OUT_OF_MEMORY } from './failed-create.ts';
 import { PAUSE_IMAGE, volatileDirectory } from './oci-spec.ts';
 import { checkLevel, idMappings, userOf } from './security-context.ts';
-import type { Node } from './task.ts';
+import { IDLE_BYTES, type Node, nodeNameOf } from './task.ts';
 
 export const portsForCni = ({ portMappings = [] }: DeepReadonly<PodSandboxConfig>): PortMapping[] =>
   portMappings.map(({ hostPort, containerPort, protocol, hostIp = '' }) => ({
@@ -20,8 +23,22 @@ export const portsForCni = ({ portMappings = [] }: DeepReadonly<PodSandboxConfig
     HostIP: hostIp,
   }));
 
-/** Throws a CriError. */
-export function securedSandboxSpec(
+/** Returns the spec for pause. Rejects with a CriError if pause can't start. */
+export async function prepare(
+  node: Node,
+  id: string,
+  plain: OciSpec,
+  config: DeepReadonly<PodSandboxConfig>,
+): Promise<OciSpec> {
+  const spec = securedSandboxSpec(id, plain, config);
+  // pause has no limit of its own, but it's in the Pod's cgroup.
+  if (podMemoryLimit(node.sim, nodeNameOf(node), config.linux.cgroupParent) >= IDLE_BYTES) return spec;
+  const message = await failCreate(node, id, spec, OUT_OF_MEMORY);
+  await ensureRemoved(node.runc, id);
+  throw new CriError('Unknown', `failed to start sandbox "${id}": ${message}`);
+}
+
+function securedSandboxSpec(
   id: string,
   spec: OciSpec,
   { linux: asked }: DeepReadonly<PodSandboxConfig>,

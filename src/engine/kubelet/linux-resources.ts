@@ -11,6 +11,18 @@ export function cgroupOf(pod: DeepReadonly<Pod>): string {
   return `/kubepods${qosClass === 'Guaranteed' ? '' : `/${qosClass.toLowerCase()}`}/pod${pod.metadata.uid}`;
 }
 
+/** A pod's cgroup only has a limit if the pod has one of its own, or if all of its containers do. */
+export function memoryLimitOf({ spec }: DeepReadonly<Pod>): number | undefined {
+  const isLimited = ({ resources }: Pick<DeepReadonly<Container>, 'resources'>): boolean =>
+    quantityValue(resources?.limits?.['memory'] ?? 0) > 0;
+  if (!isLimited(spec) && ![...spec.containers, ...(spec.initContainers ?? [])].every(isLimited))
+    return undefined;
+  return (
+    quantityValue(wholePodTotals(spec, 'limits')['memory'] ?? 0) +
+    quantityValue(spec.overhead?.['memory'] ?? 0)
+  );
+}
+
 /** Shares follow the CPU request (1024 a core, at least 2), and the quota follows its limit. Without a container, it's the pod's. */
 export function resourcesOf(
   pod: DeepReadonly<Pod>,

@@ -8,8 +8,9 @@ import type { NamespaceOptions, PodSandboxConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { type FileNode, file, makeDirectories, parentOf } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
+import { setPodMemoryLimits } from '../linux/pod-cgroups.ts';
 import { podDirectory } from './container-config.ts';
-import { cgroupOf, resourcesOf } from './linux-resources.ts';
+import { cgroupOf, memoryLimitOf, resourcesOf } from './linux-resources.ts';
 import { securityContextOf } from './security-context.ts';
 import { sysctlsOf } from './sysctls.ts';
 import type { WorkerContext } from './worker-context.ts';
@@ -24,6 +25,7 @@ export function withWishes(
   config: PodSandboxConfig,
 ): PodSandboxConfig {
   const { spec } = pod;
+  limitPodCgroups(context);
   const portMappings = spec.containers
     .flatMap(({ ports = [] }) => ports)
     .flatMap(({ protocol = 'TCP', containerPort, hostPort, hostIP }) =>
@@ -51,6 +53,15 @@ export function withWishes(
       ...(spec.securityContext?.sysctls && { sysctls: sysctlsOf(pod) }),
     },
   };
+}
+
+/** A Pod's cgroup lasts as long as its worker. */
+function limitPodCgroups({ sim, nodeName, workers }: WorkerContext): void {
+  setPodMemoryLimits(sim, nodeName, (path) => {
+    const [, uid = ''] = path.split('/pod');
+    const pod = workers.get(uid)?.pod;
+    return pod && memoryLimitOf(pod);
+  });
 }
 
 /** Empty if the Pod has the node's name. */

@@ -52,9 +52,32 @@ test('a limit that is written on the node counts', async () => {
   expect(await pods.ssh('ls /sys/fs/cgroup/kubepods/burstable')).toBe('');
 });
 
-test('a tiny limit is too small for runc itself', async () => {
-  const pods = await new Pods().run('a', { image: 'nginx', resources: { limits: { memory: '1Mi' } } });
-  expect(await pods.kubectl('get events')).toContain('container init was OOM-killed (memory limit too low?)');
+const tiny = { limits: { memory: '1Mi' } };
+const TOO_LOW = 'container init was OOM-killed (memory limit too low?)';
+
+test.each([
+  ['its only container', { resources: tiny }, {}],
+  ['the Pod itself', {}, { resources: tiny }],
+])("with a tiny limit on %s, runc can't start the sandbox", async (_, container, spec) => {
+  const pods = await new Pods().run('a', container, spec);
+  const events = await pods.kubectl('get events');
+  expect(events).toMatch(/FailedCreatePodSandBox .* failed to start sandbox/);
+  expect(events).toContain(TOO_LOW);
+  expect(pods.status('a')?.state?.waiting?.reason).toBe('ContainerCreating');
+  // The failed sandbox has given its address back.
+  await pods.run('b');
+  const reserved = await pods.ssh('ls /run/cni-ipam-state/kindnet');
+  expect(reserved.match(/10\.244\.[\d.]+/g)).toEqual([pods.cluster.pod('b')?.status.podIP]);
+});
+
+test('next to a container without a limit, only the container with a tiny limit fails', async () => {
+  const containers = [
+    { name: 'a', image: 'busybox', resources: tiny },
+    { name: 'b', image: 'nginx' },
+  ];
+  const pods = await new Pods().run('a', {}, { containers, restartPolicy: 'Never' });
+  expect(pods.status('a')?.state?.terminated?.message).toContain(TOO_LOW);
+  expect(await pods.kubectl('get pod a')).toContain('1/2');
 });
 
 test.each(['cat /dev/zero | sort', 'sort /dev/zero'])('%s ends with a message', async (script) => {
