@@ -25,7 +25,7 @@ test('every kind of built-in is listed by name', async ({ page }) => {
     ),
   ).toEqual([
     ['Scheduler plugin', 20],
-    ['Admission plugin', 13],
+    ['Admission plugin', 18],
     ['Authorizer', 3],
   ]);
 });

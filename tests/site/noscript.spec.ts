@@ -36,10 +36,10 @@ test('a true-or-false question shows why after an answer', async ({ page }) => {
   await page.goto('3-handoff/score/');
   const question = page.getByRole('group', { name: 'True or false?' }).first();
   await expect(question).toContainText('picks one at random');
-  await expect(question.getByText('False for a Pod like yours')).toBeHidden();
+  await expect(question.getByText('False, at least for a Pod like yours')).toBeHidden();
   await question.getByText('True', { exact: true }).click();
   await expect(question.getByText('✕ Incorrect')).toBeVisible();
-  await expect(question.getByText('False for a Pod like yours')).toBeVisible();
+  await expect(question.getByText('False, at least for a Pod like yours')).toBeVisible();
   await question.getByText('False', { exact: true }).click();
   await expect(question.getByText('✓ Correct')).toBeVisible();
 });
