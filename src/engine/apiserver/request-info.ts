@@ -34,9 +34,8 @@ const verbs: Readonly<Record<string, string>> = {
 const namespaceSubresources = ['status', 'finalize'];
 
 export function requestInfo({ method, path, query = {} }: ApiRequest): RequestInfo {
-  const parts = path.split('/').map(unescaped);
-  while (parts[0] === '') parts.shift();
-  while (parts.at(-1) === '') parts.pop();
+  const all = path.split('/');
+  const parts = all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1).map(unescaped);
   const [apiPrefix = ''] = parts;
   const grouped = apiPrefix === 'apis';
   if (parts.length < (grouped ? 4 : 3) || (!grouped && apiPrefix !== 'api')) return nonResource(method, path);
