@@ -15,6 +15,7 @@ import { CelError, type CelValue } from './values.ts';
 /** A type-checked expression. */
 export interface Compiled {
   readonly type: CelType;
+  readonly checked: Checked;
   /** Throws an Error with what a constant part of it makes impossible. */
   program(): Program;
 }
@@ -25,6 +26,7 @@ export function compile(text: string, environment: Environment): Compiled {
   checkLiterals(checked);
   return {
     type: checked.type,
+    checked,
     program() {
       try {
         return program(checked, environment);

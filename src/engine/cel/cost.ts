@@ -10,8 +10,8 @@ export const LIST_COST = 10;
 export const MAP_COST = 30;
 export const STRUCT_COST = 40;
 
-const TRAVERSAL = 0.1;
-const REGEX = 0.25;
+export const TRAVERSAL = 0.1;
+export const REGEX = 0.25;
 
 /** Opaque values that are held to have a size. */
 export interface Sized {

@@ -33,10 +33,10 @@ const resourceFields: Schema = {
 const escapes: Readonly<Record<string, string>> = { underscores: '__', dot: '.', dash: '-', slash: '/' };
 
 /** The property that a field in a rule stands for: `a__dash__b` is `a-b`, and `__if__` is `if`. */
-const unescaped = (field: string): string =>
+export const unescaped = (field: string): string =>
   field.replace(/__([a-z]+)__/g, (_, word: string) => escapes[word] ?? word);
 
-const fieldOf = (schema: Schema, name: string): Schema | undefined =>
+export const fieldOf = (schema: Schema, name: string): Schema | undefined =>
   (isEmbedded(schema) ? propertyOf(resourceFields, name) : undefined) ?? propertyOf(schema, name);
 
 /** The type of `self`, and the structs in it. */

@@ -1,12 +1,16 @@
 /**
- * Faults of a schema's `x-kubernetes-validations`. Unlike a real server, this one doesn't estimate what they cost.
+ * Faults of a schema's `x-kubernetes-validations`.
  * Source: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation, pkg/apiserver/schema/cel/compilation.go.
  */
 import type { Faults } from '../../api/faults.ts';
 import { goJson } from '../../api/go-values.ts';
+import { estimateCost } from '../../cel/estimate.ts';
+import { times } from '../../cel/estimate-call.ts';
 import { followPath } from '../custom-resources/field-path.ts';
 import { compileRule, type Rule, usesOldSelf } from '../custom-resources/rules.ts';
 import type { Schema } from '../custom-resources/schema.ts';
+import { mostInRequest, sizesIn } from '../custom-resources/schema-sizes.ts';
+import type { RuleBudget } from './rule-budget.ts';
 import { invalidWithoutValue } from './without-value.ts';
 
 const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired'];
@@ -27,11 +31,19 @@ export function validateRuleFields(schema: Schema, field: string, faults: Faults
   });
 }
 
-/** `unmatchedIn` is the list around the schema, if its items have no old state. */
+/** A schema, and its place in the definition. */
+export interface Part {
+  readonly schema: Schema;
+  readonly field: string;
+  /** The outermost list around it whose items can't be told apart from one state to the next. */
+  readonly unmatchedIn: string | undefined;
+  /** How many of its values an object can have, if the lists and maps around it have limits. */
+  readonly count: number | undefined;
+}
+
 export function validateCompilation(
-  schema: Schema,
-  field: string,
-  unmatchedIn: string | undefined,
+  { schema, field, unmatchedIn, count }: Part,
+  budget: RuleBudget,
   faults: Faults,
 ): void {
   schema['x-kubernetes-validations']?.forEach((rule, i) => {
@@ -40,7 +52,16 @@ export function validateCompilation(
       let why = wrongType;
       try {
         const compiled = compileRule(rule[name] ?? '', rule, schema);
-        if (compiled.type.kind === kind && compiled.program()) return true;
+        if (compiled.type.kind === kind && compiled.program()) {
+          const runs = name === 'rule' ? (count ?? mostInRequest(schema)) : 1;
+          budget.spend(
+            `${at}.${name}`,
+            name,
+            times(runs, estimateCost(compiled.checked, sizesIn(schema))),
+            faults,
+          );
+          return true;
+        }
       } catch (error) {
         why = `${name === 'rule' ? '' : `${name} `}compilation failed: ${(error as Error).message}`;
       }

@@ -16,7 +16,8 @@ import {
 } from '../custom-resources/schema.ts';
 import { causesBelow } from '../custom-resources/validate-object.ts';
 import { validateValue } from '../custom-resources/validate-value.ts';
-import { validateCompilation, validateRuleFields } from './custom-schema-rules.ts';
+import { type Part, validateCompilation, validateRuleFields } from './custom-schema-rules.ts';
+import { RuleBudget } from './rule-budget.ts';
 import { combinationsOf, requireType, structureFaults } from './structural-schema.ts';
 
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
@@ -32,29 +33,26 @@ const LIST_TYPE = 'x-kubernetes-list-type';
 const MAP_KEYS = 'x-kubernetes-list-map-keys';
 const MAP_TYPE = 'x-kubernetes-map-type';
 
-interface Part {
-  readonly schema: Schema;
-  readonly field: string;
-  /** The outermost list around it whose items can't be told apart from one state to the next. */
-  readonly unmatchedIn: string | undefined;
-}
-
 /** A schema and all that are in it. */
-function* partsOf(schema: Schema, field: string, unmatchedIn?: string): Generator<Part> {
-  yield { schema, field, unmatchedIn };
-  const { additionalProperties, properties = {} } = schema;
+function* partsOf(part: Part): Generator<Part> {
+  yield part;
+  const { schema, field, unmatchedIn, count } = part;
+  const { type, additionalProperties, properties = {}, maxItems, maxProperties } = schema;
+  const most = type === 'array' ? maxItems : additionalProperties === undefined ? 1 : maxProperties;
+  const inner = { unmatchedIn, count: count === undefined || most === undefined ? undefined : count * most };
   if (isObject(additionalProperties))
-    yield* partsOf(additionalProperties, `${field}.additionalProperties`, unmatchedIn);
+    yield* partsOf({ ...inner, schema: additionalProperties, field: `${field}.additionalProperties` });
   for (const [name, own] of Object.entries(properties))
-    yield* partsOf(own, `${field}.properties[${name}]`, unmatchedIn);
-  for (const [at, nested] of combinationsOf(schema, field)) yield* partsOf(nested, at, unmatchedIn);
+    yield* partsOf({ ...inner, schema: own, field: `${field}.properties[${name}]` });
+  for (const [at, nested] of combinationsOf(schema, field))
+    yield* partsOf({ ...inner, schema: nested, field: at });
   const items = itemsOf(schema);
-  if (items)
-    yield* partsOf(items, `${field}.items`, unmatchedIn ?? (schema[LIST_TYPE] === 'map' ? undefined : field));
+  const list = unmatchedIn ?? (schema[LIST_TYPE] === 'map' ? undefined : field);
+  if (items) yield* partsOf({ ...inner, schema: items, field: `${field}.items`, unmatchedIn: list });
 }
 
 export function validateSchema(root: Schema, at: string, faults: Faults): void {
-  const parts = [...partsOf(root, at)];
+  const parts = [...partsOf({ schema: root, field: at, unmatchedIn: undefined, count: 1 })];
   const before = faults.causes.length;
   if (root.nullable) faults.forbidden(`${at}.nullable`, 'nullable cannot be true at the root');
   if (parts.every(({ schema }) => hasStructure(schema))) {
@@ -64,8 +62,10 @@ export function validateSchema(root: Schema, at: string, faults: Faults): void {
   }
   for (const part of parts) validateKeywords(part, faults);
   if (faults.causes.length > before) return;
-  for (const { schema, field, unmatchedIn } of parts)
-    validateCompilation(schema === root ? asResource(root) : schema, field, unmatchedIn, faults);
+  const budget = new RuleBudget();
+  for (const part of parts)
+    validateCompilation(part.schema === root ? { ...part, schema: asResource(root) } : part, budget, faults);
+  budget.validateTotal(at, faults);
 }
 
 const hasStructure = (schema: Schema): boolean =>

@@ -1,0 +1,67 @@
+/**
+ * How large the values of a schema can be, for estimating what its rules cost. If a schema sets no limit, the limit is
+ * what fits in a request. Source: k8s.io/apiserver/pkg/cel/common/schemas.go, pkg/cel/limits.go.
+ */
+import type { SizeAt } from '../../cel/estimate.ts';
+import { fieldOf, unescaped } from './cel-schema.ts';
+import { isObject, itemsOf, type Schema } from './schema.ts';
+
+const REQUEST_BYTES_MAX = 3 * 1_024 * 1_024;
+/** Without the brackets or quotes around a value. */
+const CONTENT_BYTES_MAX = REQUEST_BYTES_MAX - 2;
+const BYTES_PER_CHARACTER = 4;
+
+/** The shortest and longest JSON of strings with these formats. */
+const formats = new Map<string | undefined, readonly [least: number, most: number]>([
+  ['duration', [3, 32]],
+  ['date', [12, 12]],
+  ['date-time', [21, 32]],
+]);
+
+const valuesOf = ({ additionalProperties: values }: Schema): Schema | undefined =>
+  isObject(values) ? values : undefined;
+
+/** The length of the shortest JSON that fits. */
+function leastBytes(schema: Schema): number {
+  const { type, format, required = [], properties = {} } = schema;
+  if (type === 'boolean') return 4;
+  if (type === 'string') return formats.get(format)?.[0] ?? 2;
+  if (type !== 'array' && type !== 'object') return 1;
+  return Object.entries(properties)
+    .filter(([name, own]) => required.includes(name) && (own.default ?? null) === null)
+    .filter(([, own]) => own.type || own['x-kubernetes-int-or-string'])
+    .reduce((sum, [name, own]) => sum + `"${name}":,`.length + leastBytes(own), 2);
+}
+
+/** The most items, entries or bytes that a value can have. It's 0 for numbers, booleans and structs. */
+function mostElements(schema: Schema): number {
+  const { type, format, maxLength, maxItems, maxProperties, enum: choices = [] } = schema;
+  const [items, values] = [itemsOf(schema), valuesOf(schema)];
+  if (items) return maxItems ?? Math.floor(CONTENT_BYTES_MAX / (leastBytes(items) + 1));
+  if (values) return maxProperties ?? Math.floor(CONTENT_BYTES_MAX / (leastBytes(values) + 6));
+  if (type !== 'string' && !schema['x-kubernetes-int-or-string']) return 0;
+  const fixed = formats.get(format);
+  if (fixed) return fixed[1];
+  if (maxLength !== undefined) return maxLength * (format === 'byte' ? 1 : BYTES_PER_CHARACTER);
+  if (choices.length === 0 || type !== 'string') return CONTENT_BYTES_MAX;
+  return choices.reduce<number>((most, choice) => Math.max(most, String(choice).length), 0);
+}
+
+function stepInto(schema: Schema, name: string): Schema | undefined {
+  if (name === '@items' || name === '@values') return itemsOf(schema) ?? valuesOf(schema);
+  // The real server takes a map's keys to be empty.
+  if (name === '@keys') return valuesOf(schema) && {};
+  return fieldOf(schema, unescaped(name));
+}
+
+/** The first name in a path stands for the schema's own value. */
+export const sizesIn =
+  (root: Schema): SizeAt =>
+  ([, ...names]) => {
+    const schema = names.reduce<Schema | undefined>((outer, name) => outer && stepInto(outer, name), root);
+    return schema && Math.max(0, mostElements(schema));
+  };
+
+/** How many values of the schema fit in a request. */
+export const mostInRequest = (schema: Schema): number =>
+  Math.floor(REQUEST_BYTES_MAX / (leastBytes(schema) + 1));

@@ -1,0 +1,181 @@
+/**
+ * The most that one call can cost, and how large its result can be. cost.ts has what a call costs when it runs.
+ * Source: checker/cost.go, ext/lists.go, ext/sets.go of cel-go 0.26.0 and k8s.io/apiserver/pkg/cel/library/cost.go, 1.36.4.
+ */
+import { type CelType, DYN } from './cel-type.ts';
+import { LIST_COST, REGEX, TRAVERSAL } from './cost.ts';
+import type { Overload } from './overload.ts';
+import type { CelValue } from './values.ts';
+
+/** The receiver of a call, or an argument. */
+export interface Operand {
+  readonly type: CelType;
+  readonly size: number;
+  /** If it's a list. */
+  readonly itemSize: number;
+  readonly literal: CelValue | undefined;
+}
+
+interface CallEstimate {
+  readonly cost: number;
+  readonly size?: number;
+}
+
+const absent: Operand = { type: DYN, size: 0, itemSize: 0, literal: undefined };
+/** Go's sums and products stop here. */
+export const UINT64_MAX: number = Number(0xffff_ffff_ffff_ffffn);
+const ADDRESS_BYTES = 16;
+const FORMAT_PATTERN_LENGTH = 128;
+/** Types whose values take one step to compare. */
+const smallTypes = ['net.IP', 'net.CIDR', 'kubernetes.Quantity', 'kubernetes.Semver'];
+
+/** Zero times Infinity is zero. */
+export const times = (a: number, b: number): number => (a === 0 || b === 0 ? 0 : a * b);
+
+/** Go counts in 64 bits, so a tenth of an unknown size is still a number. */
+const scaled = (size: number, factor: number): number => Math.ceil(Math.min(size, UINT64_MAX) * factor);
+const traversal = (size: number): number => scaled(size, TRAVERSAL);
+const search = (text: number, pattern: number): number => times(traversal(text + 1), scaled(pattern, REGEX));
+const isText = (type: CelType | undefined): boolean => type?.kind === 'string' || type?.kind === 'bytes';
+const integerOr = ({ literal }: Operand, otherwise: number): number =>
+  typeof literal === 'bigint' ? Math.max(0, Number(literal)) : otherwise;
+
+export const estimateCall = (overload: Overload, operands: readonly Operand[]): CallEstimate =>
+  listCall(overload, operands) ?? kubernetesCall(overload, operands) ?? standardCall(overload, operands);
+
+function listCall(
+  { id, args }: Overload,
+  [first = absent, second = absent, third = absent]: readonly Operand[],
+): CallEstimate | undefined {
+  const newList = (size: number, factor = 1): CallEstimate => ({
+    cost: scaled(size, factor) + 1 + LIST_COST,
+    size,
+  });
+  if (/^list_.+_sort(ByAssociatedKeys)?$/.test(id)) {
+    const { size } = args.length > 1 ? second : first;
+    return newList(size * size, isText(args.at(-1)?.parameters[0]) ? 2 + TRAVERSAL : 2);
+  }
+  switch (id) {
+    case 'list_slice': {
+      const size = integerOr(third, first.size) - integerOr(second, 0);
+      return newList(size < 0 ? Infinity : size);
+    }
+    case 'lists_range':
+      return newList(integerOr(first, Infinity));
+    case 'list_reverse':
+    case 'list_flatten':
+      return newList(first.size);
+    case 'list_flatten_int':
+      return newList(first.size, integerOr(second, Number.MAX_SAFE_INTEGER));
+    case 'list_distinct':
+      return newList(first.size * first.size, 2);
+    case 'list_sets_contains_list':
+    case 'list_sets_intersects_list':
+      return { cost: times(first.size, second.size) + 1 };
+    case 'list_sets_equivalent_list':
+      return { cost: 2 * times(first.size, second.size) + 1 };
+    default:
+      return undefined;
+  }
+}
+
+function kubernetesCall(
+  { name, id }: Overload,
+  [first = absent, second = absent, third = absent]: readonly Operand[],
+): CallEstimate | undefined {
+  const { size } = first;
+  const [item] = first.type.parameters;
+  switch (name) {
+    case 'isSorted':
+    case 'sum':
+    case 'max':
+    case 'min':
+    case 'indexOf':
+    case 'lastIndexOf':
+      return {
+        cost: item ? times(size, 1 + (isText(item) ? traversal(first.itemSize) : 0)) : traversal(size),
+      };
+    case 'url':
+    case 'lowerAscii':
+    case 'upperAscii':
+    case 'substring':
+    case 'trim':
+      return { cost: traversal(size), size };
+    case 'replace':
+      return { cost: scaled(size, 2 * TRAVERSAL), size: sizeAfterReplacing(size, second, third.size) };
+    case 'split':
+      return { cost: scaled(size, 2 * TRAVERSAL), size: integerOr(third, size) };
+    case 'join': {
+      const joined = (item ? times(size, first.itemSize) : 0) + times(second.size, Math.max(0, size - 1));
+      return { cost: traversal(joined), size: joined };
+    }
+    case 'find':
+    case 'findAll':
+      return { cost: search(size, second.size), size };
+    case 'ip':
+    case 'cidr':
+    case 'isIP':
+    case 'isCIDR':
+    case 'quantity':
+    case 'isQuantity':
+    case 'semver':
+    case 'isSemver':
+      return { cost: id === 'cidr_ip' ? 1 : traversal(size) };
+    case 'ip.isCanonical':
+      return { cost: scaled(size, 2 * TRAVERSAL) };
+    case 'containsIP':
+    case 'containsCIDR': {
+      const masking = name === 'containsCIDR' ? traversal(ADDRESS_BYTES) + 1 : 0;
+      const parsing = id.endsWith('_string') ? traversal(second.size) : 0;
+      return { cost: traversal(2 * ADDRESS_BYTES) + masking + parsing };
+    }
+    case 'validate':
+      return { cost: traversal(second.size) * FORMAT_PATTERN_LENGTH * REGEX };
+    case '_==_':
+      if (first.type.name !== second.type.name) return undefined;
+      if (first.type.name === 'kubernetes.URL')
+        return { cost: traversal(second.size === Infinity ? 1 : second.size) };
+      return smallTypes.includes(first.type.name) ? { cost: 1 } : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Unless it's written out, the old text may be empty, and then the new one goes between all characters. */
+function sizeAfterReplacing(size: number, old: Operand, newSize: number): number {
+  const shortest = typeof old.literal === 'string' ? old.size : 0;
+  if (shortest === 0) return times(size + 1, newSize) + size;
+  return newSize <= shortest ? size : times(Math.ceil(size / shortest), newSize);
+}
+
+function standardCall({ id }: Overload, [first = absent, second = absent]: readonly Operand[]): CallEstimate {
+  const [{ size }, { size: other }] = [first, second];
+  if (/^((not_)?equals|(less|greater)(_equals)?_(string|bytes))$/.test(id))
+    return { cost: traversal(Math.min(size, other)) };
+  switch (id) {
+    case 'string_format':
+      return { cost: traversal(size) };
+    case 'string_to_bytes':
+      return { cost: traversal(size), size: size * 4 };
+    case 'bytes_to_string':
+      return { cost: traversal(size), size };
+    case 'strings_quote':
+      return { cost: traversal(size), size: size * 2 + 2 };
+    case 'starts_with_string':
+    case 'ends_with_string':
+      return { cost: traversal(other) };
+    case 'in_list':
+      return { cost: other };
+    case 'matches_string':
+      return { cost: search(size, other) };
+    case 'contains_string':
+      return { cost: traversal(size) * traversal(other) };
+    case 'add_list':
+      return { cost: 1, size: size + other };
+    case 'add_string':
+    case 'add_bytes':
+      return { cost: traversal(size + other), size: size + other };
+    default:
+      return { cost: 1 };
+  }
+}
