@@ -267,7 +267,7 @@ export class CurrentRun {
   async #remembered(run: Run, request: Parameters<Run['command']>[0], pace?: Pace): Promise<CommandResult> {
     const result = await run.command(request, pace);
     if (request.kind === 'kubectl' && request.at !== undefined) return result;
-    const { startedAt, endedAt, interruptedAfter, exitCode, saved, stdin } = result;
+    const { startedAt, endedAt, interruptedAfter, exitCode, saved, stdin, earlier = [] } = result;
     const { typed } = this.#current;
     if (startedAt === undefined || endedAt === undefined || this.#current.run !== run) return result;
     const last = typed.at(-1);
@@ -290,7 +290,7 @@ export class CurrentRun {
           files: { ...(request.kind === 'kubectl' && request.files), ...saved.files },
         }),
       };
-      this.#set({ typed: [...typed, command] });
+      this.#set({ typed: [...typed, ...earlier, command] });
     }
     // Another page would have to start a WebContainer first.
     if (!this.#current.runtime) keepCluster(this.#toKeep());

@@ -42,6 +42,7 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
         has(result, 'number', 'exitCode') &&
         maybe(result, 'number', 'startedAt', 'endedAt', 'interruptedAfter', 'step') &&
         maybe(result, 'string', 'stdin') &&
+        (result['earlier'] === undefined || isCommands(result['earlier'])) &&
         (result['saved'] === undefined ||
           (isRecord(result['saved']) &&
             isTexts(result['saved']['env']) &&
@@ -145,3 +146,14 @@ function has(value: JsonRecord, type: 'string' | 'number', ...names: readonly st
 function maybe(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
   return names.every((name) => value[name] === undefined || has(value, type, name));
 }
+
+const isCommands = (value: unknown): boolean =>
+  Array.isArray(value) &&
+  value.every(
+    (each: unknown) =>
+      isRecord(each) &&
+      (each['kind'] === 'kubectl' || each['kind'] === 'sleep') &&
+      has(each, 'string', 'line') &&
+      has(each, 'number', 'startedAt', 'endedAt', 'exitCode') &&
+      maybe(each, 'string', 'stdin'),
+  );

@@ -7,6 +7,7 @@ import type { CommandOptions, CommandProgress, Terminal } from '../kubectl/termi
 import { type Micros, parseDuration, seconds } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 import { newIdleKinds } from './idle-kinds.ts';
+import { METRICS_NOTE, METRICS_WAIT, metricsManifest, needsMetricsServer } from './metrics-on-demand.ts';
 
 /** What the kubectl prompt on the page can ask a cluster to do. */
 export type PromptRequest =
@@ -34,6 +35,13 @@ export interface PromptAnswer extends CommandResult {
   readonly stdin?: string;
   /** The command wanted to change something at an earlier moment, which needs a new run from that moment. */
   readonly forks?: boolean;
+  /** What the prompt ran by itself before the command. Run these first to repeat the command. */
+  readonly earlier?: readonly EarlierCommand[];
+}
+
+interface EarlierCommand extends Pick<PromptAnswer, 'startedAt' | 'endedAt' | 'exitCode' | 'stdin'> {
+  readonly kind: 'kubectl' | 'sleep';
+  readonly line: string;
 }
 
 type EditedFile = NonNullable<CommandProgress['opens']>;
@@ -46,9 +54,6 @@ interface Prompted {
   until(state: { readonly time: Micros }): Promise<void>;
 }
 
-const NO_METRICS =
-  'This cluster installs metrics-server with its first autoscaler. Run kubectl autoscale deployment NAME --max 3, then sleep 30s, and try again.';
-
 /** Waits for the end of the current command; `pace` is asked while it runs. */
 export async function answerPrompt(
   request: PromptRequest,
@@ -60,6 +65,9 @@ export async function answerPrompt(
     const { complete } = await import('../kubectl/completion.ts');
     return complete(request.line, objects, request.files);
   }
+  const installs =
+    request.kind === 'kubectl' && request.at === undefined && needsMetricsServer(request.line, cluster.trace);
+  const earlier = installs ? await installMetricsServer(cluster) : undefined;
   const startedAt = cluster.now;
   let interruptedAt: Micros | undefined;
   const edited: EditedFile[] = [];
@@ -91,22 +99,32 @@ export async function answerPrompt(
           ...options,
           terminal: { pace: asked, edits: true, types: true },
         });
-  const notes = [
-    ...(request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : []),
-    ...(result.stderr.includes('error: Metrics API not available') ? [NO_METRICS] : []),
-  ]
+  const notes = (request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : [])
     .map((note) => `${note}\n`)
     .join('');
+  const intro = earlier ? METRICS_NOTE : '';
   return {
     ...result,
-    stderr: result.stderr + notes,
-    ...(result.screen && { screen: result.screen + notes }),
+    stderr: intro + result.stderr + notes,
+    ...(result.screen && { screen: intro + result.screen + notes }),
+    ...(earlier && { earlier }),
     startedAt,
     endedAt: cluster.now,
     ...(interruptedAt !== undefined && { interruptedAfter: (interruptedAt - startedAt) as Micros }),
     ...(typed !== undefined && { stdin: typed }),
     ...(edited.length > 0 && { saved: savedAgain(edited) }),
   };
+}
+
+async function installMetricsServer(cluster: Prompted): Promise<readonly EarlierCommand[]> {
+  const [line, stdin, startedAt] = ['apply -f -', metricsManifest, cluster.now];
+  const { exitCode } = await cluster.kubectl(line, { stdin });
+  const appliedAt = cluster.now;
+  await cluster.until({ time: (appliedAt + parseDuration(METRICS_WAIT)) as Micros });
+  return [
+    { kind: 'kubectl', line, stdin, startedAt, endedAt: appliedAt, exitCode },
+    { kind: 'sleep', line: METRICS_WAIT, startedAt: appliedAt, endedAt: cluster.now, exitCode: 0 },
+  ];
 }
 
 /** An editor that writes the same texts: it copies them over the files that kubectl opens. */

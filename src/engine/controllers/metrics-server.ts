@@ -1,7 +1,8 @@
 /**
  * Asks each kubelet every 15 seconds what its containers use, and serves that as metrics.k8s.io. The autoscaler and
  * `kubectl top` read it. On a real cluster, someone has to install it; here, it's there as soon as there's an autoscaler or
- * its APIService. Source: kubernetes-sigs/metrics-server.
+ * its APIService, which the prompt creates for `top`.
+ * Source: kubernetes-sigs/metrics-server.
  */
 import { aggregatedServers } from '../api/aggregated-server.ts';
 import type { APIService } from '../api/apiregistration-v1.ts';

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { HorizontalPodAutoscaler } from '../../../src/engine/api/autoscaling-v2.ts';
+import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
+import { retype } from '../../../src/programs/rewind.ts';
 import { apply, eventsAbout, get } from './deployed.ts';
 
 /** Each Pod keeps so many cores busy. */
@@ -129,4 +131,22 @@ spec:
   await cluster.sleep('40s');
   expect((await cluster.kubectl('top pods --no-headers')).stdout).toMatch(/^work-\S+ +1000m +4Mi/);
   expect((await cluster.kubectl('top nodes --no-headers')).stdout.trim().split('\n')).toHaveLength(4);
+});
+
+test('the prompt installs metrics-server for the first kubectl top, in a way that can be repeated', async () => {
+  const [cluster, again] = [new Cluster(), new Cluster()];
+  const typed = async (line: string) =>
+    (await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer;
+  for (const each of [cluster, again]) await each.kubectl('run nginx --image nginx');
+  const { stdout, stderr, earlier = [] } = await typed('top pods');
+  expect(stdout).toMatch(/^NAME +CPU\(cores\) +MEMORY\(bytes\) *\nnginx +\d+m +\d+Mi/);
+  expect(stderr).toMatch(/^kubectl top needs metrics-server, so the prompt installed it/);
+
+  for (const command of earlier) await retype(again, command);
+  expect((await again.kubectl('top pods')).stdout).toBe(stdout);
+  expect(again.now).toBe(cluster.now);
+
+  const nodes = await typed('kubectl top nodes | wc -l');
+  expect([nodes.stdout, nodes.stderr, nodes.earlier]).toEqual(['5\n', '', undefined]);
+  expect((await typed('top pods --help')).earlier).toBeUndefined();
 });

@@ -1,0 +1,39 @@
+/**
+ * A new cluster has no metrics-server, like a real one, so `kubectl top` fails. The prompt installs it the first time
+ * that a reader types `top`.
+ */
+import type { Trace } from '../trace/trace.ts';
+
+const NAME = 'v1beta1.metrics.k8s.io';
+const topResources = ['no', 'node', 'nodes', 'po', 'pod', 'pods'];
+
+/** metrics-server measures every 15 seconds, and it needs two measurements. */
+export const METRICS_WAIT = '31s';
+
+export const METRICS_NOTE =
+  'kubectl top needs metrics-server, so the prompt installed it and waited half a minute for its first measurements.\n';
+
+/** The controller manager starts metrics-server when this is written. */
+export const metricsManifest: string = `apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata:
+  name: ${NAME}
+spec:
+  group: metrics.k8s.io
+  groupPriorityMinimum: 100
+  insecureSkipTLSVerify: true
+  service:
+    name: metrics-server
+    namespace: kube-system
+  version: v1beta1
+  versionPriority: 100
+`;
+
+/** Whether a line runs `kubectl top` on a cluster that has never had metrics-server. */
+export function needsMetricsServer(line: string, { events }: Pick<Trace, 'events'>): boolean {
+  const words = line.split(/[\s;|&]+/);
+  const top = words.indexOf('top');
+  if (top < 0 || words.some((word) => ['help', '--help', '-h'].includes(word))) return false;
+  if (!words.slice(top).some((word) => topResources.includes(word))) return false;
+  return !events.some(({ kind, data }) => kind === 'etcd.put' && data.key.endsWith(`/${NAME}`));
+}
