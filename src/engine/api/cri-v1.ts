@@ -97,6 +97,8 @@ export interface ContainerConfig {
   workingDir?: string;
   envs: { key: string; value: string }[];
   mounts: Mount[];
+  /** `permissions` has r to read, w to write, and m to make the device's file. */
+  devices?: { containerPath: string; hostPath: string; permissions: string }[];
   labels: Record<string, string>;
   annotations: Record<string, string>;
   logPath: string;

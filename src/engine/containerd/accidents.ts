@@ -46,6 +46,7 @@ export async function recover(node: Node): Promise<void> {
 /** Everything that the node holds for Pods, one line each. It's empty when all Pods are gone. */
 export function leftovers(node: Node): string[] {
   const { sandboxes, tasks, runc, cni, images } = node;
+  const { pids, daemons } = kernelOf(node);
   const { host, pods } = networkOf(cni);
   return [
     ...[...sandboxes.values()].map(({ config }) => `sandbox of ${podKey(config)}`),
@@ -57,7 +58,9 @@ export function leftovers(node: Node): string[] {
     ...[...images.snapshots.keys()]
       .filter((key) => !key.startsWith('sha256:'))
       .map((id) => `snapshot of ${id}`),
-    ...[...kernelOf(node).pids.processes].map(([pid, { command }]) => `process ${pid} (${command})`),
+    ...[...pids.processes]
+      .filter(([, process]) => ![...daemons.values()].includes(process))
+      .map(([pid, { command }]) => `process ${pid} (${command})`),
     ...[...runc.containers.values()].flatMap(({ bundle, spec }) => [
       `mount ${bundle}/rootfs`,
       `cgroup ${spec.linux.cgroupsPath}`,

@@ -3,7 +3,7 @@
 import { SIGKILL } from '../linux/signals.ts';
 import { ensureRemoved, kill, remove } from '../runc/rare-commands.ts';
 import { millis } from '../sim/time.ts';
-import { type Node, nanos, podKey, type Sandbox, type Task } from './task.ts';
+import { type Node, nanos, podKey, type Sandbox, type Task, tasksIn } from './task.ts';
 
 const EXIT_MICROS = millis(14);
 
@@ -21,7 +21,8 @@ export async function exitContainer(node: Node, task: Task, exitCode: number): P
   if (task.isRecovered) await ensureRemoved(runc, task.id);
 }
 
-export function noteExit({ sim, emit }: Node, task: Task, exitCode: number): void {
+export function noteExit(node: Node, task: Task, exitCode: number): void {
+  const { sim, emit } = node;
   const { id, sandbox, config } = task;
   task.state = 'CONTAINER_EXITED';
   const { reason = exitCode === 0 ? 'Completed' : 'Error', message } = task;
@@ -34,6 +35,14 @@ export function noteExit({ sim, emit }: Node, task: Task, exitCode: number): voi
     state: 'exited',
     exitCode,
   });
+  endIdleShim(node, sandbox);
+}
+
+/** A shim ends with the last of its containers. */
+function endIdleShim(node: Node, sandbox: Sandbox): void {
+  if (!sandbox.shim || sandbox.state === 'SANDBOX_READY') return;
+  if (tasksIn(node, sandbox).every(({ state }) => state !== 'CONTAINER_RUNNING'))
+    sandbox.shim.signal(SIGKILL);
 }
 
 /** The shim deletes the pause container, and then ends itself. */
@@ -50,10 +59,12 @@ export async function pauseEnded(node: Node, sandbox: Sandbox, exitCode: number)
   await exitSandbox(node, sandbox);
 }
 
-export function noteSandboxExit({ emit }: Node, sandbox: Sandbox, exitCode: number): void {
+export function noteSandboxExit(node: Node, sandbox: Sandbox, exitCode: number): void {
+  const { emit } = node;
   const { id, config, state, processes } = sandbox;
   if (state !== 'SANDBOX_READY') return;
   sandbox.state = 'SANDBOX_NOTREADY';
   emit('container.state', { pod: podKey(config), container: 'pause', id, state: 'exited', exitCode });
   processes?.killAll();
+  endIdleShim(node, sandbox);
 }

@@ -17,6 +17,7 @@ import { NotExecutable } from '../userland/program.ts';
 import { exitContainer, pauseEnded } from './container-exit.ts';
 import { ContainerLog } from './container-log.ts';
 import { cgroupOf, kernelOf, namespacesOf, ownerOfNamespace, runningOn, sandboxOf } from './kernel.ts';
+import { runNodeProcesses } from './node-processes.ts';
 import { podNetwork } from './pod-network.ts';
 import { rootFilesystem } from './root-filesystem.ts';
 import { isStopped } from './systemctl.ts';
@@ -129,6 +130,7 @@ export function runPrograms(node: Node, sandbox: Sandbox): void {
 /** Runs everything on the node, for a process that can see all of it. */
 export function runEverything(node: Node): void {
   for (const owner of runningOn(node)) processesOf(node, owner);
+  runNodeProcesses(node, runPrograms);
 }
 
 /** What a process gets from the container's config.json. */
@@ -145,7 +147,7 @@ export function surroundings({
     capabilities: uid === 0 ? (process.capabilities.effective ?? []) : [],
     bounding: process.capabilities.bounding ?? [],
     noNewPrivileges: process.noNewPrivileges === true,
-    hasAllDevices: linux.resources.devices?.some(({ allow }) => allow) === true,
+    hasAllDevices: linux.resources.devices?.some(({ allow, type }) => allow && !type) === true,
     ...(linux.seccomp && { seccomp: linux.seccomp }),
     ...(linux.uidMappings?.[0] && { hostId: linux.uidMappings[0].hostID }),
   };

@@ -18,19 +18,11 @@ import {
   place,
 } from '../linux/files.ts';
 import { overlay, upperLayer } from '../linux/overlay.ts';
+import { volumesOf } from './image-folders.ts';
 import { mayHave, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
 import type { RegistryImage } from './registry.ts';
 import type { Task } from './task.ts';
-
-/** Where databases keep their files. */
-const dataFolders: Readonly<Record<string, string>> = {
-  'library/redis': '/data',
-  'library/mongo': '/data/db',
-  'library/mysql': '/var/lib/mysql',
-  'library/mariadb': '/var/lib/mysql',
-  'library/postgres': '/var/lib/postgresql/data',
-};
 
 /** What an image that isn't known has besides is anyone's guess. These are what people look for. */
 const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
@@ -50,8 +42,7 @@ export function layersOf(image: RegistryImage): Directory[] {
     if (!programs.includes(name) && first !== `/${name}`)
       add(`/usr/${name.startsWith('nginx') ? 'sbin' : 'bin'}/${name}`, executable());
   if (open) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
-  const data = dataFolders[repository];
-  if (data) add(data, directory());
+  for (const path of volumesOf(image)) add(path, directory());
   if (own.includes('nginx')) {
     addNginx(add);
     add('/etc/passwd', file(`${PASSWD}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`));

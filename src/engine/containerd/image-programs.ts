@@ -2,6 +2,7 @@
 import { type Distribution, systemPrograms } from '../linux/distributions.ts';
 import { baseName } from '../linux/files.ts';
 import type { RegistryImage } from './registry.ts';
+import { typosOf } from './typos.ts';
 
 /** The images whose programs are all known, with those that they add to their system's. */
 const added: Readonly<Record<string, string>> = {
@@ -73,17 +74,4 @@ export function mayHave(image: RegistryImage, program: string): boolean {
   const name = baseName(program);
   const meant = [...own, ...everyday];
   return [...known, ...everyday].includes(name) || !meant.some((each) => typosOf(each).includes(name));
-}
-
-/** The name with one letter left out, doubled, or swapped with the next. Short names are too close to each other. */
-function typosOf(name: string): string[] {
-  if (name.length < 4) return [];
-  return [...name].flatMap((letter, index) => {
-    const [before, after] = [name.slice(0, index), name.slice(index + 1)];
-    return [
-      before + after,
-      before + letter + letter + after,
-      before + after.slice(0, 1) + letter + after.slice(1),
-    ];
-  });
 }

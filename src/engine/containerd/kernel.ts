@@ -8,6 +8,8 @@ import { type Node, nodeNameOf, type Sandbox, type Task, tasksIn } from './task.
 
 export interface Kernel {
   readonly pids: PidNamespace<LinuxProcess>;
+  /** systemd and its services, by name. Each is the newest process of its kind, and may have ended. */
+  readonly daemons: Map<string, LinuxProcess>;
   readonly uts: { hostname: string };
   readonly kernelLog: string[];
   readonly nodeName: string;
@@ -21,6 +23,7 @@ export function kernelOf(node: Node): Kernel {
   const kernel = kernels.get(node) ?? {
     pids: new PidNamespace(undefined, node.runc),
     uts: { hostname: nodeNameOf(node) },
+    daemons: new Map(),
     kernelLog: [],
     nodeName: nodeNameOf(node),
   };

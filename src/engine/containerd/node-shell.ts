@@ -36,7 +36,7 @@ export async function runOnNode(
     image: { repository: 'library/debian', tag: 'latest' },
     namespaces: nodeNamespaces,
     execute: (process) => {
-      if (process.command === 'systemctl') return systemctl(node, process);
+      if (process.command === 'systemctl') return systemctl(node, process).finally(() => runEverything(node));
       return process.command === 'crictl' ? crictl(node, process) : execute(process);
     },
   });
@@ -44,15 +44,19 @@ export async function runOnNode(
   errnoOf(() => files.mount('/proc', procOf(group), false, 'proc'));
   errnoOf(() => files.mount('/sys/fs/cgroup', files.find('/sys/fs/cgroup').node, false, 'cgroup2'));
   const [output, errors] = [new Collected(), new Collected()];
-  const shell = new LinuxProcess(group, {
-    argv: ['bash'],
-    environment: new Map([['HOME', '/root']]),
-    cwd: '/root',
-    user: superuser,
-    input: nothing,
-    output,
-    errors,
-  });
+  const shell = new LinuxProcess(
+    group,
+    {
+      argv: ['bash'],
+      environment: new Map([['HOME', '/root']]),
+      cwd: '/root',
+      user: superuser,
+      input: nothing,
+      output,
+      errors,
+    },
+    kernelOf(node).daemons.get('init'),
+  );
   const cancel = sim.after(COMMAND_MICROS_MAX, () => {
     errors.write(`The command was stopped because it ran for ${formatDuration(COMMAND_MICROS_MAX)}.\n`);
     group.killAll();

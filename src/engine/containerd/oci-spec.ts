@@ -248,12 +248,17 @@ export const isNginx = ({ process }: OciSpec): boolean =>
   String(process.args) === '/docker-entrypoint.sh,nginx,-g,daemon off;';
 
 /** Whether a container has no command, security settings, terminal or volumes of its own. */
-export function hasDefaults({ linux, mounts, stdin, command }: DeepReadonly<ContainerConfig>): boolean {
+export function hasDefaults({
+  linux,
+  mounts,
+  stdin,
+  command,
+  devices,
+}: DeepReadonly<ContainerConfig>): boolean {
   const { maskedPaths, readonlyPaths, ...asked } = linux.securityContext;
   return (
     deepEqual(asked, { namespaceOptions: { pid: 'CONTAINER' }, seccomp: { profileType: 'Unconfined' } }) &&
     mounts.every(({ hostPath }) => /kube-api-access|etc-hosts|containers/.test(hostPath)) &&
-    !stdin &&
-    !command
+    !(stdin ?? command ?? devices)
   );
 }

@@ -4,7 +4,7 @@ import type { CriMethod, CriRequest, CriResponse } from '../api/cri-v1.ts';
 import { update } from '../runc/rare-commands.ts';
 import { EPOCH_SECONDS, millis, seconds } from '../sim/time.ts';
 import { killContainer, stopContainer, stopSandbox } from './ending.ts';
-import { linuxResources } from './resources.ts';
+import { limitsOf } from './resources.ts';
 import { IDLE_BYTES, type Node, notFound, type Task, tasksIn } from './task.ts';
 
 type Method<M extends CriMethod> = (node: Node, request: CriRequest<M>) => Promise<CriResponse<M>>;
@@ -79,7 +79,10 @@ export const UpdateContainerResources: Method<'UpdateContainerResources'> = asyn
   const task = taskOf(node, containerId);
   await update(node.runc, containerId);
   const { spec } = task;
-  task.spec = { ...spec, linux: { ...spec.linux, resources: linuxResources(linux) } };
+  task.spec = {
+    ...spec,
+    linux: { ...spec.linux, resources: { ...spec.linux.resources, ...limitsOf(linux) } },
+  };
   (await node.sim.load(() => import('./kernel.ts'))).applyResources(node, task);
   return {};
 };

@@ -1,19 +1,13 @@
-/**
- * Which images a registry has, and how a pull can fail. Source: containerd 2.1, core/remotes/docker/resolver.go.
- *
- * In docker.io/library, the official images exist. Anywhere else, every name does, because we can't know them all. A tag
- * exists if it's `latest`, a version (`1.27`, `3.20.1-alpine`) or one of the usual words.
- */
+/** How a registry answers, and how a pull can fail. Source: containerd 2.1, core/remotes/docker/resolver.go. */
 import { type AuthConfig, CriError } from '../api/cri-v1.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { millis, seconds } from '../sim/time.ts';
 import type { Emit } from '../trace/trace.ts';
+import { exists, isMistypedHost } from './image-names.ts';
 import {
   type Descriptor,
   digestOf,
   formatReference,
-  type ImageReference,
-  isInCatalog,
   parseReference,
   type Registry,
   type RegistryImage,
@@ -35,40 +29,6 @@ const PRIVATE = { registry: 'private.example.com', password: 'open-sesame' };
 /** containerd's dialer gives up then. Source: core/remotes/docker/config/hosts.go, `DialContext`. */
 const DIAL_TIMEOUT_MICROS = seconds(30);
 const RETRY_MICROS = millis(9);
-
-const usualTag =
-  /^(latest|stable|mainline|edge|lts|alpine|slim|musl|glibc|uclibc|bookworm|bullseye|trixie|noble|jammy)(-[a-z0-9.]+)*$/;
-const versionTag = /^v?\d+(\.\d+)*(-[a-z0-9.]+)*$/;
-
-/** Images of tutorials, in which a tag that doesn't exist is part of the lesson. Any other image has every version. */
-const tags: Readonly<Record<string, readonly string[]>> = {
-  'google-samples/kubernetes-bootcamp': ['v1', 'v2'],
-  'jocatalin/kubernetes-bootcamp': ['latest', 'v1', 'v2'],
-  'google-samples/hello-app': ['1.0', '2.0'],
-  'google-samples/node-hello': ['1.0'],
-};
-
-/** The newest is nginx:1.31. Exercises try versions such as 1.91 and 1.161 to see a rollout fail. */
-const NEWEST_NGINX_MINOR = 31;
-
-/** Docker's official images, but for those in registry.ts. */
-const official =
-  'adminer almalinux amazoncorretto amazonlinux archlinux bash buildpack-deps cassandra chronograf clojure composer consul couchbase couchdb docker drupal eclipse-mosquitto eclipse-temurin elasticsearch elixir emqx erlang fedora flink fluentd friendica gcc ghost gradle groovy haproxy haskell ibm-semeru-runtimes influxdb jetty joomla jruby julia kapacitor kibana kong logstash mariadb matomo maven mediawiki mongo-express monica nats neo4j nextcloud odoo open-liberty openjdk oraclelinux percona perl photon php phpmyadmin postfixadmin pypy r-base rabbitmq redmine registry rethinkdb rocket.chat rockylinux ruby rust sapmachine solr sonarqube spark storm swift telegraf tomcat tomee unit varnish vault websphere-liberty wordpress xwiki yourls znc zookeeper'.split(
-    ' ',
-  );
-
-function exists(reference: ImageReference): boolean {
-  const { repository, tag } = reference;
-  const name = repository.replace(/^library\//, '');
-  if (repository === 'library/nginx' && Number(/^1\.(\d+)/.exec(tag)?.[1]) > NEWEST_NGINX_MINOR) return false;
-  if (
-    name !== repository &&
-    !official.includes(name) &&
-    !isInCatalog({ ...reference, registry: 'docker.io' })
-  )
-    return false;
-  return tags[repository]?.includes(tag) ?? (usualTag.test(tag) || versionTag.test(tag));
-}
 
 /** The image that a name stands for. If the name has a digest, its tag doesn't count. */
 export function resolve(registry: Registry, name: string): RegistryImage | undefined {
@@ -108,6 +68,11 @@ export async function answerHead(
       `failed to do request: Head "${url}": dial tcp 192.0.2.1:443: i/o timeout`,
     );
   }
+  if (isMistypedHost(registry))
+    throw failure(
+      'Unknown',
+      `failed to do request: Head "${url}": dial tcp: lookup ${registry}: no such host`,
+    );
   if (registry === PRIVATE.registry) {
     // containerd doesn't send credentials until the registry asks for them.
     refuse(401);

@@ -2,9 +2,8 @@
 import type { LinuxContainerResources } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { OciSpec } from '../runc/oci-spec.ts';
-import { devices } from './oci-spec.ts';
 
-export function linuxResources({
+export function limitsOf({
   cpuShares,
   cpuPeriod,
   cpuQuota,
@@ -13,7 +12,6 @@ export function linuxResources({
 }: DeepReadonly<LinuxContainerResources>): OciSpec['linux']['resources'] {
   const limit = Number(memoryLimitInBytes ?? 0);
   return {
-    devices,
     unified,
     // `swap` counts memory and swap together.
     memory: limit > 0 ? { limit, swap: limit } : {},

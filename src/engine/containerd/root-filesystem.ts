@@ -1,7 +1,8 @@
 /** The files in a container: its image's layers, and what runc mounts on top. Source: runc 1.3, rootfs_linux.go. */
-import { devices } from '../linux/devices.ts';
-import { errnoOf } from '../linux/errno.ts';
+import { devices, nodeDevices } from '../linux/devices.ts';
+import { Errno, errnoOf } from '../linux/errno.ts';
 import {
+  type Device,
   directory,
   type FileNode,
   file,
@@ -16,6 +17,8 @@ import { MountNamespace } from '../linux/mounts.ts';
 import { overlay } from '../linux/overlay.ts';
 import { procOf } from '../linux/proc.ts';
 import type { OciMount } from '../runc/oci-spec.ts';
+import { askedDevices } from './container-devices.ts';
+import { volumesDirectory } from './image-folders.ts';
 import { imageFiles, layersOf } from './image-layers.ts';
 import { cgroupOf, cgroupTree } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
@@ -36,7 +39,7 @@ export function rootFilesystem(node: Node, task: Task): MountNamespace {
     if (error) throw new MountError(`${what}: ${error.message.toLowerCase()}`);
   };
   // A privileged container can mount the node's disk.
-  if (linux.devices) nodeFiles(node);
+  if (task.config.linux.securityContext.privileged) nodeFiles(node);
   for (const mount of mounts) {
     const { source, destination, options } = mount;
     attempt(`error mounting "${source}" to rootfs at "${destination}"`, () =>
@@ -48,10 +51,26 @@ export function rootFilesystem(node: Node, task: Task): MountNamespace {
       ),
     );
   }
+  for (const {
+    file: { path },
+    access,
+    device,
+  } of askedDevices(node, task))
+    attempt(`error creating device nodes: mknod ${path}`, () =>
+      place(files.root, path, access.includes('w') ? { ...device, isRestricted: false } : readOnly(device)),
+    );
   for (const path of linux.readonlyPaths ?? []) files.protect(path);
   attempt(`mkdir ${process.cwd}`, () => makeDirectories(files.root, process.cwd));
   return files;
 }
+
+const readOnly = (device: Device): Device => ({
+  ...device,
+  isRestricted: false,
+  output: () => {
+    throw new Errno('EPERM');
+  },
+});
 
 function typeOf({ type, source }: OciMount): string {
   if (type !== 'bind') return type.replace('cgroup', 'cgroup2');
@@ -65,6 +84,8 @@ function contentOf(node: Node, task: Task, { type, source, destination }: OciMou
   const { maskedPaths, namespaces, devices: listed } = task.spec.linux;
   switch (type) {
     case 'bind':
+      // The folder starts with what the image has at that path.
+      if (source.startsWith(volumesDirectory(task.id))) return find(imageFiles(task), destination).node;
       return sandboxFiles(node, task.sandbox).get(source) ?? onDisk(node, source);
     case 'proc':
       return liveDirectory(() => (task.processes ? procOf(task.processes, maskedPaths).entries : []));
@@ -76,7 +97,13 @@ function contentOf(node: Node, task: Task, { type, source, destination }: OciMou
           : cgroupTree(node).entries,
       );
     default:
-      return type === 'tmpfs' ? devices(node.sim, nodeNameOf(node), listed) : directory();
+      return type === 'tmpfs'
+        ? devices(
+            node.sim,
+            nodeNameOf(node),
+            listed?.filter((each) => nodeDevices.includes(each)),
+          )
+        : directory();
   }
 }
 

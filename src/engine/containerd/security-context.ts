@@ -10,11 +10,12 @@ import { CriError, type NamespaceOptions } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { systemGroups } from '../linux/accounts.ts';
 import { everyCapability, type SeccompProfile } from '../linux/credentials.ts';
-import { nodeDevices } from '../linux/devices.ts';
 import { diskOf } from '../linux/machine.ts';
 import type { OciMount, OciNamespace, OciSpec } from '../runc/oci-spec.ts';
+import { devicesOf } from './container-devices.ts';
+import { volumesDirectory, volumesOf, workingDirectoryOf } from './image-folders.ts';
 import type { ImageSettings } from './registry.ts';
-import { linuxResources } from './resources.ts';
+import { limitsOf } from './resources.ts';
 import { defaultProfile, localhostProfile } from './seccomp-profiles.ts';
 import { type Node, nodeNameOf, type Task } from './task.ts';
 
@@ -43,8 +44,9 @@ export function securedSpec(node: Node, task: Task): OciSpec {
     ? everyCapability
     : keptCapabilities(process.capabilities.bounding ?? [], asked.capabilities);
   const seccomp = seccompOf(node, asked, kept);
-  const resources = linuxResources(config.linux.resources);
-  const mounts = mountsOf(task);
+  const devices = devicesOf(node, task);
+  const resources = { devices: devices.rules, ...limitsOf(config.linux.resources) };
+  const mounts = mountsOf(task, withImageVolumes(node, task));
   const rootfsPropagation = ['rshared', 'rslave'].find((mode) =>
     mounts.some(({ options }) => options.includes(mode)),
   );
@@ -54,6 +56,7 @@ export function securedSpec(node: Node, task: Task): OciSpec {
       ...(config.tty && { terminal: true }),
       ...process,
       env: environmentOf(node, task),
+      cwd: config.workingDir ?? workingDirectoryOf(image) ?? process.cwd,
       user: userOf(asked, Number.parseInt(image.settings.user ?? '0', 10), {
         ...systemGroups,
         ...image.settings.groups,
@@ -70,9 +73,8 @@ export function securedSpec(node: Node, task: Task): OciSpec {
       namespaces: namespacesFor(node, task),
       ...(rootfsPropagation && { rootfsPropagation }),
       ...(seccomp && { seccomp }),
-      ...(asked.privileged
-        ? { devices: nodeDevices, resources: { ...resources, devices: [{ allow: true, access: 'rwm' }] } }
-        : maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
+      ...(devices.files.length > 0 && { devices: devices.files }),
+      ...(!asked.privileged && maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
     },
   };
 }
@@ -160,9 +162,29 @@ const imageVolumeDirectory = (sandboxId: string, imageId: string): string =>
 
 const propagations = { PROPAGATION_HOST_TO_CONTAINER: 'rslave', PROPAGATION_BIDIRECTIONAL: 'rshared' };
 
-function mountsOf({ spec, config, sandbox }: Task): OciMount[] {
+/** Each `VOLUME` of the image gets a new folder, unless the Pod mounts something there. */
+function withImageVolumes({ random }: Node, { id, spec, config, image }: Task): OciMount[] {
+  const mounts = [...spec.mounts];
+  const depth = (path: string): number => path.split('/').length;
+  for (const destination of volumesOf(image)) {
+    if (config.mounts.some(({ containerPath }) => containerPath.replace(/\/$/, '') === destination)) continue;
+    const deeper = mounts.findIndex(
+      (mount) => mount.type === 'bind' && depth(mount.destination) > depth(destination),
+    );
+    mounts.splice(deeper < 0 ? mounts.length : deeper, 0, {
+      destination,
+      type: 'bind',
+      source: `${volumesDirectory(id)}/${random.hex(64)}`,
+      options: ['rbind', 'rprivate', 'rw'],
+      ...idMappings(config.linux.securityContext.namespaceOptions),
+    });
+  }
+  return mounts;
+}
+
+function mountsOf({ config, sandbox }: Task, mounts: readonly OciMount[]): OciMount[] {
   const { privileged, readonlyRootfs, namespaceOptions } = config.linux.securityContext;
-  return spec.mounts.flatMap((mount) => {
+  return mounts.flatMap((mount) => {
     const { destination, source, type, options } = mount;
     const replacing = (before: string, after: string): OciMount => ({
       ...mount,

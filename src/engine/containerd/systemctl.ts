@@ -1,5 +1,6 @@
 /** systemctl, for a node's two services. */
 import type { LinuxProcess } from '../linux/process.ts';
+import { kernelOf } from './kernel.ts';
 import { type Node, nodeNameOf } from './task.ts';
 
 type Systemd = (change: { readonly stop: string } | { readonly start: string }) => Promise<void>;
@@ -14,8 +15,7 @@ const NO_SUCH_UNIT = 4;
 
 export async function systemctl(node: Node, process: LinuxProcess): Promise<number> {
   const [verb = '', ...names] = process.argv.slice(1).filter((word) => !word.startsWith('-'));
-  const systemd = node.sim.shared.get('systemd') as Systemd | undefined;
-  if (!systemd || !verbs.includes(verb) || names.length === 0) {
+  if (!node.sim.shared.has('systemd') || !verbs.includes(verb) || names.length === 0) {
     await process.complain(
       `On this page, systemctl takes a command (${verbs.join(', ')}) and kubelet or containerd.`,
     );
@@ -27,9 +27,8 @@ export async function systemctl(node: Node, process: LinuxProcess): Promise<numb
       await process.complain(`Unit ${unit}.service could not be found.`);
       return NO_SUCH_UNIT;
     }
-    const component = `${unit}/${nodeNameOf(node)}`;
-    if (verb === 'stop' || verb === 'restart') await systemd({ stop: component });
-    if (verb === 'start' || verb === 'restart') await systemd({ start: component });
+    if (verb === 'stop' || verb === 'restart') await setUnit(node, 'stop', unit);
+    if (verb === 'start' || verb === 'restart') await setUnit(node, 'start', unit);
     if (verb !== 'status' && verb !== 'is-active') continue;
     const isDead = isStopped(node, unit);
     const [dot, state, detail] = isDead ? ['○', 'inactive', 'dead'] : ['●', 'active', 'running'];
@@ -41,6 +40,13 @@ export async function systemctl(node: Node, process: LinuxProcess): Promise<numb
     if (isDead) exitCode = NOT_RUNNING;
   }
   return exitCode;
+}
+
+export async function setUnit(node: Node, verb: 'start' | 'stop', unit: string): Promise<void> {
+  const systemd = node.sim.shared.get('systemd') as Systemd | undefined;
+  const component = `${unit}/${nodeNameOf(node)}`;
+  await systemd?.(verb === 'stop' ? { stop: component } : { start: component });
+  if (verb === 'stop') kernelOf(node).daemons.get(unit)?.exit();
 }
 
 export const isStopped = (node: Node, unit: string): boolean =>

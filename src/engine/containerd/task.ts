@@ -10,7 +10,7 @@ import {
 import type { DeepReadonly } from '../api/object.ts';
 import type { Cni, SandboxNetwork } from '../cni/cni.ts';
 import type { MountNamespace } from '../linux/mounts.ts';
-import type { ProcessGroup } from '../linux/process.ts';
+import type { LinuxProcess, ProcessGroup } from '../linux/process.ts';
 import type { OciSpec } from '../runc/oci-spec.ts';
 import type { Runc } from '../runc/runc.ts';
 import type { RandomStream } from '../sim/random.ts';
@@ -49,6 +49,8 @@ export interface Sandbox {
   state: 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
   /** pause. Absent until something looks at it. */
   processes?: ProcessGroup;
+  /** The parent of the Pod's containers. Absent until something looks at the whole node. */
+  shim?: LinuxProcess;
   /** A request is stopping it right now. */
   stopping?: boolean;
 }

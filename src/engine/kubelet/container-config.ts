@@ -61,7 +61,10 @@ export interface ContainerConfigInput {
   /** Of the container's spec, eight hexadecimal digits; another hash means that it must be started anew. */
   readonly hash: string;
   /** What the container itself asks for, with its variables filled in. */
-  readonly program?: Pick<ContainerConfig, 'command' | 'args' | 'workingDir' | 'stdin' | 'stdinOnce' | 'tty'>;
+  readonly program?: Pick<
+    ContainerConfig,
+    'command' | 'args' | 'workingDir' | 'stdin' | 'stdinOnce' | 'tty' | 'devices'
+  >;
   readonly volumeMounts?: Mount[];
   readonly ownEnvironment?: ContainerConfig['envs'];
   /** Variables for the Services of the Pod's namespace, beside those of `kubernetes`. */

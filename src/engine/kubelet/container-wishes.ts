@@ -14,7 +14,7 @@ import { namespaceOptions } from './sandbox-wishes.ts';
 import { securityContextOf } from './security-context.ts';
 import { serviceEnvironment } from './service-environment.ts';
 import { containersNamed, readySandbox } from './status.ts';
-import { volumeMountsOf } from './volume-mounts.ts';
+import { volumeDevicesOf, volumeMountsOf } from './volume-mounts.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export type Wishes = Pick<
@@ -50,6 +50,7 @@ export async function wishesOf(
       ...(container.workingDir && { workingDir: container.workingDir }),
       ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce }),
       ...(container.tty && { tty: true }),
+      ...(container.volumeDevices && { devices: volumeDevicesOf(pod, container) }),
     },
     resources: resourcesOf(pod, container, context.node),
     securityContext: {

@@ -16,7 +16,7 @@ const wanted: Readonly<Record<string, string>> = {
 };
 
 const kindOf = (node: FileNode): string =>
-  node.kind === 'device' ? `${node.content ? 'block' : 'character'} device` : node.kind;
+  node.kind === 'device' ? `${node.block ? 'block' : 'character'} device` : node.kind;
 
 /** With a type, what's at the path has to be that. Without one, anything is fine. */
 export function setUpHostPath(

@@ -118,7 +118,7 @@ export class PodRuntime {
     const { sim, services } = this.#context;
     const { command, args, env, envFrom, workingDir, stdin, tty, volumeMounts = [] } = container;
     const plain =
-      !(command ?? args ?? env ?? envFrom ?? workingDir ?? stdin ?? tty) &&
+      !(command ?? args ?? env ?? envFrom ?? workingDir ?? stdin ?? tty ?? container.volumeDevices) &&
       volumeMounts.length === 1 &&
       volumeMounts[0]?.readOnly &&
       services.size < 2 &&

@@ -7,6 +7,7 @@ import { micros, seconds } from '../sim/time.ts';
 import { type CrashBackOff, waitAfterCrash } from './crash-back-off.ts';
 import { StartError } from './start-error.ts';
 import type { RuntimeStatus } from './status.ts';
+import { mountWithoutNetwork } from './unwatched-volumes.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
 /** A failed sync is repeated after 10 s, or when a back-off ends, but within a minute. Chance adds up to half of that. */
@@ -28,6 +29,7 @@ export class StartFailures {
   readonly #worker: Worker;
   readonly #backOff: CrashBackOff = new Map();
   readonly #ofThisSync: StartError[] = [];
+  #hasWaitedForNetwork = false;
 
   constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
@@ -41,6 +43,8 @@ export class StartFailures {
     if (!networkError || pod.spec.hostNetwork) return;
     const message = `network is not ready: ${networkError}`;
     events.record(pod, 'Warning', 'NetworkNotReady', message);
+    if (!this.#hasWaitedForNetwork) mountWithoutNetwork(this.#context, this.#worker);
+    this.#hasWaitedForNetwork = true;
     throw new StartError('NetworkNotReady', message, sim.now + TICK_MICROS);
   }
 

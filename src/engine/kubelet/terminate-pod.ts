@@ -10,6 +10,7 @@ import { isTerminal, isTrue, NO_TIMES } from './full-status.ts';
 import { removeContainers, removeFromDisk } from './garbage.ts';
 import { killPod } from './kill-pod.ts';
 import { succeeds } from './succeeds.ts';
+import { tryUnwatched } from './unwatched-volumes.ts';
 import type { Watch, Worker, WorkerContext } from './worker-context.ts';
 
 export async function terminatePod(context: WorkerContext, worker: Worker, watch: Watch): Promise<void> {
@@ -55,25 +56,16 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
  * A kubelet that was started again sets up the volumes of running containers once more. But it only watches the ConfigMaps
  * of pods that stay, so the volume with the token may fail. That doesn't hold up the pod's end.
  */
-function remount({ sim, name, volumes, workers, events }: WorkerContext, pod: DeepReadonly<Pod>): void {
-  const { namespace, uid = '' } = pod.metadata;
+function remount(context: WorkerContext, pod: DeepReadonly<Pod>): void {
+  const { sim, name, volumes } = context;
+  const { uid = '' } = pod.metadata;
   volumes.mounted.set(uid, new Set());
   const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
   const token = volume?.projected?.sources?.[0]?.serviceAccountToken;
   if (!token) return;
   sim.spawn(`${name} volumes of ${objectKey(pod)}`, async () => {
     await succeeds(volumes.requestToken(pod, token));
-    if (
-      [...workers.values()].some((other) => !other.terminating && other.pod.metadata.namespace === namespace)
-    )
-      return;
-    const why = `object "${namespace}"/"kube-root-ca.crt" not registered`;
-    events.record(
-      pod,
-      'Warning',
-      'FailedMount',
-      `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`,
-    );
+    tryUnwatched(context, pod, volume);
   });
 }
 

@@ -1,6 +1,6 @@
 /** Where a container's volumes are on the node, and how they're mounted. Source: kubelet_pods.go (`makeMounts`), 1.36.4. */
 import type { Container, Pod } from '../api/core-v1.ts';
-import type { Mount } from '../api/cri-v1.ts';
+import type { ContainerConfig, Mount } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { errnoOf } from '../linux/errno.ts';
 import { absolutePath, find, makeDirectories, nodeAt, place } from '../linux/files.ts';
@@ -49,6 +49,20 @@ export async function volumeMountsOf(
     };
   });
 }
+
+/** Where the node has the device of a block volume. */
+export const devicePath = (pod: DeepReadonly<Pod>, name: string): string =>
+  volumePath(pod, name).replace('/volumes/', '/volumeDevices/');
+
+export const volumeDevicesOf = (
+  pod: DeepReadonly<Pod>,
+  { volumeDevices = [] }: DeepReadonly<Container>,
+): NonNullable<ContainerConfig['devices']> =>
+  volumeDevices.map(({ name, devicePath: containerPath }) => ({
+    containerPath,
+    hostPath: devicePath(pod, name),
+    permissions: isAlwaysReadOnly(pod, name) ? 'r' : 'mrw',
+  }));
 
 /** The id of each volume's image, by the volume's name. */
 async function imageVolumes(

@@ -2,15 +2,7 @@
  * Puts the files of a Pod's volumes on the node's disk. Loads for the first volume that isn't just a service account
  * token. Source: pkg/volume/{configmap,secret,projected,downwardapi,emptydir,csi,util/atomic_writer.go}, 1.36.4.
  */
-import type {
-  KeyToPath,
-  Node,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Pod,
-  Volume,
-  VolumeProjection,
-} from '../api/core-v1.ts';
+import type { KeyToPath, Node, Pod, Volume, VolumeProjection } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import {
@@ -18,7 +10,6 @@ import {
   directory,
   type FileNode,
   file,
-  find,
   link,
   makeDirectories,
   nodeAt,
@@ -28,6 +19,7 @@ import { diskOf } from '../linux/machine.ts';
 import { SETGID } from '../linux/mounts.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { rfc3339Micro, seconds } from '../sim/time.ts';
+import { setUpClaim } from './claimed-volumes.ts';
 import { volumePath } from './container-config.ts';
 import { fieldValue, resourceValue } from './field-references.ts';
 import { MountError } from './mount-error.ts';
@@ -46,13 +38,13 @@ export async function setUpVolume(
     return (await context.sim.load(() => import('./host-path.ts'))).setUpHostPath(context, volume.hostPath);
   const sources = sourcesOf(volume);
   if (sources) await project(context, pod, makeDirectories(disk, path), sources);
-  else if (volume.persistentVolumeClaim)
-    place(disk, path, await claimed(context, disk, pod, volume.persistentVolumeClaim.claimName));
+  else if (volume.persistentVolumeClaim ?? volume.ephemeral) await setUpClaim(context, pod, volume);
   else if (!nodeAt(disk, path)) place(disk, path, directory([], 0o777));
-  own(find(disk, path).node, pod.spec.securityContext?.fsGroup);
+  const folder = nodeAt(disk, path);
+  if (folder) own(folder, pod.spec.securityContext?.fsGroup);
 }
 
-/** Says why in an Event. Faults of the engine pass. */
+/** Says why in an Event. A StartError, which ends the sync, and faults of the engine pass. */
 export function mountFailed(
   { events }: WorkerContext,
   pod: DeepReadonly<Pod>,
@@ -218,23 +210,4 @@ export function writeAtomically(sim: Simulation, target: Directory, files: Files
   for (const name of [...target.entries.keys()])
     if (!name.startsWith('..') && !data.entries.has(name)) target.entries.delete(name);
   for (const name of data.entries.keys()) target.entries.set(name, link(`..data/${name}`));
-}
-
-/** The files of the volume that a claim is bound to. A volume on a node's own disk is there, any other is elsewhere. */
-async function claimed(
-  { client, sim }: WorkerContext,
-  disk: Directory,
-  pod: DeepReadonly<Pod>,
-  name: string,
-): Promise<Directory> {
-  const claim = await client.get<PersistentVolumeClaim>(
-    `/api/v1/namespaces/${pod.metadata.namespace}/persistentvolumeclaims/${name}`,
-  );
-  const volumeName = claim.spec?.volumeName;
-  if (!volumeName) throw new MountError('PVC is not bound');
-  const { spec } = await client.get<PersistentVolume>(`/api/v1/persistentvolumes/${volumeName}`);
-  const path = spec?.hostPath?.path ?? spec?.local?.path;
-  return path === undefined
-    ? makeDirectories(diskOf(sim, 'storage'), volumeName)
-    : makeDirectories(disk, path);
 }

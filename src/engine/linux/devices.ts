@@ -77,8 +77,40 @@ export function deviceFor(sim: Simulation, nodeName: string, asked: Omit<DeviceF
   return device({
     mode: asked.fileMode,
     gid: asked.gid,
+    ...(asked.type === 'b' && { block: { major: asked.major, minor: asked.minor } }),
     isRestricted: !known || !harmless.includes(known),
     ...driver(sim, nodeName, known?.path),
+  });
+}
+
+/** An empty disk without a filesystem. Each program that opens it reads or writes from its start. */
+export function rawDisk(minor: number, bytes: number): Device {
+  let written = '';
+  return device({
+    mode: 0o660,
+    gid: DISK_GROUP,
+    block: { major: 254, minor },
+    isRestricted: true,
+    input: () => {
+      let at = 0;
+      return {
+        read: async () => {
+          const text = (at < written.length ? written.slice(at) : ZEROS).slice(0, bytes - at);
+          at += text.length;
+          return text || undefined;
+        },
+      };
+    },
+    output: () => {
+      let at = 0;
+      return {
+        write: (text) => {
+          if (at + text.length > bytes) throw new Errno('ENOSPC');
+          written = written.slice(0, at) + text + written.slice(at + text.length);
+          at += text.length;
+        },
+      };
+    },
   });
 }
 

@@ -47,6 +47,8 @@ export interface Device extends Inode {
   readonly output?: () => Output;
   /** A container's cgroup only allows it if the container is privileged. */
   readonly isRestricted?: boolean;
+  /** The numbers of a block device. Others are character devices. */
+  readonly block?: { readonly major: number; readonly minor: number };
   /** The files on a disk. */
   readonly content?: Directory;
 }

@@ -120,7 +120,7 @@ function status(process: LinuxProcess, viewer: ProcessGroup): string {
     Name: process.command,
     State: 'S (sleeping)',
     Pid: pid,
-    PPid: process.parent?.seenBy(viewer).pid ?? 0,
+    PPid: process.parentPid(viewer),
     Uid: Array(4).fill(uid).join('\t'),
     Gid: Array(4).fill(gid).join('\t'),
     Groups: [...user.groups].sort((a, b) => a - b).join(' '),

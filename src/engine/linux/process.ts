@@ -38,6 +38,8 @@ export class ProcessGroup {
   readonly pids: PidNamespace<LinuxProcess>;
   /** The container's first process. */
   main: LinuxProcess | undefined;
+  /** The parent of the processes that runc has started. */
+  shim: LinuxProcess | undefined;
   readonly cgroup: Cgroup;
   /** The number of each of its namespaces, by the name in /proc/PID/ns. */
   readonly namespaces: Readonly<Record<string, number>>;
@@ -207,6 +209,16 @@ export class LinuxProcess {
       uid: this.user.uid + shift,
       gid: this.user.gid + shift,
     };
+  }
+
+  /** 0 if its parent is outside of the viewer's PID namespace. */
+  parentPid(viewer: ProcessGroup): number {
+    const parent = this.parent ?? (viewer.pids.parent ? undefined : this.group.shim);
+    return parent?.seenBy(viewer).pid ?? 0;
+  }
+
+  get isAlive(): boolean {
+    return this.group.cgroup.members.has(this);
   }
 
   /** Waits for something. Rejects with Killed, or with Interrupted. */

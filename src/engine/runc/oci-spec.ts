@@ -26,6 +26,12 @@ export interface OciMount {
   readonly gidMappings?: readonly IdMapping[];
 }
 
+/** What a container may do with a device: read (r), write (w), or make its file (m). Without numbers, it's about all. */
+export interface DeviceRule extends Partial<Pick<DeviceFile, 'type' | 'major' | 'minor'>> {
+  readonly allow: boolean;
+  readonly access: string;
+}
+
 /** What containerd tells runc about a container, in its `config.json`. Source: the OCI runtime specification. */
 export interface OciSpec {
   readonly ociVersion: string;
@@ -58,7 +64,7 @@ export interface OciSpec {
     /** The devices that runc makes besides the usual ones. */
     readonly devices?: readonly DeviceFile[];
     readonly resources: {
-      readonly devices?: readonly { readonly allow: boolean; readonly access: string }[];
+      readonly devices?: readonly DeviceRule[];
       readonly cpu: { readonly shares: number; readonly period?: number; readonly quota?: number };
       readonly memory?: { readonly limit?: number; readonly swap?: number };
       /** Files of cgroup v2, with their values. */

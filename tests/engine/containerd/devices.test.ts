@@ -71,3 +71,51 @@ test('a ConfigMap volume is read-only, and a new subPath has the mode of its vol
     'touch: /settings/new: Read-only file system',
   );
 });
+
+async function withClaim(volumeMode: string): Promise<Pods> {
+  const pods = new Pods();
+  const common = { accessModes: ['ReadWriteOnce'], volumeMode, storageClassName: 'manual' };
+  const metadata = { name: 'disk' };
+  const storage = { storage: '1Mi' };
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'Exists' }] }];
+  const local = { local: { path: '/dev/vdb' }, nodeAffinity: { required: { nodeSelectorTerms } } };
+  for (const [kind, spec] of Object.entries({
+    PersistentVolume: { ...common, ...local, capacity: storage },
+    PersistentVolumeClaim: { ...common, resources: { requests: storage } },
+  }))
+    await pods.cluster.create({ apiVersion: 'v1', kind, metadata, spec } as never);
+  await pods.cluster.sleep('20s');
+  return pods;
+}
+
+const asDevice = { volumeDevices: [{ name: 'v', devicePath: '/dev/xvda' }] };
+const claim = (readOnly = false) => ({
+  volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'disk', readOnly } }],
+});
+
+test('a block volume is a device that keeps its data, and the cgroup allows only that one', async () => {
+  const pods = await (await withClaim('Block')).run('writer', asDevice, claim());
+  const { linux } = await pods.cluster.containerSpec('writer');
+  const numbers = { type: 'b', major: 254, minor: 16 };
+  expect(linux.devices).toEqual([{ path: '/dev/xvda', ...numbers, fileMode: 0o660, uid: 0, gid: 6 }]);
+  expect(linux.resources.devices).toEqual([
+    { allow: false, access: 'rwm' },
+    { allow: true, ...numbers, access: 'mrw' },
+  ]);
+  expect(await pods.sh('writer', 'echo hello > /dev/xvda; ls -l /dev/xvda')).toMatch(/^brw-rw----/);
+  expect(await pods.sh('writer', 'mknod /tmp/disk b 254 1; cat /tmp/disk')).toContain('not permitted');
+  await pods.run('reader', { ...asDevice, image: 'nginx' }, claim(true));
+  expect(await pods.sh('reader', 'head -c 5 /dev/xvda')).toBe('hello');
+  expect(await pods.sh('reader', 'echo no > /dev/xvda')).toContain('Operation not permitted');
+});
+
+test.each([
+  ['Block', 'volumeMounts', { volumeMounts: [{ name: 'v', mountPath: '/v' }] }],
+  ['Filesystem', 'volumeDevices', asDevice],
+])("a volume with the mode %s can't be in %s", async (mode, list, container) => {
+  const pods = await (await withClaim(mode)).run('wrong', container, claim());
+  expect(await pods.kubectl('get events')).toContain(
+    `volume v has volumeMode ${mode}, but is specified in ${list}`,
+  );
+  expect(pods.status('wrong')?.state?.waiting?.reason).toBe('ContainerCreating');
+});

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { resolve } from '../../../src/engine/containerd/registries.ts';
 import { formatReference, parseReference, Registry } from '../../../src/engine/containerd/registry.ts';
+import { Pods } from './pods.ts';
 
 test.each([
   ['nginx', 'docker.io/library/nginx:latest'],
@@ -17,6 +18,12 @@ describe('what resolves', () => {
   test.each([
     'nginx',
     'busybox:1.36',
+    'nginx:1.9.1',
+    'nginx:stable-alpine3.20-perl',
+    'python:3.12-slim-bookworm',
+    'ubuntu:24.04',
+    'hashicorp/http-echo',
+    'someone/app:v99.1-rc.2',
     'httpd:2.4-alpine',
     'redis:7',
     'alpine:edge',
@@ -25,7 +32,21 @@ describe('what resolves', () => {
   ])('%s does', (name) => {
     expect(resolve(registry, name)).toBeDefined();
   });
-  test.each(['nginx:no-such-tag', 'ngnix', 'not-here:1', 'someone/app:nope'])('%s does not', (name) => {
+  test.each([
+    'nginx:no-such-tag',
+    'ngnix',
+    'not-here:1',
+    'someone/app:nope',
+    'nginx:9.9.9',
+    'nginx:v1.27',
+    'nginx:1.27-alpnie',
+    'busybox:1.99',
+    'postgres:170',
+    'bitnami/ngnix',
+    'btinami/nginx',
+    'registry.k8s.io/puase:3.10',
+    'someone/app:1.0-alpnie',
+  ])('%s does not', (name) => {
     expect(resolve(registry, name)).toBeUndefined();
   });
   test('a name has the same digests in every registry, two tags have different ones', () => {
@@ -34,4 +55,9 @@ describe('what resolves', () => {
     expect(digest('nginx')).not.toBe(digest('nginx:1.27'));
     expect(digest('nginx')).toMatch(/^sha256:[0-9a-f]{64}$/);
   });
+});
+
+test("a typo in a well-known registry's name fails in DNS", async () => {
+  const pods = await new Pods().run('typo', { image: 'dokcer.io/library/nginx' });
+  expect(await pods.kubectl('get events')).toContain('lookup dokcer.io: no such host');
 });

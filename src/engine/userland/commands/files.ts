@@ -61,7 +61,10 @@ const ls: Program = async (process, args) => {
 };
 
 export function longEntry(node: FileNode, human: boolean, now: Micros): string {
-  const kind = { file: '-', directory: 'd', link: 'l', device: 'c' }[node.kind];
+  const kind =
+    node.kind === 'device' && node.block
+      ? 'b'
+      : { file: '-', directory: 'd', link: 'l', device: 'c' }[node.kind];
   const mode = [...'rwxrwxrwx']
     .map((letter, index) => (node.mode & (0o400 >> index) ? letter : '-'))
     .join('');

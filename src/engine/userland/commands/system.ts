@@ -128,7 +128,7 @@ const ps: Program = async (process, args) => {
       argv: each.argv,
       command: each.command,
       startedAt: each.startedAt,
-      parent: each.parent?.seenBy(group),
+      parent: each.parentPid(group),
     }))
     .sort((a, b) => a.pid - b.pid);
   const busybox = process.group.files.exists('/bin/busybox');
@@ -147,7 +147,7 @@ const ps: Program = async (process, args) => {
               'UID          PID    PPID  C STIME TTY          TIME CMD',
               ...rows.map(
                 (row) =>
-                  `${userName(row.uid).padEnd(8)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${formatDate(row.startedAt, '%R')} ?        00:00:00 ${row.argv.join(' ')}`,
+                  `${userName(row.uid).padEnd(8)} ${String(row.pid).padStart(7)} ${String(row.parent).padStart(7)}  0 ${formatDate(row.startedAt, '%R')} ?        00:00:00 ${row.argv.join(' ')}`,
               ),
             ]
           : [

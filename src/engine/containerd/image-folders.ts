@@ -1,0 +1,32 @@
+/** The `VOLUME` and `WORKDIR` lines of the official images. Source: their Dockerfiles (postgres 17, redis 7). */
+import type { RegistryImage } from './registry.ts';
+
+const volumes: Readonly<Record<string, readonly string[]>> = {
+  'library/mariadb': ['/var/lib/mysql'],
+  'library/mongo': ['/data/configdb', '/data/db'],
+  'library/mysql': ['/var/lib/mysql'],
+  'library/postgres': ['/var/lib/postgresql/data'],
+  'library/rabbitmq': ['/var/lib/rabbitmq'],
+  'library/redis': ['/data'],
+  'library/registry': ['/var/lib/registry'],
+  'library/wordpress': ['/var/www/html'],
+};
+
+const workingDirectories: Readonly<Record<string, string>> = {
+  'library/caddy': '/srv',
+  'library/golang': '/go',
+  'library/httpd': '/usr/local/apache2',
+  'library/redis': '/data',
+  'library/wordpress': '/var/www/html',
+};
+
+/** The paths at which the image wants a writable folder that isn't part of its layers. */
+export const volumesOf = ({ reference }: RegistryImage): readonly string[] =>
+  volumes[reference.repository] ?? [];
+
+export const workingDirectoryOf = ({ reference }: RegistryImage): string | undefined =>
+  workingDirectories[reference.repository];
+
+/** Where a container's folders for these volumes are on the node. They go away with the container. */
+export const volumesDirectory = (containerId: string): string =>
+  `/var/lib/containerd/io.containerd.grpc.v1.cri/containers/${containerId}/volumes`;

@@ -1,0 +1,12 @@
+/** The name with one letter left out, doubled, or swapped with the next. Short names are too close to each other. */
+export function typosOf(name: string): string[] {
+  if (name.length < 4) return [];
+  return [...name].flatMap((letter, index) => {
+    const [before, after] = [name.slice(0, index), name.slice(index + 1)];
+    return [
+      before + after,
+      before + letter + letter + after,
+      before + after.slice(0, 1) + letter + after.slice(1),
+    ];
+  });
+}
