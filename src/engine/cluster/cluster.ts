@@ -357,8 +357,9 @@ export class Cluster implements Displayable {
   }
 
   /**
-   * Stops a program or a machine: `kube-scheduler`, `kube-apiserver`, `etcd-1`, `kubelet/node-1`, `containerd/node-1`, or the
-   * whole `node-1`. It adds the fault `{ component }`. Rejects with an Error if the cluster doesn't have such a part.
+   * Stops a program or a machine: `kube-scheduler`, `kube-apiserver`, `etcd-1`, `registry`, `kubelet/node-1`,
+   * `containerd/node-1`, or the whole `node-1`. It adds the fault `{ component }`. Rejects with an Error if the cluster
+   * doesn't have such a part.
    */
   stop(component: string): Promise<void> {
     return this.#call(`cluster.stop('${component}')`, () =>

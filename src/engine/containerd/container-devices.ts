@@ -2,7 +2,6 @@
 import { type DeviceFile, nodeDevices } from '../linux/devices.ts';
 import { type Device, nodeAt } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
-import type { DeviceRule } from '../runc/oci-spec.ts';
 import { devices as denyAll } from './oci-spec.ts';
 import { type Node, nodeNameOf, type Task } from './task.ts';
 
@@ -23,7 +22,7 @@ export function askedDevices(node: Node, { config }: Task): AskedDevice[] {
 }
 
 /** The files that runc makes, and which devices the container's cgroup allows. */
-export function devicesOf(node: Node, task: Task): { files: DeviceFile[]; rules: DeviceRule[] } {
+export function devicesOf(node: Node, task: Task): { files: DeviceFile[]; rules: typeof denyAll } {
   const asked = askedDevices(node, task);
   const files = asked.map(({ file }) => file);
   if (task.config.linux.securityContext.privileged)

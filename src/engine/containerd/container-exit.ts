@@ -13,12 +13,16 @@ export async function exitContainer(node: Node, task: Task, exitCode: number): P
   if (task.state !== 'CONTAINER_RUNNING') return;
   noteExit(node, task, exitCode);
   await sim.sleep(EXIT_MICROS);
-  // In a PID namespace that isn't its own, the container's other processes don't end with the first one.
-  if (!task.spec.linux.namespaces.some(({ type, path }) => type === 'pid' && !path))
-    await kill(runc, task.id, SIGKILL, true);
-  await kill(runc, task.id, SIGKILL, true);
+  await killRest(node, task);
   await remove(runc, task.id);
   if (task.isRecovered) await ensureRemoved(runc, task.id);
+}
+
+async function killRest({ runc }: Node, { id, spec }: Sandbox | Task): Promise<void> {
+  // In a PID namespace that isn't its own, the container's other processes don't end with the first one.
+  if (!spec.linux.namespaces.some(({ type, path }) => type === 'pid' && !path))
+    await kill(runc, id, SIGKILL, true);
+  await kill(runc, id, SIGKILL, true);
 }
 
 export function noteExit(node: Node, task: Task, exitCode: number): void {
@@ -46,8 +50,10 @@ function endIdleShim(node: Node, sandbox: Sandbox): void {
 }
 
 /** The shim deletes the pause container, and then ends itself. */
-export async function exitSandbox({ runc }: Node, { id }: Sandbox): Promise<void> {
-  await kill(runc, id, SIGKILL, true);
+export async function exitSandbox(node: Node, sandbox: Sandbox): Promise<void> {
+  const { runc } = node;
+  const { id } = sandbox;
+  await killRest(node, sandbox);
   await remove(runc, id);
   await ensureRemoved(runc, id);
 }

@@ -22,7 +22,8 @@ import {
 const CONCURRENT_DOWNLOADS = 3;
 /** p50 of PullImage for nginx: 35 ms when the image is there (golden/story/timings.json), 306 ms when it is not. */
 const RESOLVE_MICROS = millis(14);
-const FOUND_MICROS = millis(21);
+const FOUND_MICROS_MIN = millis(11);
+const FOUND_SPREAD_MICROS = millis(20);
 const REQUEST_MICROS = millis(9);
 const DOWNLOAD_BYTES_PER_MICRO = 100;
 const UNPACK_BYTES_PER_MICRO = 35;
@@ -76,7 +77,8 @@ export class ImageStore {
     const image = await this.#resolve(name, auth);
     const id = image.config.digest;
     if (this.images.has(id)) {
-      await sim.sleep(FOUND_MICROS);
+      // The time is in an Event's message, and equal messages would be counted as one Event.
+      await sim.sleep(micros(FOUND_MICROS_MIN + sim.random('pulls').below(FOUND_SPREAD_MICROS)));
       return image;
     }
     const index: Index = JSON.parse(await this.#fetch(image, 'manifests', image.index));

@@ -28,6 +28,8 @@ const PRIVATE = { registry: 'private.example.com', password: 'open-sesame' };
 
 /** containerd's dialer gives up then. Source: core/remotes/docker/config/hosts.go, `DialContext`. */
 const DIAL_TIMEOUT_MICROS = seconds(30);
+/** It's reserved for examples. */
+const ADDRESS = '192.0.2.1:443';
 const RETRY_MICROS = millis(9);
 
 /** The image that a name stands for. If the name has a digest, its tag doesn't count. */
@@ -60,12 +62,16 @@ export async function answerHead(
   const refuse = (status: number): unknown => emitAsRegistry('registry.answered', { uri, status, bytes: 0 });
   const failure = (code: CriError['code'], why: string): CriError =>
     new CriError(code, `failed to pull and unpack image "${wanted}": failed to resolve image: ${why}`);
+  if (sim.outages.has('registry stopped') && !sim.outages.has(puller.name))
+    throw failure(
+      'Unknown',
+      `failed to do request: Head "${url}": dial tcp ${ADDRESS}: connect: connection refused`,
+    );
   if (sim.outages.has(`registry ${registry}`) || sim.outages.has(puller.name)) {
     await sim.sleep(DIAL_TIMEOUT_MICROS);
-    // The address is reserved for examples.
     throw failure(
       'DeadlineExceeded',
-      `failed to do request: Head "${url}": dial tcp 192.0.2.1:443: i/o timeout`,
+      `failed to do request: Head "${url}": dial tcp ${ADDRESS}: i/o timeout`,
     );
   }
   if (isMistypedHost(registry))

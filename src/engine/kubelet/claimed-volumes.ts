@@ -3,7 +3,7 @@
  * Source: pkg/kubelet/volumemanager/populator (`createVolumeSpec`), pkg/volume/local, 1.36.4.
  */
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../api/core-v1.ts';
-import type { DeepReadonly } from '../api/object.ts';
+import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { quantityValue } from '../api/quantities.ts';
 import { StatusError } from '../api/status.ts';
 import { rawDisk } from '../linux/devices.ts';
@@ -89,12 +89,22 @@ async function boundVolume(
 
 /** The volume manager doesn't even try to mount such a volume, and the Pod's sync fails. */
 function refusal(
-  { events }: WorkerContext,
+  context: WorkerContext,
   pod: DeepReadonly<Pod>,
   { name }: DeepReadonly<Volume>,
   why: string,
 ): StartError {
   const message = `unmounted volumes=[${name}], unattached volumes=[], failed to process volumes=[${name}]: ${why}`;
-  events.record(pod, 'Warning', 'FailedMount', `Unable to attach or mount volumes: ${message}`);
+  mountToken(context, pod);
+  context.events.record(pod, 'Warning', 'FailedMount', `Unable to attach or mount volumes: ${message}`);
   return new StartError('FailedMount', message);
+}
+
+/** The volume with the Pod's token is mounted anyway. */
+function mountToken({ sim, name, volumes, workers }: WorkerContext, pod: DeepReadonly<Pod>): void {
+  const own = pod.spec.volumes?.filter((volume) => volume.name.startsWith('kube-api-access-')) ?? [];
+  const isOver = (): boolean => workers.get(pod.metadata.uid ?? '')?.terminating !== false;
+  sim.spawn(`${name} token of ${objectKey(pod)}`, async () => {
+    if (!isOver()) await volumes.waitForMounts({ ...pod, spec: { ...pod.spec, volumes: own } }, isOver);
+  });
 }

@@ -52,7 +52,7 @@ export async function wishesOf(
       ...(container.tty && { tty: true }),
       ...(container.volumeDevices && { devices: volumeDevicesOf(pod, container) }),
     },
-    resources: resourcesOf(pod, container, context.node),
+    resources: resourcesOf(pod, container, context),
     securityContext: {
       ...securityContextOf(pod, container),
       namespaceOptions: {

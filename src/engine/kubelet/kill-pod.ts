@@ -4,6 +4,7 @@
  */
 import type { Pod } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
+import { goQuote } from '../api/go-quote.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { Process } from '../sim/simulation.ts';
 import { seconds } from '../sim/time.ts';
@@ -16,7 +17,7 @@ import type { WorkerContext } from './worker-context.ts';
 /** Also a forced deletion leaves this much between the stop signal and SIGKILL. */
 const GRACE_SECONDS_MIN = 2;
 
-/** Stops the containers side by side, then the sandbox. Rejects with a CriError. */
+/** Stops the containers side by side, then the sandbox. Rejects with a CriError whose message lists what failed. */
 export async function killPod(
   context: WorkerContext,
   pod: DeepReadonly<Pod>,
@@ -26,7 +27,11 @@ export async function killPod(
   const { sandboxes, containers } = pleg.status(pod.metadata.uid ?? '');
   sim.step = 16;
   const stopping = new Map<string, Process>();
-  let failure: unknown;
+  const failures: string[] = [];
+  const note = (action: string, target: string | undefined, error: unknown): void => {
+    if (!(error instanceof CriError)) throw error;
+    failures.push(`failed to "${action}" for "${target}" with ${action}Error: ${goQuote(String(error))}`);
+  };
   for (const {
     id,
     state,
@@ -44,15 +49,19 @@ export async function killPod(
           after,
         });
       } catch (error) {
-        failure = error;
+        note('KillContainer', name, error);
       }
     });
     stopping.set(name, process);
   }
   for (const process of stopping.values()) await sim.join(process);
-  if (failure) throw failure;
   sim.step = 17;
-  for (const { id } of sandboxes) await unlessGone(cri.call('StopPodSandbox', { podSandboxId: id }));
+  for (const { id } of sandboxes)
+    await unlessGone(cri.call('StopPodSandbox', { podSandboxId: id })).catch((error) =>
+      note('KillPodSandbox', pod.metadata.uid, error),
+    );
+  const [first, second] = new Set(failures);
+  if (first) throw new CriError('Unknown', second ? `[${[...new Set(failures)].join(', ')}]` : first);
 }
 
 interface ContainerToKill {

@@ -4,7 +4,11 @@ import type { LinuxContainerResources } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { podTotals, type ResourceList, wholePodTotals } from '../api/pod-totals.ts';
 import { quantityMillis, quantityValue } from '../api/quantities.ts';
+import { killsSingleProcess } from './configuration.ts';
 import { unified } from './container-config.ts';
+import type { WorkerContext } from './worker-context.ts';
+
+const { 'memory.oom.group': _, ...withoutGroup } = unified;
 
 export function cgroupOf(pod: DeepReadonly<Pod>): string {
   const { qosClass = 'BestEffort' } = pod.status;
@@ -27,7 +31,7 @@ export function memoryLimitOf({ spec }: DeepReadonly<Pod>): number | undefined {
 export function resourcesOf(
   pod: DeepReadonly<Pod>,
   container: DeepReadonly<Container> | undefined,
-  node?: DeepReadonly<Node>,
+  kubelet?: WorkerContext,
 ): LinuxContainerResources {
   const { spec } = pod;
   const requests = container ? container.resources?.requests : wholePodTotals(spec, 'requests');
@@ -42,7 +46,10 @@ export function resourcesOf(
     cpuShares: String(clamp(Math.floor((cpuRequest * 1_024) / 1_000), 2, 262_144)),
     ...(cpuLimit > 0 && { cpuQuota: String(Math.max(1_000, cpuLimit * 100)) }),
     ...(memory > 0 && { memoryLimitInBytes: String(memory) }),
-    ...(container && { oomScoreAdj: String(oomScoreAdj(pod, container, node)), unified }),
+    ...(container && {
+      oomScoreAdj: String(oomScoreAdj(pod, container, kubelet?.node)),
+      unified: kubelet && killsSingleProcess(kubelet) ? withoutGroup : unified,
+    }),
   };
 }
 

@@ -30,6 +30,7 @@ export class PodRuntime {
   async reconcile(runtime: RuntimeStatus): Promise<boolean> {
     const worker = this.#worker;
     const { pod } = worker.watch ?? worker;
+    worker.watch?.failures.requireNetwork();
     await this.#context.volumes.waitForMounts(pod, () => worker.terminating);
     if (worker.terminating) return false;
     const { start, acted } = (await worker.watch?.prepare(runtime)) ?? {

@@ -71,7 +71,8 @@ export class PodWatch implements Watch {
   ): Promise<{ start: readonly DeepReadonly<Container>[]; acted: boolean }> {
     const context = this.#context;
     const { pod } = this;
-    this.failures.requireNetwork();
+    if (pod.spec.imagePullSecrets)
+      await (await context.sim.load(() => import('./pull-credentials.ts'))).checkPullSecrets(context, pod);
     this.probes.start();
     for (const { metadata } of runtime.containers)
       this.nextAttempts.set(metadata.name, (metadata.attempt ?? 0) + 1);

@@ -15,7 +15,7 @@ const START_MICROS = millis(4);
 
 /** Fields of a pod's spec or status that only a PodWatch understands. */
 const unusualFields =
-  /(Probe|Containers|Statuses|DeadlineSeconds|Rules|Gates|requests|Selector|Affinity|hostPort|sysctls|ArmorProfile|ReadOnly)":/;
+  /(Probe|Containers|Statuses|DeadlineSeconds|Secrets|Rules|Gates|requests|Selector|Affinity|hostPort|sysctls|ArmorProfile|ReadOnly)":/;
 
 export class PodWorker implements Worker<PodWatch> {
   readonly uid: string;

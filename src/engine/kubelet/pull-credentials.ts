@@ -29,7 +29,9 @@ export async function keyringOf(
   image: string,
 ): Promise<Keyring> {
   const { cri, images } = context;
-  const credentials = (await secretsOf(context, pod)).flatMap((secret) => credentialsIn(secret, image));
+  const credentials = (await secretsOf(context, pod)).secrets.flatMap((secret) =>
+    credentialsIn(secret, image),
+  );
   return {
     mayUse(imageId) {
       const known = images.pulledWith.get(imageId);
@@ -58,7 +60,10 @@ export async function keyringOf(
   };
 }
 
-async function secretsOf({ client, events }: WorkerContext, pod: DeepReadonly<Pod>): Promise<Secret[]> {
+async function secretsOf(
+  { client }: WorkerContext,
+  pod: DeepReadonly<Pod>,
+): Promise<{ secrets: Secret[]; missing: string[] }> {
   const secrets: Secret[] = [];
   const missing: string[] = [];
   for (const { name } of pod.spec.imagePullSecrets ?? []) {
@@ -70,14 +75,19 @@ async function secretsOf({ client, events }: WorkerContext, pod: DeepReadonly<Po
       missing.push(name);
     }
   }
+  return { secrets, missing };
+}
+
+/** Each sync warns about Secrets that are missing, whether or not it pulls anything. */
+export async function checkPullSecrets(context: WorkerContext, pod: DeepReadonly<Pod>): Promise<void> {
+  const { missing } = await secretsOf(context, pod);
   if (missing.length > 0)
-    events.record(
+    context.events.record(
       pod,
       'Warning',
       'FailedToRetrieveImagePullSecret',
       `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`,
     );
-  return secrets;
 }
 
 type DockerConfig = Record<string, { username?: string; password?: string; auth?: string }>;

@@ -113,7 +113,10 @@ export class Allocation {
         const { id: containerId = '', state } = newestOf(runtime, container) ?? {};
         const stays = state === 'CONTAINER_RUNNING' && !starting.some(({ name }) => name === container.name);
         if (stays && this.#differs(container.name, resource))
-          await cri.call('UpdateContainerResources', { containerId, linux: resourcesOf(pod, container) });
+          await cri.call('UpdateContainerResources', {
+            containerId,
+            linux: resourcesOf(pod, container, this.#context),
+          });
       }
       await updateSandbox(-1);
     }

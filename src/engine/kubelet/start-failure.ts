@@ -3,7 +3,7 @@ import type { Container } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
 import type { Cancel } from '../sim/simulation.ts';
-import { micros, seconds } from '../sim/time.ts';
+import { type Micros, micros, seconds } from '../sim/time.ts';
 import { type CrashBackOff, waitAfterCrash } from './crash-back-off.ts';
 import { StartError } from './start-error.ts';
 import type { RuntimeStatus } from './status.ts';
@@ -11,7 +11,7 @@ import { mountWithoutNetwork } from './unwatched-volumes.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
 /** A failed sync is repeated after 10 s, or when a back-off ends, but within a minute. Chance adds up to half of that. */
-const RETRY_MICROS = seconds(10);
+export const RETRY_MICROS: Micros = seconds(10);
 const RETRY_MICROS_MAX = seconds(60);
 /** The sync loop looks once a second for pods that are due. */
 const TICK_MICROS = seconds(1);
@@ -96,7 +96,7 @@ export class StartFailures {
   /** Plans the next sync. */
   syncFailed(error: unknown): Cancel {
     if (!(error instanceof StartError || error instanceof CriError)) throw error;
-    const { sim, emit, random, updates, name } = this.#context;
+    const { sim, emit, updates, name } = this.#context;
     const { pod, uid } = this.#worker;
     const cause = emit('sync.finished', {
       pod: objectKey(pod),
@@ -104,12 +104,17 @@ export class StartFailures {
     });
     const until = error instanceof StartError ? error.until : undefined;
     const wait = until ? Math.min(Math.max(until - sim.now, 0), RETRY_MICROS_MAX) : RETRY_MICROS;
-    const due = sim.now + wait + random.below(Math.floor(wait / 2) + 1);
-    return sim.after(micros(Math.ceil(due / TICK_MICROS) * TICK_MICROS - sim.now), () =>
+    return sim.after(retryDelay(this.#context, wait), () =>
       sim.spawn(`${name} retry`, async () => {
         sim.cause = cause;
         updates.send({ operation: 'SYNC', uid });
       }),
     );
   }
+}
+
+/** How long it really takes until a pod that has to wait this long is synced again. */
+export function retryDelay({ sim, random }: WorkerContext, wait: number): Micros {
+  const due = sim.now + wait + random.below(Math.floor(wait / 2) + 1);
+  return micros(Math.ceil(due / TICK_MICROS) * TICK_MICROS - sim.now);
 }

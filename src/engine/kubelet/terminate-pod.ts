@@ -9,6 +9,7 @@ import { podDirectory } from './container-config.ts';
 import { isTerminal, isTrue, NO_TIMES } from './full-status.ts';
 import { removeContainers, removeFromDisk } from './garbage.ts';
 import { killPod } from './kill-pod.ts';
+import { RETRY_MICROS, retryDelay } from './start-failure.ts';
 import { succeeds } from './succeeds.ts';
 import { tryUnwatched } from './unwatched-volumes.ts';
 import type { Watch, Worker, WorkerContext } from './worker-context.ts';
@@ -90,7 +91,8 @@ async function stop(
       if (await pleg.relist(pod.metadata.uid)) return;
     } catch (error) {
       if (!(error instanceof CriError)) throw error;
-      events.record(pod, 'Warning', 'FailedKillPod', `error killing pod: ${error}`);
+      events.record(pod, 'Warning', 'FailedKillPod', `error killing pod: ${error.message}`);
+      await sim.sleep(retryDelay(context, RETRY_MICROS));
     }
     await pleg.newerThan(sim.now);
   }

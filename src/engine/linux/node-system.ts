@@ -9,6 +9,12 @@ import { overlay } from './overlay.ts';
 const tools =
   'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl systemctl uptime wget'.split(' ');
 
+const KUBELET_CONFIG = `apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+# This is the only setting that One Pod's kubelet reads.
+singleProcessOOMKill: false
+`;
+
 const installed = new WeakSet<Directory>();
 
 /** The node's disk. Until something asks for this, it only has the Pods' own folders. */
@@ -20,6 +26,7 @@ export function systemDisk(sim: Simulation, nodeName: string): Directory {
   for (const path of ['/etc/cni/net.d', '/opt/cni/bin', '/proc', '/sys/fs/cgroup', '/var/log/pods'])
     makeDirectories(disk, path);
   place(disk, '/etc/hostname', file(`${nodeName}\n`));
+  place(disk, '/var/lib/kubelet/config.yaml', file(KUBELET_CONFIG));
   place(disk, '/dev', devices(sim, nodeName, nodeDevices));
   return disk;
 }

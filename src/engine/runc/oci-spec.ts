@@ -26,12 +26,6 @@ export interface OciMount {
   readonly gidMappings?: readonly IdMapping[];
 }
 
-/** What a container may do with a device: read (r), write (w), or make its file (m). Without numbers, it's about all. */
-export interface DeviceRule extends Partial<Pick<DeviceFile, 'type' | 'major' | 'minor'>> {
-  readonly allow: boolean;
-  readonly access: string;
-}
-
 /** What containerd tells runc about a container, in its `config.json`. Source: the OCI runtime specification. */
 export interface OciSpec {
   readonly ociVersion: string;
@@ -64,7 +58,15 @@ export interface OciSpec {
     /** The devices that runc makes besides the usual ones. */
     readonly devices?: readonly DeviceFile[];
     readonly resources: {
-      readonly devices?: readonly DeviceRule[];
+      /** What the container may do with devices: read (r), write (w), or make their files (m). */
+      readonly devices?: readonly {
+        readonly allow: boolean;
+        /** A rule without these is about all devices. */
+        readonly type?: 'c' | 'b';
+        readonly major?: number;
+        readonly minor?: number;
+        readonly access: string;
+      }[];
       readonly cpu: { readonly shares: number; readonly period?: number; readonly quota?: number };
       readonly memory?: { readonly limit?: number; readonly swap?: number };
       /** Files of cgroup v2, with their values. */

@@ -47,3 +47,15 @@ test('systemd starts a killed kubelet again, but not a stopped one', async () =>
   expect(await pods.ssh('systemctl stop kubelet; sleep 20; pgrep kubelet')).toBe('');
   expect(pods.status('box')?.restartCount).toBe(0);
 });
+
+test.each([
+  ['false', 1],
+  ['true', 0],
+])('with singleProcessOOMKill: %s, a greedy process causes %i restarts', async (value, restartCount) => {
+  const pods = new Pods();
+  await pods.ssh(`sed -i 's/Kill: false/Kill: ${value}/' /var/lib/kubelet/config.yaml`);
+  await pods.run('box', { resources: { limits: { memory: '32Mi' } } });
+  await pods.sh('box', 'tail /dev/zero');
+  await pods.cluster.sleep('5s');
+  expect(pods.status('box')).toMatchObject({ ready: true, restartCount });
+});

@@ -61,3 +61,12 @@ test("a typo in a well-known registry's name fails in DNS", async () => {
   const pods = await new Pods().run('typo', { image: 'dokcer.io/library/nginx' });
   expect(await pods.kubectl('get events')).toContain('lookup dokcer.io: no such host');
 });
+
+test('a stopped registry refuses connections until it starts again', async () => {
+  const pods = new Pods();
+  await pods.cluster.stop('registry');
+  await pods.run('dry', { image: 'nginx' });
+  expect(await pods.kubectl('get events')).toContain('connect: connection refused');
+  await pods.cluster.start('registry');
+  await pods.cluster.until({ pod: 'dry', phase: 'Running' });
+});

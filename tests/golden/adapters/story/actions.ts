@@ -33,7 +33,6 @@ export async function act(cluster: Cluster, action: string, recording: Recording
       .filter(([words]) => words.test(clause))
       .sort(([a], [b]) => clause.search(a) - clause.search(b))[0] ?? [];
   if (!name) throw cannotPlay(action);
-  if (name === 'registry') return cluster.setFaults(starts ? [] : [{ registry: 'docker.io' }]);
   if (stops) await cluster.stop(name);
   if (starts) await cluster.start(name);
 }

@@ -35,6 +35,8 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
     nodes: nodesOf(recording),
     images: { 'node-1': imagesAtHand(recording) },
   });
+  if (killsSingleProcesses(recording))
+    await cluster.ssh('node-1', "sed -i 's/OOMKill: false/OOMKill: true/' /var/lib/kubelet/config.yaml");
   let isOver = false;
   const watches = [...new Set(recording.kubectlWatch?.map(({ command }) => command))].map(async (command) => {
     let printed = '';
@@ -77,6 +79,13 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
     watched: new Map(await Promise.all(watches)),
   };
 }
+
+/** With cgroup v1, a container with a memory limit has no `memory.oom.group`. On v2, that's a setting of the kubelet. */
+const killsSingleProcesses = (recording: Recording): boolean =>
+  entriesOf(recording, 'cri-call').some(({ method, request }) => {
+    const text = method === 'CreateContainer' ? JSON.stringify((request as Json)['config']) : '';
+    return text.includes('memoryLimitInBytes') && !text.includes('memory.oom.group');
+  });
 
 const delayed = (recording: Recording, ms: number): Recording => ({
   ...recording,

@@ -1,4 +1,5 @@
 /** What kubectl prints, without what golden/story/README.md says not to compare. */
+import { withoutMirror } from './steady.ts';
 
 const volatile: readonly (readonly [RegExp, string])[] = [
   [
@@ -27,7 +28,7 @@ const volatile: readonly (readonly [RegExp, string])[] = [
 
 export function steadyOutput(text: string): string[] {
   const lines = volatile
-    .reduce((steady, [pattern, name]) => steady.replace(pattern, name), text)
+    .reduce((steady, [pattern, name]) => steady.replace(pattern, name), withoutMirror(text))
     .split('\n')
     .map((line) => line.trimEnd());
   // Their `ps` has other columns, and their nginx another user and number of workers. That leaves the commands.

@@ -44,9 +44,16 @@ export function steadyPatch(patch: unknown): unknown {
   return steadyObject(JSON.parse(text));
 }
 
+/** The recorded node pulls from a mirror on the same machine, and the engine's from the registry itself. */
+export const withoutMirror = (text: string): string =>
+  text.replace(
+    /Head "https?:\/\/[^/]+([^"?]*)[^"]*": dial tcp [\d.:]+:/g,
+    'Head "(registry)$1": dial tcp (registry):',
+  );
+
 /** Durations and ids in the text of an Event or a status. */
 export const steadyMessage = (message: string): string =>
-  message
+  withoutMirror(message)
     .replace(/[0-9a-f]{64}/g, '(id)')
     .replace(/[0-9a-f]{8}-[0-9a-f-]{27}/g, '(uid)')
     .replace(/kube-api-access-\w{5}/g, 'kube-api-access-(suffix)')
