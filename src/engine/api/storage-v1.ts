@@ -51,6 +51,7 @@ export interface CSIDriver {
     seLinuxMount?: boolean;
     nodeAllocatableUpdatePeriodSeconds?: number;
     serviceAccountTokenInSecrets?: boolean;
+    preventPodSchedulingIfMissing?: boolean;
   };
 }
 
@@ -74,5 +75,16 @@ export interface VolumeAttachment {
     nodeName: string;
     source: { persistentVolumeName?: string; inlineVolumeSpec?: PersistentVolumeSpec };
   };
-  status?: { attached: boolean; attachmentMetadata?: Record<string, string> };
+  status?: {
+    attached: boolean;
+    attachmentMetadata?: Record<string, string>;
+    attachError?: VolumeError;
+    detachError?: VolumeError;
+  };
+}
+
+interface VolumeError {
+  time?: string;
+  message?: string;
+  errorCode?: number;
 }

@@ -53,7 +53,7 @@ function shown(issues: readonly Issue[], text: string): string {
   const texts = placed.map(({ message, line, column }) => {
     const head = `ERROR: <input>:${line}:${column + 1}: ${message}`;
     const snippet = lines[line - 1];
-    return snippet ? head + pointed(snippet, column) : head;
+    return snippet && text ? head + pointed(snippet, column) : head;
   });
   if (issues.length > REPORTED_MAX) texts.push(`${issues.length - REPORTED_MAX} more errors were truncated`);
   return texts.join('\n');
@@ -64,6 +64,7 @@ function lineAndColumn(
   position: number | undefined,
 ): { line: number; column: number } {
   if (position === undefined) return { line: -1, column: -1 };
+  if (lines.length === 1 && lines[0]?.length === 0) return { line: 1, column: -1 };
   let start = 0;
   for (const [index, line] of lines.entries()) {
     if (position <= start + line.length) return { line: index + 1, column: position - start };

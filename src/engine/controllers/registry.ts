@@ -140,6 +140,14 @@ export const controllers: readonly Controller[] = [
     load: async () => (await import('./persistentvolume-protection-controller.ts')).startVolumeProtection,
   },
   {
+    name: 'volumeattributesclass-protection-controller',
+    account: 'volumeattributesclass-protection-controller',
+    actsOn: (folder, object) =>
+      folder === 'volumeattributesclasses' && object?.metadata.deletionTimestamp !== undefined,
+    load: async () =>
+      (await import('./volumeattributesclass-protection-controller.ts')).startAttributesClassProtection,
+  },
+  {
     name: 'storage-provisioner',
     account: 'storage-provisioner',
     isAddOn: true,

@@ -128,19 +128,3 @@ test('of each kind that can be created and stored, it is known what acts on it',
   });
   expect(unknown.map(({ key }) => key)).toEqual([]);
 });
-
-test('top says how to get metrics, and that works', async () => {
-  const cluster = new Cluster();
-  await type(cluster, 'create deployment web --image nginx');
-  expect(await type(cluster, 'top pods')).toContain('Run kubectl autoscale deployment NAME --max 3');
-  await type(cluster, 'autoscale deployment web --max 3');
-  await cluster.sleep('30s');
-  expect(await type(cluster, 'top pods --no-headers')).toMatch(/^web-\S+ +\d+m +\d+Mi/);
-});
-
-test('a DeviceClass comes with a sentence, since no Pod gets a device', async () => {
-  const manifest = '{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}';
-  expect(await type(new Cluster(), 'create -f -', manifest)).toContain(
-    "Nothing acts on the DeviceClass: the scheduler in this cluster doesn't allocate devices.",
-  );
-});

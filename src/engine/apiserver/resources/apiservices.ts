@@ -11,8 +11,10 @@ export const apiServices: Resource<APIService> = {
   defaults: ({ spec }) => {
     if (spec?.service) spec.service.port ??= 443;
   },
-  prepareForCreate: (draft) => {
-    draft.status = {};
+  prepareForCreate: (draft, now) => {
+    const message = 'Local APIServices are always available';
+    const local = { type: 'Available', status: 'True', lastTransitionTime: now, reason: 'Local', message };
+    draft.status = draft.spec?.service ? {} : { conditions: [local] };
   },
   prepareForUpdate: keepStatus,
   loadValidation: () => import('../validation/api-service.ts'),

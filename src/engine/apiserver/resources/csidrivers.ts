@@ -24,6 +24,8 @@ export const csiDrivers: Resource<CSIDriver> = {
       seLinuxMount: false,
       ...draft.spec,
     };
+    // Its feature gate is off.
+    delete draft.spec.preventPodSchedulingIfMissing;
   },
   loadValidation: () => import('../validation/csi-driver.ts'),
   prepareForUpdate: (draft, old) => {

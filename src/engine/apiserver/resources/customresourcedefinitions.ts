@@ -39,7 +39,9 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
       message: 'CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon',
     });
   },
-  subresources: statusSubresource(),
+  subresources: statusSubresource({
+    loadValidation: async () => (await import('../validation/custom-resource-definition.ts')).status,
+  }),
 };
 
 /** Versions in which objects have been stored stay on record. */

@@ -8,6 +8,7 @@ import type {
 } from '../../api/resource-v1.ts';
 import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
+import { confirmAllocation, confirmRequests } from './admin-access.ts';
 import { columnsOf } from './column-texts.ts';
 import { served } from './served-names.ts';
 import { countChanges, keepStatus, statusSubresource } from './spec-and-status.ts';
@@ -26,6 +27,9 @@ export const deviceClasses: Resource<DeviceClass> = {
 export const resourceClaims: Resource<ResourceClaim> = {
   ...served('resource.k8s.io/v1', 'resourceclaims'),
   defaults: ({ spec }) => defaultClaim(spec),
+  confirm: async (context, claim, old) => {
+    if (!old) confirmRequests(context, claim, claim.spec);
+  },
   prepareForCreate: (draft) => {
     draft.status = {};
   },
@@ -40,14 +44,18 @@ export const resourceClaims: Resource<ResourceClaim> = {
     ];
     return [metadata.name ?? '', states.join(','), age(metadata.creationTimestamp, now)];
   },
-  subresources: statusSubresource({
-    loadValidation: async () => (await import('../validation/devices.ts')).resourceClaimStatus,
+  subresources: statusSubresource<ResourceClaim>({
+    confirm: async (context, claim, old) => confirmAllocation(context, claim, old),
+    loadValidation: () => import('../validation/resource-claim-status.ts'),
   }),
 };
 
 export const resourceClaimTemplates: Resource<ResourceClaimTemplate> = {
   ...served('resource.k8s.io/v1', 'resourceclaimtemplates'),
   defaults: ({ spec }) => defaultClaim(spec?.spec),
+  confirm: async (context, template, old) => {
+    if (!old) confirmRequests(context, template, template.spec?.spec);
+  },
   loadValidation: async () => (await import('../validation/devices.ts')).resourceClaimTemplate,
   columns: columnsOf('Name', 'Age'),
   cells: ({ metadata }, now) => [metadata.name ?? '', age(metadata.creationTimestamp, now)],

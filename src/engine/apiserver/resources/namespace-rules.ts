@@ -13,6 +13,7 @@ export const status: Subresource<Namespace> = {
   update: {
     prepareForUpdate: (draft, old) => {
       draft.spec = { finalizers: [...(old.spec?.finalizers ?? [])] };
+      draft.status = { ...draft.status, phase: draft.status?.phase || 'Active' };
     },
     loadValidation: async () => validation.status,
   },

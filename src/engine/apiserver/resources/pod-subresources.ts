@@ -13,6 +13,10 @@ export const podSubresources: Readonly<Record<string, Subresource<Pod>>> = {
         draft.spec = deepCopy<Pod['spec']>(old.spec);
         draft.status ??= {};
         draft.status.qosClass ??= old.status.qosClass as string;
+        // Their feature gates are off.
+        delete draft.status.nodeAllocatableResourceClaimStatuses;
+        for (const { volumeMounts = [] } of draft.status.containerStatuses ?? [])
+          for (const mount of volumeMounts) delete mount.volumeStatus;
         delete draft.metadata.deletionTimestamp;
         take(draft.metadata, old.metadata, 'ownerReferences');
       },

@@ -22,6 +22,8 @@ export const pods: Resource<Pod> = {
     // The structs of the real server are always there; validation says what is missing in them.
     draft.spec ??= { containers: [] };
     draft.spec.containers ??= [];
+    // Its feature gate is off.
+    delete draft.spec.schedulingGroup;
     defaultPod(draft);
   },
   canonicalize: syncAddresses,

@@ -1,6 +1,7 @@
 /** Faults of a CSIDriver. Source: pkg/apis/storage/validation `ValidateCSIDriver`. */
 import { Faults } from '../../api/faults.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import type { CSIDriver } from '../../api/storage-v1.ts';
 import { validateMetadata } from './metadata.ts';
@@ -28,6 +29,12 @@ export function validate({ metadata, spec }: DeepReadonly<CSIDriver>): readonly 
   });
   for (const mode of spec.volumeLifecycleModes ?? [])
     faults.oneOf('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']);
+  if (spec.serviceAccountTokenInSecrets !== undefined && !spec.tokenRequests?.length)
+    faults.invalid(
+      'spec.serviceAccountTokenInSecrets',
+      spec.serviceAccountTokenInSecrets,
+      'serviceAccountTokenInSecrets is set but no tokenRequests are specified',
+    );
   return faults.causes;
 }
 
@@ -44,4 +51,16 @@ export function validateUpdate(
     old.spec.volumeLifecycleModes,
   );
   return [...validate(driver), ...faults.causes];
+}
+
+export function warnings(
+  { spec }: DeepReadonly<CSIDriver>,
+  old?: DeepReadonly<CSIDriver>,
+): readonly string[] {
+  const hasNewTokens =
+    spec.tokenRequests?.length && !semanticEqual(spec.tokenRequests, old?.spec.tokenRequests);
+  if (!hasNewTokens || spec.serviceAccountTokenInSecrets !== undefined) return [];
+  return [
+    'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes',
+  ];
 }

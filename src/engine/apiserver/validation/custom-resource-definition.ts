@@ -53,6 +53,14 @@ export function validateUpdate(definition: Definition, old: Definition): readonl
   return faults.causes;
 }
 
+export const status = {
+  validateUpdate({ status }: Definition): readonly ReasonCause[] {
+    const faults = new Faults();
+    validateNameForms(status?.acceptedNames, 'status.acceptedNames', faults);
+    return faults.causes;
+  },
+};
+
 function validateRest({ metadata, spec = emptySpec, status }: Definition, faults: Faults): void {
   const stored = status?.storedVersions ?? [];
   if (stored.length === 0)
@@ -172,16 +180,22 @@ function validateLabel(field: string, text: string, faults: Faults, mixedCase = 
     faults.invalid(field, text, mixedCase ? `may have mixed case, but should otherwise match: ${why}` : why);
 }
 
-function validateNames(names: DeepReadonly<CustomResourceDefinitionNames> | undefined, faults: Faults): void {
+type Names = DeepReadonly<CustomResourceDefinitionNames> | undefined;
+
+function validateNames(names: Names, faults: Faults): void {
+  for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
+    if (!names?.[name]) faults.required(`spec.names.${name}`);
+  validateNameForms(names, 'spec.names', faults);
+}
+
+function validateNameForms(names: Names, field: string, faults: Faults): void {
   const { plural, singular, kind, listKind, shortNames = [], categories = [] } = names ?? {};
-  const single = Object.entries({ plural, singular, kind, listKind });
-  for (const [name, text] of single) if (!text) faults.required(`spec.names.${name}`);
-  for (const [name, text] of single)
-    if (text) validateLabel(`spec.names.${name}`, text, faults, /kind/i.test(name));
-  for (const [i, text] of shortNames.entries()) validateLabel(`spec.names.shortNames[${i}]`, text, faults);
+  for (const [name, text] of Object.entries({ plural, singular, kind, listKind }))
+    if (text) validateLabel(`${field}.${name}`, text, faults, /kind/i.test(name));
+  for (const [i, text] of shortNames.entries()) validateLabel(`${field}.shortNames[${i}]`, text, faults);
   if (kind && kind === listKind)
-    faults.invalid('spec.names.listKind', listKind, 'kind and listKind may not be the same');
-  for (const [i, text] of categories.entries()) validateLabel(`spec.names.categories[${i}]`, text, faults);
+    faults.invalid(`${field}.listKind`, listKind, 'kind and listKind may not be the same');
+  for (const [i, text] of categories.entries()) validateLabel(`${field}.categories[${i}]`, text, faults);
 }
 
 function validateConversion({ strategy, webhook }: NonNullable<Spec['conversion']>, faults: Faults): void {

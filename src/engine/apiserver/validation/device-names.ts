@@ -1,6 +1,8 @@
 /** Faults of the names that claims and slices share. Source: pkg/apis/resource/validation. */
 import type { Faults } from '../../api/faults.ts';
-import { dnsSubdomainFaults, regexSentence } from '../../api/name-faults.ts';
+import { dnsSubdomainFaults, qualifiedNameFaults, regexSentence } from '../../api/name-faults.ts';
+import type { DeepReadonly } from '../../api/object.ts';
+import type { Device } from '../../api/resource-v1.ts';
 
 const IDENTIFIER = '[A-Za-z_][A-Za-z0-9_]*';
 const IDENTIFIER_RULE =
@@ -22,4 +24,26 @@ export function validateAttributeName(text: string, field: string, faults: Fault
   if (name === '' && domain !== undefined) faults.invalid(field, '', 'the name must not be empty');
   else if (!new RegExp(`^${IDENTIFIER}$`).test(name))
     faults.invalid(field, name, regexSentence(IDENTIFIER_RULE, IDENTIFIER, 'my_name', 'MY_NAME', 'MyName'));
+}
+
+export function validatePoolName(name: string, field: string, faults: Faults): void {
+  if (!name) return faults.required(field);
+  for (const part of name.split('/')) faults.allInvalid(field, part, dnsSubdomainFaults(part));
+}
+
+export function validateBinding(
+  device: DeepReadonly<Pick<Device, 'bindingConditions' | 'bindingFailureConditions'>>,
+  field: string,
+  faults: Faults,
+): void {
+  const lists = ['bindingConditions', 'bindingFailureConditions'] as const;
+  for (const list of lists)
+    for (const [i, type] of (device[list] ?? []).entries())
+      faults.allInvalid(`${field}.${list}[${i}]`, type, qualifiedNameFaults(type));
+  const [given, missing] = [
+    lists.find((list) => device[list]?.length),
+    lists.find((list) => !device[list]?.length),
+  ];
+  if (given && missing)
+    faults.invalid(`${field}.${missing}`, null, `${missing} are required to use ${given}`);
 }

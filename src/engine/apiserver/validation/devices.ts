@@ -20,30 +20,33 @@ import type {
   ResourceClaimTemplate,
 } from '../../api/resource-v1.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
-import { parse } from '../../cel/parse.ts';
 import type { Validation } from '../resource.ts';
 import { deviceTaintEffects, validateAttributeName, validateDeviceDriver } from './device-names.ts';
+import { validateDeviceSelector } from './device-selector.ts';
 import { validateMetadata } from './metadata.ts';
+import { isExtended } from './resources.ts';
 
 const REQUESTS_MAX = 32;
 const CONSTRAINTS_MAX = 32;
 const CONFIG_MAX = 32;
 const SELECTORS_MAX = 32;
 const SUBREQUESTS_MAX = 8;
-const RESERVED_MAX = 256;
-
-const requestReference =
-  "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'";
 
 export const deviceClass: Validation<DeviceClass> = {
   validate: ({ metadata, spec }) => {
     const faults = validateMetadata(metadata);
     validateSelectors(spec?.selectors, 'spec.selectors', faults);
-    const { config = [] } = spec ?? {};
+    const { config = [], extendedResourceName } = spec ?? {};
     if (config.length > CONFIG_MAX) faults.tooMany('spec.config', config.length, CONFIG_MAX);
     config.forEach(({ opaque }, i) => {
       validateOpaque(opaque, `spec.config[${i}]`, faults);
     });
+    if (extendedResourceName !== undefined && !isExtended(extendedResourceName))
+      faults.invalid(
+        'spec.extendedResourceName',
+        extendedResourceName,
+        'must be a valid extended resource name',
+      );
     return faults.causes;
   },
   validateUpdate: (object) => deviceClass.validate?.(object) ?? [],
@@ -58,31 +61,6 @@ export const resourceClaim: Validation<ResourceClaim> = {
   validateUpdate: (object, old) => {
     const faults = new Faults();
     if (!semanticEqual(object.spec, old.spec)) faults.invalid('spec', object.spec, 'field is immutable');
-    return faults.causes;
-  },
-};
-
-export const resourceClaimStatus: Pick<Validation<ResourceClaim>, 'validateUpdate'> = {
-  validateUpdate: ({ metadata, status = {} }, old) => {
-    const faults = new Faults();
-    const { reservedFor = [], allocation } = status;
-    const field = 'status.reservedFor';
-    if (reservedFor.length > RESERVED_MAX) faults.tooMany(field, reservedFor.length, RESERVED_MAX);
-    reservedFor.forEach(({ resource, name, uid }, i) => {
-      for (const [part, text] of Object.entries({ resource, name, uid }))
-        if (!text) faults.required(`${field}[${i}].${part}`);
-      if (reservedFor.findIndex((each) => each.uid === uid) < i) faults.duplicate(`${field}[${i}]`, uid);
-    });
-    const known = old.status?.reservedFor?.map(({ uid }) => uid) ?? [];
-    if (reservedFor.length > 0 && !allocation)
-      faults.forbidden(field, 'may not be specified when `allocated` is not set');
-    else if (metadata.deletionTimestamp && reservedFor.some(({ uid }) => !known.includes(uid)))
-      faults.forbidden(
-        field,
-        'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set',
-      );
-    if (allocation && old.status?.allocation && !semanticEqual(allocation, old.status.allocation))
-      faults.invalid('status.allocation', allocation, 'field is immutable');
     return faults.causes;
   },
 };
@@ -107,33 +85,56 @@ function validateClaim(
 ): void {
   const { requests = [], constraints = [], config = [] } = spec?.devices ?? {};
   const at = `${field}.devices`;
-  const names = new Set<string>();
   if (requests.length > REQUESTS_MAX) faults.tooMany(`${at}.requests`, requests.length, REQUESTS_MAX);
   requests.forEach((request, i) => {
     validateRequest(request, `${at}.requests[${i}]`, faults);
-    if (names.has(request.name)) faults.duplicate(`${at}.requests[${i}]`, request.name);
-    names.add(request.name);
+    if (requests.findIndex(({ name }) => name === request.name) < i)
+      faults.duplicate(`${at}.requests[${i}]`, request.name);
   });
-  for (const { name, firstAvailable = [] } of requests)
-    for (const each of firstAvailable) names.add(`${name}/${each.name}`);
-  const checkReferences = (references: readonly string[] = [], where: string): void =>
-    references.forEach((name, i) => {
-      for (const part of name.split('/'))
-        faults.allInvalid(`${where}.requests[${i}]`, part, dnsLabelFaults(part));
-      if (!names.has(name)) faults.invalid(`${where}.requests[${i}]`, name, requestReference);
-      if (references.indexOf(name) < i) faults.duplicate(`${where}.requests[${i}]`, name);
-    });
   if (constraints.length > CONSTRAINTS_MAX)
     faults.tooMany(`${at}.constraints`, constraints.length, CONSTRAINTS_MAX);
   constraints.forEach((constraint, i) => {
-    checkReferences(constraint.requests, `${at}.constraints[${i}]`);
+    validateReferences(constraint.requests, spec, `${at}.constraints[${i}]`, faults);
     validateConstraint(constraint, `${at}.constraints[${i}]`, faults);
   });
   if (config.length > CONFIG_MAX) faults.tooMany(`${at}.config`, config.length, CONFIG_MAX);
   config.forEach((each, i) => {
-    checkReferences(each.requests, `${at}.config[${i}]`);
+    validateReferences(each.requests, spec, `${at}.config[${i}]`, faults);
     validateOpaque(each.opaque, `${at}.config[${i}]`, faults);
   });
+}
+
+/** `request` or `request/subrequest`. */
+export function validateReference(
+  name: string,
+  spec: DeepReadonly<ResourceClaimSpec> | undefined,
+  field: string,
+  faults: Faults,
+): void {
+  const parts = name.split('/');
+  const [own, subrequest] = parts;
+  for (const part of parts.length > 2 ? [] : parts) faults.allInvalid(field, part, dnsLabelFaults(part));
+  const request = spec?.devices?.requests?.find((each) => each.name === own);
+  const exists =
+    parts.length === 2 ? request?.firstAvailable?.some((each) => each.name === subrequest) : request;
+  if (parts.length > 2 || !exists)
+    faults.invalid(
+      field,
+      name,
+      "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'",
+    );
+}
+
+export function validateReferences(
+  references: readonly string[] = [],
+  spec: DeepReadonly<ResourceClaimSpec> | undefined,
+  field: string,
+  faults: Faults,
+): void {
+  for (const [i, name] of references.entries())
+    validateReference(name, spec, `${field}.requests[${i}]`, faults);
+  for (const [i, name] of references.entries())
+    if (references.indexOf(name) < i) faults.duplicate(`${field}.requests[${i}]`, name);
 }
 
 function validateRequest(
@@ -196,17 +197,8 @@ function validateSelectors(
   if (selectors.length > SELECTORS_MAX) faults.tooMany(field, selectors.length, SELECTORS_MAX);
   selectors.forEach(({ cel }, i) => {
     if (!cel) faults.required(`${field}[${i}].cel`);
-    else validateSyntax(cel.expression ?? '', `${field}[${i}].cel.expression`, faults);
+    else validateDeviceSelector(cel.expression ?? '', `${field}[${i}].cel.expression`, faults);
   });
-}
-
-/** Nothing here evaluates a selector, so its types aren't checked. */
-function validateSyntax(expression: string, field: string, faults: Faults): void {
-  try {
-    parse(expression);
-  } catch (error) {
-    faults.invalid(field, expression, `compilation failed: ${(error as Error).message}`);
-  }
 }
 
 function validateConstraint(
@@ -230,7 +222,7 @@ function validateConstraint(
     );
 }
 
-function validateOpaque(
+export function validateOpaque(
   opaque: DeepReadonly<OpaqueDeviceConfiguration> | undefined,
   field: string,
   faults: Faults,
@@ -240,5 +232,5 @@ function validateOpaque(
   validateDeviceDriver(driver, `${field}.opaque.driver`, faults);
   if (parameters === undefined || parameters === null) faults.required(`${field}.opaque.parameters`);
   else if (typeof parameters !== 'object' || Array.isArray(parameters))
-    faults.invalid(`${field}.opaque.parameters`, '<value omitted>', 'parameters must be a valid JSON object');
+    faults.invalid(`${field}.opaque.parameters`, '<value omitted>', 'must be a valid JSON object');
 }

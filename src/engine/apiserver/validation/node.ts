@@ -1,6 +1,7 @@
 /** Faults of a Node. Source: pkg/apis/core/validation/validation.go `ValidateNode`, `ValidateNodeUpdate`. */
 import type { Node } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
+import { goQuote } from '../../api/go-quote.ts';
 import { labelValueFaults, qualifiedNameFaults } from '../../api/names.ts';
 import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
@@ -13,6 +14,7 @@ export function validate(node: DeepReadonly<Node>): readonly ReasonCause[] {
   const faults = validateMetadata(node.metadata);
   validateTaints(node, faults);
   validateResources(node, faults);
+  validateFeatures(node, faults);
   const { podCIDRs = [] } = node.spec ?? {};
   podCIDRs.forEach((range, i) => {
     faults.allInvalid(`spec.podCIDRs[${i}]`, range, cidrFaults(range));
@@ -34,6 +36,7 @@ export const status = { validateUpdate: validateChange };
 function validateChange(node: DeepReadonly<Node>, old: DeepReadonly<Node>): readonly ReasonCause[] {
   const faults = new Faults();
   validateResources(node, faults);
+  validateFeatures(node, faults);
   const seen: string[] = [];
   node.status?.addresses?.forEach(({ type, address }, i) => {
     const key = JSON.stringify([type, address]);
@@ -76,5 +79,19 @@ function validateTaints({ spec }: DeepReadonly<Node>, faults: Faults): void {
       faults.causes.push({ reason: 'FieldValueDuplicate', message, field });
     }
     seen.add(what);
+  });
+}
+
+function validateFeatures({ status }: DeepReadonly<Node>, faults: Faults): void {
+  status?.declaredFeatures?.forEach((name, i, all) => {
+    const [field, previous] = [`status.declaredFeatures[${i}]`, all[i - 1]];
+    if (name === previous) faults.duplicate(field, name);
+    else if (name < (previous ?? '')) faults.invalid(field, name, 'list must be sorted alphabetically');
+    if (!/^[A-Z][a-zA-Z\d]*(\/[a-zA-Z][a-zA-Z\d]*)*$/.test(name))
+      faults.invalid(
+        field,
+        name,
+        `invalid feature name ${goQuote(name)}: must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes`,
+      );
   });
 }

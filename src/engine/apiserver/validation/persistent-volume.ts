@@ -19,7 +19,12 @@ import {
 import { classAnnotationWarnings } from './persistent-volume-claim.ts';
 import { deprecatedVolumes } from './rare-warnings.ts';
 import { structDiff } from './struct-diff.ts';
-import { validateAccessModes, validateClassAndMode, validateSize } from './volume-claims.ts';
+import {
+  validateAccessModes,
+  validateClassAndMode,
+  validateNotNegative,
+  validateSize,
+} from './volume-claims.ts';
 
 /** The kinds of volumes, in the order in which the server looks at them: the first one counts. */
 const sources = (
@@ -106,8 +111,10 @@ function validateSpec(spec: DeepReadonly<PersistentVolumeSpec>, name: string, fa
   if (resources.length === 0) faults.required('spec.capacity');
   if (capacity.storage === undefined || resources.length > 1)
     faults.notSupported('spec.capacity', spec.capacity ?? null, ['storage']);
-  for (const [resource, size] of Object.entries(capacity))
+  for (const [resource, size] of Object.entries(capacity)) {
+    validateNotNegative(`spec.capacity[${resource}]`, size, faults);
     validateSize(`spec.capacity[${resource}]`, size, faults);
+  }
   if (policy) faults.oneOf('spec.persistentVolumeReclaimPolicy', policy, ['Delete', 'Recycle', 'Retain']);
   if (nodeAffinity?.required)
     validateNodeSelector(nodeAffinity.required, 'spec.nodeAffinity.required', faults);
@@ -116,11 +123,14 @@ function validateSpec(spec: DeepReadonly<PersistentVolumeSpec>, name: string, fa
   const [first, ...more] = sources.filter((source) => spec[source]);
   if (first) validateSource(spec, first, name, faults);
   else faults.required('spec', 'must specify a volume type');
+  // The real server lets a flexVolume pass beside another type.
   for (const source of more)
-    faults.forbidden(
-      `spec.${source === 'cephfs' ? 'cephFS' : source}`,
-      'may not specify more than 1 volume type',
-    );
+    if (source === 'flexVolume') validateSource(spec, source, name, faults);
+    else
+      faults.forbidden(
+        `spec.${source === 'cephfs' ? 'cephFS' : source}`,
+        'may not specify more than 1 volume type',
+      );
   if (policy === 'Recycle' && /^[./]*\/[./]*$/.test(hostPath?.path ?? ''))
     faults.forbidden(
       'spec.persistentVolumeReclaimPolicy',

@@ -6,6 +6,7 @@ import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
 import { addressFaults } from './ip-addresses.ts';
+import { validateDeviceHealth, validateExtendedClaim } from './pod-device-status.ts';
 
 const systemConditions = ['PodScheduled', 'Ready', 'Initialized'];
 
@@ -28,12 +29,15 @@ export function validateUpdate(pod: DeepReadonly<Pod>, old: DeepReadonly<Pod>): 
   faults.immutable('status.qosClass', status.qosClass, old.status.qosClass);
   validateTransitions(status, old, 'containerStatuses', spec.containers, faults);
   validateTransitions(status, old, 'initContainerStatuses', spec.initContainers, faults);
+  validateClaimStatuses(pod, faults);
+  validateExtendedClaim(pod, faults);
   validateAddresses(status.podIPs, old.status.podIPs, 'status.podIPs', faults);
   const [first] = status.hostIPs ?? [];
-  if (first && status.hostIP !== first.ip)
+  if (first && (status.hostIP ?? '') !== first.ip)
     faults.invalid('status.hostIPs[0].ip', first.ip, 'must be equal to `hostIP`');
   validateAddresses(status.hostIPs, old.status.hostIPs, 'status.hostIPs', faults);
-  validateClaimStatuses(pod, faults);
+  validateContainerUsers(pod, faults);
+  validateDeviceHealth(pod, faults);
   return faults.causes;
 }
 
@@ -44,6 +48,22 @@ function validateClaimStatuses({ spec, status }: DeepReadonly<Pod>, faults: Faul
       faults.invalid(`${at}.name`, name, 'must match the name of an entry in `spec.resourceClaims`');
     if (claim !== undefined) faults.allInvalid(`${at}.resourceClaimName`, claim, dnsSubdomainFaults(claim));
   });
+}
+
+function validateContainerUsers({ spec, status }: DeepReadonly<Pod>, faults: Faults): void {
+  for (const list of ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const)
+    status[list]?.forEach(({ user }, i) => {
+      const field = `status.${list}[${i}].user.linux`;
+      if (!user?.linux) return;
+      if (spec.os?.name === 'windows') {
+        faults.forbidden(field, 'cannot be set for a windows pod');
+        return;
+      }
+      const { uid, gid, supplementalGroups = [] } = user.linux;
+      const groups = supplementalGroups.map((id, j) => [`supplementalGroups[${j}]`, id] as const);
+      for (const [name, id] of [...Object.entries({ uid, gid }), ...groups])
+        faults.range(`${field}.${name}`, id, 0, 2_147_483_647);
+    });
 }
 
 function validateGeneration(value: number, field: string, faults: Faults): void {

@@ -10,7 +10,13 @@ import type { DeepReadonly } from '../../api/object.ts';
 import type { Device, ResourceSlice } from '../../api/resource-v1.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateNodeSelector } from './affinity.ts';
-import { deviceTaintEffects, validateAttributeName, validateDeviceDriver } from './device-names.ts';
+import {
+  deviceTaintEffects,
+  validateAttributeName,
+  validateBinding,
+  validateDeviceDriver,
+  validatePoolName,
+} from './device-names.ts';
 import { validateMetadata } from './metadata.ts';
 
 type Slice = DeepReadonly<ResourceSlice>;
@@ -35,9 +41,7 @@ function validateSpec(spec: Spec, old: Spec | undefined, faults: Faults): void {
   const { driver, pool, devices = [], sharedCounters = [] } = spec;
   validateDeviceDriver(driver, 'spec.driver', faults);
   const { name = '', generation = 0, resourceSliceCount = 0 } = pool ?? {};
-  if (!name) faults.required('spec.pool.name');
-  for (const part of name ? name.split('/') : [])
-    faults.allInvalid('spec.pool.name', part, dnsSubdomainFaults(part));
+  validatePoolName(name, 'spec.pool.name', faults);
   if (resourceSliceCount <= 0)
     faults.invalid('spec.pool.resourceSliceCount', resourceSliceCount, 'must be greater than zero');
   if (generation < 0)
@@ -134,17 +138,4 @@ function validateCounters(
   const keys = Object.keys(counters ?? {});
   if (keys.length === 0) faults.required(`${field}.counters`);
   for (const key of keys) faults.allInvalid(`${field}.counters`, key, dnsLabelFaults(key));
-}
-
-function validateBinding(device: DeepReadonly<Device>, field: string, faults: Faults): void {
-  const lists = ['bindingConditions', 'bindingFailureConditions'] as const;
-  for (const list of lists)
-    for (const [i, type] of (device[list] ?? []).entries())
-      faults.allInvalid(`${field}.${list}[${i}]`, type, qualifiedNameFaults(type));
-  const [given, missing] = [
-    lists.find((list) => device[list]?.length),
-    lists.find((list) => !device[list]?.length),
-  ];
-  if (given && missing)
-    faults.invalid(`${field}.${missing}`, null, `${missing} are required to use ${given}`);
 }

@@ -36,9 +36,9 @@ const knownResources: readonly string[] = [
 const HUGE_PAGES = 'hugepages-';
 const isHugePages = (name: string): boolean => name.startsWith(HUGE_PAGES);
 export const isQuotaHugePages = (name: string): boolean => isHugePages(name.replace(/^requests\./, ''));
-const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');
+export const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');
 /** What a device plugin offers, such as `nvidia.com/gpu`. Source: pkg/apis/core/helper `IsExtendedResourceName`. */
-const isExtended = (name: string): boolean =>
+export const isExtended = (name: string): boolean =>
   !isNative(name) && !name.startsWith('requests.') && qualifiedNameFaults(`requests.${name}`).length === 0;
 /** Whether more may be promised of it than there is: not of huge pages, nor of what a device plugin offers. */
 export const isOvercommittable = (name: string): boolean => isNative(name) && !isHugePages(name);

@@ -27,6 +27,8 @@ export function validateUpdate(
   const { spec = {} } = service;
   const before = old.spec ?? {};
   validateClusterIpsUpdate(spec, before, faults);
+  if (spec.type !== 'LoadBalancer' && spec.loadBalancerClass !== undefined)
+    faults.forbidden('spec.loadBalancerClass', onlyForBalancers);
   if (spec.type === 'LoadBalancer' && before.type === 'LoadBalancer') {
     if (spec.loadBalancerClass !== before.loadBalancerClass)
       faults.invalid('spec.loadBalancerClass', spec.loadBalancerClass, 'may not change once set');

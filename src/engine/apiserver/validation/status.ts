@@ -3,9 +3,10 @@ import type { PersistentVolumeClaim, Service } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
 import { dnsSubdomainFaults, qualifiedNameFaults, regexSentence } from '../../api/name-faults.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
-import { quantityValue } from '../../api/quantities.ts';
 import type { ReasonCause } from '../../api/status.ts';
+import type { VolumeAttachment } from '../../api/storage-v1.ts';
 import { addressFaults } from './ip-addresses.ts';
+import { validateClaimStatus } from './volume-claim-status.ts';
 
 interface Condition {
   readonly type?: string;
@@ -42,9 +43,15 @@ export function validateUpdate(object: DeepReadonly<KubeObject>): readonly Reaso
   const faults = new Faults();
   const { kind, status = {} } = object as KubeObject & { status?: Status };
   if (kind === 'Service') validateLoadBalancer(object as Service, faults);
-  if (kind === 'PersistentVolumeClaim') validateCapacity(object as PersistentVolumeClaim, faults);
+  if (kind === 'PersistentVolumeClaim') validateClaimStatus(object as PersistentVolumeClaim, faults);
+  if (kind === 'ValidatingAdmissionPolicy') validateTypeChecking(status as TypeChecked, faults);
   if (kind === 'PodDisruptionBudget' || kind === 'ValidatingAdmissionPolicy')
-    validateConditions(status.conditions ?? [], faults);
+    validateConditions(status.conditions ?? [], 'status.conditions', faults);
+  if (kind === 'FlowSchema' || kind === 'PriorityLevelConfiguration') validateConditionTypes(status, faults);
+  if (kind === 'APIService')
+    for (const [i, condition] of (status.conditions ?? []).entries())
+      faults.oneOf(`status.conditions[${i}].status`, condition.status ?? '', ['True', 'False', 'Unknown']);
+  if (kind === 'VolumeAttachment') validateErrorCodes(object as VolumeAttachment, faults);
   validateCounts(kind === 'ReplicationController' ? 'ReplicaSet' : kind, status, faults);
   return faults.causes;
 }
@@ -67,10 +74,10 @@ const REASON_RULE =
   "a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_'";
 
 /** Source: k8s.io/apimachinery/pkg/apis/meta/v1/validation `ValidateConditions`. */
-function validateConditions(conditions: readonly Condition[], faults: Faults): void {
+export function validateConditions(conditions: readonly Condition[], field: string, faults: Faults): void {
   const seen = new Set<string>();
   conditions.forEach(({ type = '', status = '', observedGeneration = 0, lastTransitionTime, reason }, i) => {
-    const at = `status.conditions[${i}]`;
+    const at = `${field}[${i}]`;
     if (seen.has(type)) faults.duplicate(`${at}.type`, type);
     seen.add(type);
     faults.allInvalid(`${at}.type`, type, qualifiedNameFaults(type));
@@ -104,8 +111,29 @@ function validateLoadBalancer({ spec, status }: Service, faults: Faults): void {
   });
 }
 
-function validateCapacity({ status }: PersistentVolumeClaim, faults: Faults): void {
-  for (const [name, amount] of Object.entries(status?.capacity ?? {}))
-    if (amount.startsWith('-'))
-      faults.invalid(`status.capacity[${name}]`, quantityValue(amount), 'must be a valid resource quantity');
+function validateConditionTypes({ conditions = [] }: Status, faults: Faults): void {
+  conditions.forEach(({ type = '' }, i) => {
+    const field = `status.conditions[${i}].type`;
+    if (conditions.findIndex((each) => (each.type ?? '') === type) < i) faults.duplicate(field, type);
+    if (!type) faults.required(field);
+  });
+}
+
+function validateErrorCodes({ status }: VolumeAttachment, faults: Faults): void {
+  for (const name of ['attachError', 'detachError'] as const)
+    faults.range(`status.${name}.errorCode`, status?.[name]?.errorCode ?? 0, 0, 2_147_483_647);
+}
+
+interface TypeChecked {
+  readonly typeChecking?: {
+    readonly expressionWarnings?: readonly { fieldRef?: string; warning?: string }[];
+  };
+}
+
+function validateTypeChecking({ typeChecking }: TypeChecked, faults: Faults): void {
+  typeChecking?.expressionWarnings?.forEach(({ fieldRef, warning }, i) => {
+    const at = `status.typeChecking.expressionWarnings[${i}]`;
+    if (!warning) faults.required(`${at}.warning`);
+    if (!fieldRef?.trim()) faults.required(`${at}.fieldRef`);
+  });
 }

@@ -19,6 +19,12 @@ export function validate({ metadata, spec }: DeepReadonly<VolumeAttachment>): re
   else if (persistentVolumeName === '')
     faults.required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName');
   faults.allInvalid('spec.nodeName', nodeName, dnsSubdomainFaults(nodeName));
+  if (persistentVolumeName !== undefined)
+    faults.allInvalid(
+      'spec.source.persistentVolumeName',
+      persistentVolumeName,
+      dnsSubdomainFaults(persistentVolumeName),
+    );
   return faults.causes;
 }
 

@@ -3,7 +3,7 @@
 import type { Faults } from '../../api/faults.ts';
 import { dnsSubdomainFaults } from '../../api/names.ts';
 import type { Quantity } from '../../api/object.ts';
-import { compareQuantities } from '../../api/quantities.ts';
+import { compareQuantities, quantityValue } from '../../api/quantities.ts';
 import { shortModes } from '../resources/volume-claims.ts';
 
 interface VolumeSpec {
@@ -40,4 +40,8 @@ export function validateClassAndMode(
 
 export function validateSize(field: string, size: Quantity, faults: Faults): void {
   if (compareQuantities(size, '0') <= 0) faults.invalid(field, size, 'must be greater than zero');
+}
+
+export function validateNotNegative(field: string, size: Quantity, faults: Faults): void {
+  if (size.startsWith('-')) faults.invalid(field, quantityValue(size), 'must be a valid resource quantity');
 }

@@ -12,6 +12,7 @@ import type {
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { addTo, type ResourceList, wholePodTotals } from '../../api/pod-totals.ts';
 import { qosClass } from '../../api/qos-class.ts';
+import type { ResourceClaim } from '../../api/resource-v1.ts';
 import type { AdmissionAttributes, AdmissionResource } from './admission.ts';
 
 export interface QuotaEvaluator {
@@ -24,6 +25,7 @@ export interface QuotaEvaluator {
   usage(object: DeepReadonly<KubeObject>): ResourceList;
 }
 
+const RESOURCE_CLAIMS = 'resourceclaims.resource.k8s.io';
 const ignored = ['bindings', 'events', 'localsubjectaccessreviews.authorization.k8s.io'];
 /** Resources that a quota can also count without the prefix `count/`. */
 const aliases = ['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'];
@@ -37,6 +39,7 @@ export function evaluatorOf({
   if (name === 'pods') return podEvaluator;
   if (name === 'services') return serviceEvaluator;
   if (name === 'persistentvolumeclaims') return claimEvaluator;
+  if (name === RESOURCE_CLAIMS) return deviceEvaluator;
   return countEvaluator(aliases.includes(name) ? [`count/${name}`, name] : [`count/${name}`]);
 }
 
@@ -200,5 +203,30 @@ const claimEvaluator: QuotaEvaluator = {
       ...own,
       ...(storageClass && Object.fromEntries(byClass)),
     };
+  },
+};
+
+const DEVICES = '.deviceclass.resource.k8s.io/devices';
+/** What a request for all devices counts as. */
+const DEVICES_MAX = 32;
+
+const deviceEvaluator: QuotaEvaluator = {
+  ...countEvaluator([]),
+  measures: (name) => name === `count/${RESOURCE_CLAIMS}` || name.endsWith(DEVICES),
+  usage(object) {
+    const { spec } = object as DeepReadonly<ResourceClaim>;
+    const usage: ResourceList = { [`count/${RESOURCE_CLAIMS}`]: '1' };
+    for (const { exactly, firstAvailable = [] } of spec?.devices?.requests ?? []) {
+      // Only one of a request's alternatives is granted, so the largest one counts for each class.
+      const most: ResourceList = {};
+      for (const { deviceClassName, allocationMode, count = 0 } of exactly ? [exactly] : firstAvailable) {
+        const name = deviceClassName + DEVICES;
+        most[name] = String(
+          Math.max(Number(most[name] ?? 0), allocationMode === 'All' ? DEVICES_MAX : count),
+        );
+      }
+      addTo(usage, most);
+    }
+    return usage;
   },
 };

@@ -3,12 +3,12 @@ import type { AdmissionPlugin } from '../../../plugin-api/admission/admission.ts
 import { whenWritten } from '../on-demand/when-written.ts';
 import { whereThereAre } from '../on-demand/where-there-are.ts';
 import { PodSecurityOnDemand } from '../pod-security-on-demand.ts';
+import { RuntimeClassOnDemand } from '../runtime-class-on-demand.ts';
 import { DefaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { NamespaceLifecycle } from './namespace-lifecycle.ts';
 import { NodeRestriction } from './node-restriction.ts';
 import { PodTopologyLabels } from './pod-topology-labels.ts';
 import { Priority } from './priority.ts';
-import { RuntimeClass } from './runtime-class.ts';
 import { ServiceAccount } from './service-account.ts';
 import { TaintNodesByCondition } from './taint-nodes-by-condition.ts';
 
@@ -31,6 +31,7 @@ export const plugins: readonly AdmissionPlugin[] = [
     'CREATE',
     'persistentvolumeclaims',
     'persistentvolumes',
+    'volumeattributesclasses.storage.k8s.io',
   ),
   whenWritten('PersistentVolumeClaimResize', 'validate', 'UPDATE', 'persistentvolumeclaims'),
   whenWritten(
@@ -52,7 +53,7 @@ export const plugins: readonly AdmissionPlugin[] = [
     'certificatesigningrequests.certificates.k8s.io',
   ),
   whenWritten('DefaultIngressClass', 'admit', 'CREATE', 'ingresses.networking.k8s.io'),
-  RuntimeClass,
+  RuntimeClassOnDemand,
   PodTopologyLabels,
   whereThereAre('resourcequotas', 'ResourceQuota', async () => {
     const { ResourceQuota } = await import('../on-demand/resource-quota.ts');

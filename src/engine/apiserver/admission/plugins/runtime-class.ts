@@ -70,8 +70,25 @@ function schedule(spec: PodSpec, { scheduling }: RuntimeClassObject, refuse: (wh
     }
     spec.nodeSelector = { ...spec.nodeSelector, [key]: value };
   }
-  for (const toleration of scheduling?.tolerations ?? []) {
-    if (!spec.tolerations?.some((own) => deepEqual(own, toleration)))
-      spec.tolerations = [...(spec.tolerations ?? []), { ...toleration }];
-  }
+  if (scheduling)
+    spec.tolerations = withoutRedundant([...(spec.tolerations ?? []), ...(scheduling.tolerations ?? [])]);
+}
+
+/** Drops each toleration that another one covers. Of two equal ones, the first stays. */
+function withoutRedundant(all: readonly Toleration[]): Toleration[] {
+  const isRedundant = (toleration: Toleration, i: number): boolean =>
+    all.some((other, j) =>
+      deepEqual(other, toleration)
+        ? j < i
+        : covers(other, toleration) && !(j < i && covers(toleration, other)),
+    );
+  return all.filter((each, i) => !isRedundant(each, i)).map((each) => ({ ...each }));
+}
+
+function covers(wide: Toleration, narrow: Toleration): boolean {
+  const isExists = wide.operator === 'Exists';
+  if (wide.key !== narrow.key && (wide.key || !isExists)) return false;
+  if (wide.effect && wide.effect !== narrow.effect) return false;
+  if ((narrow.tolerationSeconds ?? Infinity) > (wide.tolerationSeconds ?? Infinity)) return false;
+  return isExists || (narrow.operator === 'Equal' && narrow.value === wide.value);
 }

@@ -1,0 +1,31 @@
+/** Lets a deleted VolumeAttributesClass go when no volume or claim names it. Source: pkg/controller/volume/vacprotection, 1.36.4. */
+import type { PersistentVolume, PersistentVolumeClaim } from '../api/core-v1.ts';
+import type { VolumeAttributesClass } from '../api/volume-attributes-class-v1.ts';
+import type { ControllerContext } from './controller-context.ts';
+import { InUseProtection } from './in-use-protection.ts';
+
+const CLASSES = '/apis/storage.k8s.io/v1/volumeattributesclasses';
+
+export function startAttributesClassProtection({ client, watch, queue }: ControllerContext): void {
+  const work = queue({ workers: 1, sync });
+  const changed = { added: enqueueAll, updated: enqueueAll, deleted: enqueueAll };
+  const classes = watch<VolumeAttributesClass>(CLASSES, changed);
+  const volumes = watch<PersistentVolume>('/api/v1/persistentvolumes', changed);
+  const claims = watch<PersistentVolumeClaim>('/api/v1/persistentvolumeclaims', changed);
+  const protection = new InUseProtection<VolumeAttributesClass>(
+    'kubernetes.io/vac-protection',
+    ({ metadata }) =>
+      [...volumes.values(), ...claims.values()].some(
+        ({ spec }) => spec?.volumeAttributesClassName === metadata.name,
+      ),
+  );
+
+  function enqueueAll(): void {
+    for (const each of classes.values()) if (protection.concerns(each)) work.add(each.metadata.name ?? '');
+  }
+
+  async function sync(name: string): Promise<void> {
+    const found = classes.get(name);
+    if (found) await protection.sync(client, `${CLASSES}/${name}`, found);
+  }
+}
