@@ -108,7 +108,11 @@ export class ApiServer implements Server {
     const random = this.sim.random('bootstrap-policy');
     for (const object of wholeBootstrapPolicy(CREATED, this.#aggregatedRoles)) {
       const resource = findKind(object.apiVersion, object.kind) as Resource;
-      this.storage.load(resource, { ...object, metadata: { ...object.metadata, uid: random.uuid() } });
+      this.storage.load(
+        resource,
+        { ...object, metadata: { ...object.metadata, uid: random.uuid() } },
+        this.storage.revision,
+      );
     }
   }
 

@@ -14,6 +14,8 @@ export interface Scaling {
     /** Which Pods are counted, as text. */
     readonly selector: string;
   };
+  /** Whether the object has no desired number, as a custom resource may. */
+  isUnset?(object: DeepReadonly<KubeObject>): boolean;
   write(draft: KubeObject, replicas: number): void;
 }
 

@@ -90,12 +90,12 @@ export class Storage {
     return this.cache(resource).list(storageKey(resource, namespace, ''), trigger);
   }
 
-  /** Puts an object that existed before time began. */
-  load(resource: StoredResource, object: KubeObject): void {
+  /** Puts an object that existed before time began. In the middle of a run, pass the current revision, so that it doesn't jump. */
+  load(resource: StoredResource, object: KubeObject, revision?: number): void {
     const { namespace = '', name = '' } = object.metadata;
     const key = storageKey(resource, namespace, name);
     const cache = this.cache(resource);
-    const kv = this.#etcd.load(key, deepFreeze(object));
+    const kv = this.#etcd.load(key, deepFreeze(object), revision);
     cache.load(key, this.#decode(kv), kv.modRevision);
   }
 

@@ -211,8 +211,7 @@ const isNumber = (value: CelValue): value is bigint | number | Uint =>
 export function isEqual(a: CelValue, b: CelValue): boolean {
   if (isNumber(a) && isNumber(b)) return compareNumbers(a, b) === 0;
   if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return a === b;
-  if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((each, index) => isEqual(each, b[index]));
+  if (Array.isArray(a)) return Array.isArray(b) && isSameList(a, b);
   if (a instanceof CelMap) return b instanceof CelMap && isSameMap(a, b);
   if (a instanceof Uint8Array)
     return b instanceof Uint8Array && a.length === b.length && a.every((byte, index) => byte === b[index]);
@@ -225,6 +224,20 @@ export function isEqual(a: CelValue, b: CelValue): boolean {
     return b.value !== undefined && isEqual(a.value, b.value);
   }
   return a instanceof Opaque && b instanceof Opaque && a.equals(b);
+}
+
+/** Lists whose order doesn't count when they're compared with another: Kubernetes' list types `set` and `map`. */
+export const unorderedLists: WeakSet<readonly CelValue[]> = new WeakSet();
+
+function isSameList(a: readonly CelValue[], b: readonly CelValue[]): boolean {
+  const isUnordered = unorderedLists.has(a);
+  return (
+    a.length === b.length &&
+    b.every(
+      (item, index) =>
+        isEqual(a[index] ?? null, item) || (isUnordered && a.some((each) => isEqual(each, item))),
+    )
+  );
 }
 
 function isSameMap(a: CelMap, b: CelMap): boolean {

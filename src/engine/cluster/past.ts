@@ -88,9 +88,6 @@ export function kubectlInThePast(
 async function fill(server: ApiServer, etcd: Etcd, record: TraceRecord, position: number): Promise<void> {
   const { etcd: state } = new History(record).at(position);
   const versions = liveKeys(state).sort((a, b) => a.modRevision - b.modRevision);
-  const reach = (revision: number): void => {
-    while (etcd.revision < revision) etcd.load('/past', '');
-  };
   const definitions = versions
     .map(({ value }) => value as CustomResourceDefinition)
     .filter((object) => object?.kind === 'CustomResourceDefinition');
@@ -100,10 +97,9 @@ async function fill(server: ApiServer, etcd: Etcd, record: TraceRecord, position
     const resource =
       findKind(object.apiVersion, object.kind) ?? (await moreKind(server, object, definitions));
     if (!resource) continue;
-    reach(modRevision - 1);
-    server.storage.load(resource as Resource, object);
+    server.storage.load(resource as Resource, object, modRevision);
   }
-  reach(state.revision);
+  if (etcd.revision < state.revision) etcd.load('/past', '', state.revision);
 }
 
 async function moreKind(

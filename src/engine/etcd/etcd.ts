@@ -46,7 +46,7 @@ export interface EtcdWatch {
 /** Members that agree through Raft. They keep `Etcd.store` and `Etcd.leases` up to date, and call `Etcd.notify`. */
 export interface Replicas {
   send<R extends Request>(request: R): Promise<ResponseTo<R>>;
-  preload(key: string, value: unknown): void;
+  preload(kv: KeyValue): void;
 }
 
 interface Watcher {
@@ -103,7 +103,7 @@ export class Etcd {
     const { events } = this.store.apply({ success: [{ type: 'put', key, value }] });
     const { kv } = events[0] as StoreEvent;
     this.#trace.untraced.push({ after: this.#trace.length, kv });
-    this.replicas?.preload(key, value);
+    this.replicas?.preload(kv);
     return kv;
   }
 

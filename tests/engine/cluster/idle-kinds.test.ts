@@ -128,3 +128,10 @@ test('of each kind that can be created and stored, it is known what acts on it',
   });
   expect(unknown.map(({ key }) => key)).toEqual([]);
 });
+
+test('a DeviceClass comes with a sentence, since no Pod gets a device', async () => {
+  const manifest = '{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}';
+  expect(await type(new Cluster(), 'create -f -', manifest)).toContain(
+    "Nothing acts on the DeviceClass: the scheduler in this cluster doesn't allocate devices.",
+  );
+});

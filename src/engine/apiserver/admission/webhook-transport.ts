@@ -34,6 +34,13 @@ export async function postReview<Review>(
   const { service, caBundle } = clientConfig;
   const backend = service && server.lookup<Service>('', 'services', service.namespace, service.name);
   if (service && !backend) fail(`service ${goQuote(service.name)} not found`);
+  const { port = 443 } = service ?? {};
+  if (
+    backend &&
+    backend.spec?.type !== 'ExternalName' &&
+    !backend.spec?.ports?.some((each) => each.port === port)
+  )
+    fail(`no service port ${port} found for service ${goQuote(backend.metadata.name ?? '')}`);
   // Unless the program simulates its servers, a webhook on this machine is called for real.
   if (servers.length === 0 && caBundle && isReachable(url)) {
     const answer = await callLocalServer(sim, {

@@ -6,7 +6,7 @@ import { fromBase64 } from '../../api/base64-text.ts';
 import * as cel from '../../cel/cel-type.ts';
 import type { StructTypes } from '../../cel/environment.ts';
 import { parseTimestamp } from '../../cel/library/time.ts';
-import { CelError, CelMap, type CelValue, Duration, fromJson } from '../../cel/values.ts';
+import { CelError, CelMap, type CelValue, Duration, fromJson, unorderedLists } from '../../cel/values.ts';
 import { durationNanos } from './formats.ts';
 import { additionalOf, isEmbedded, isObject, itemsOf, propertyOf, type Schema } from './schema.ts';
 
@@ -67,7 +67,11 @@ export function celTypesOf(root: Schema): { readonly self: cel.CelType; readonly
 
 /** Of a value that fits its schema. */
 export function celValueOf(value: unknown, schema: Schema): CelValue {
-  if (Array.isArray(value)) return value.map((item) => celValueOf(item, itemsOf(schema) ?? {}));
+  if (Array.isArray(value)) {
+    const list = value.map((item) => celValueOf(item, itemsOf(schema) ?? {}));
+    if ((schema['x-kubernetes-list-type'] ?? 'atomic') !== 'atomic') unorderedLists.add(list);
+    return list;
+  }
   if (typeof value === 'number' && schema.type === 'number') return value;
   if (typeof value === 'string') return formatted(value, schema.format);
   if (!isObject(value)) return fromJson(value);

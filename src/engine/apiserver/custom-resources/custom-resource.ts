@@ -162,6 +162,7 @@ function subresourcesOf(version: Version, schema: Schema): Record<string, Subres
           current: Number(valuesAt(object, scale.statusReplicasPath)[0] ?? 0),
           selector: String((scale.labelSelectorPath && valuesAt(object, scale.labelSelectorPath)[0]) ?? ''),
         }),
+        isUnset: (object) => valuesAt(object, scale.specReplicasPath)[0] === undefined,
         write: (draft, replicas) => setAt(draft as KubeObject & Json, scale.specReplicasPath, replicas),
       })),
   };

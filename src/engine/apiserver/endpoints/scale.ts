@@ -8,7 +8,7 @@ import { Faults } from '../../api/faults.ts';
 import { applyJsonPatch, applyMergePatch, type PatchOperation } from '../../api/json-patch.ts';
 import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
 import { PatchError } from '../../api/patch-error.ts';
-import { conflict, invalid, StatusError } from '../../api/status.ts';
+import { conflict, internalError, invalid, StatusError } from '../../api/status.ts';
 import { age } from '../../api/tables.ts';
 import { writeOptions } from '../decoding/options.ts';
 import type { RequestContext } from '../request-context.ts';
@@ -28,7 +28,12 @@ export async function answerScale(context: RequestContext, resource: Resource, s
     status: 200,
     body: inForm(scaleOf(object, scaling), form, server.sim.now),
   });
-  if (info.verb === 'get') return answer(await context.storage.get(resource, info.namespace, info.name));
+  if (info.verb === 'get') {
+    const object = await context.storage.get(resource, info.namespace, info.name);
+    if (scaling.isUnset?.(object))
+      throw internalError(`the spec replicas field "${scaling.replicasPath}" does not exist`);
+    return answer(object);
+  }
   if (info.verb === 'create') throw methodNotAllowed();
   const [next, options] =
     info.verb === 'update' ? given(context, resource) : await patched(context, resource, scaling);

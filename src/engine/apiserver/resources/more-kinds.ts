@@ -1,7 +1,9 @@
 /** All kinds that aren't in registry.ts, custom resources included. They load when a request asks for one of them. */
+
 import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
+import { notFound } from '../../api/status.ts';
 import { isTrue } from '../custom-resources/conditions.ts';
 import { convertingStorage } from '../custom-resources/converting-storage.ts';
 import { customResource } from '../custom-resources/custom-resource.ts';
@@ -23,6 +25,9 @@ export function findMore(context: RequestContext): Resource | undefined {
   const { server, info, warnings } = context;
   const kinds = moreKinds(server);
   const found = kinds.find(info.group, info.resource, info.version);
+  // A custom resource without this subresource answers as if the object were missing.
+  if (found?.goType && info.subresource && !found.subresources?.[info.subresource])
+    throw notFound(found, info.name);
   if (found?.deprecated) warnings.push(found.deprecated);
   if (found?.goType) context.storage = kinds.storageOf(found);
   return found;
@@ -124,7 +129,7 @@ class MoreKinds {
         ...object.metadata,
         ...(resource.kind !== 'ServiceCIDR' && { generation: 1 }),
       });
-      storage.load(resource, { ...object, metadata });
+      storage.load(resource, { ...object, metadata }, storage.revision);
     }
     if (resource.kind === 'CustomResourceDefinition')
       startDefinitionController(this.#server, resource, (definition) =>

@@ -44,7 +44,7 @@ export function bindingCells(
   const of = (kind: string): string =>
     subjects
       .filter((subject) => subject.kind === kind)
-      .map(({ namespace, name }) => (namespace ? `${namespace}/${name}` : name))
+      .map(({ namespace = '', name }) => (kind === 'ServiceAccount' ? `${namespace}/${name}` : name))
       .join(', ');
   return [
     metadata.name ?? '',

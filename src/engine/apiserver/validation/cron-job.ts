@@ -5,10 +5,9 @@ import { Faults } from '../../api/faults.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { timeZoneNamed } from '../../api/time-zones.ts';
-import { nameWarnings } from './job.ts';
 import { validateJobFields } from './job-spec.ts';
 import { validateMetadata } from './metadata.ts';
-import { templateWarnings } from './template-warnings.ts';
+import { nameWarnings, templateWarnings } from './template-warnings.ts';
 
 /** The names of its Jobs are 11 characters longer. */
 const NAME_CHARACTERS_MAX = 52;
@@ -82,7 +81,7 @@ function validateTimeZone(timeZone: string, faults: Faults): void {
   if (timeZone !== 'Local' && !timeZoneNamed(timeZone)) refuse(`unknown time zone ${timeZone}`);
 }
 
-export const warnings = ({ metadata, spec }: DeepReadonly<CronJob>): readonly string[] => [
-  ...nameWarnings(metadata.name),
+export const warnings = ({ metadata, spec }: DeepReadonly<CronJob>, old?: unknown): readonly string[] => [
+  ...(old ? [] : nameWarnings(metadata.name)),
   ...templateWarnings(spec?.jobTemplate.spec?.template, 'spec.jobTemplate.spec.template'),
 ];

@@ -10,7 +10,7 @@ import { goStruct } from '../decoding/go-struct.ts';
 import { validateSelector } from './affinity.ts';
 import { validateJobFields } from './job-spec.ts';
 import { validateMetadata } from './metadata.ts';
-import { templateWarnings } from './template-warnings.ts';
+import { nameWarnings, templateWarnings } from './template-warnings.ts';
 
 type Spec = DeepReadonly<JobSpec>;
 
@@ -120,14 +120,6 @@ function fixedPart(spec: DeepReadonly<PodSpec> = { containers: [] }): unknown {
   return [rest, others, unsized(containers), unsized(initContainers)];
 }
 
-export function warnings({ metadata, spec }: DeepReadonly<Job>): readonly string[] {
-  return [...nameWarnings(metadata.name), ...templateWarnings(spec?.template, 'spec.template')];
-}
-
-/** The names of Jobs and CronJobs become parts of the names of Pods. */
-export function nameWarnings(name = ''): readonly string[] {
-  const faults = dnsLabelFaults(name);
-  if (faults.length === 0) return [];
-  const why = 'this is used in Pod names and hostnames, which can result in surprising behavior';
-  return [`metadata.name: ${why}; a DNS label is recommended: [${faults.join(' ')}]`];
+export function warnings({ metadata, spec }: DeepReadonly<Job>, old?: unknown): readonly string[] {
+  return [...(old ? [] : nameWarnings(metadata.name)), ...templateWarnings(spec?.template, 'spec.template')];
 }

@@ -1,6 +1,8 @@
 /** Warnings about the Pods that a template makes. Source: pkg/api/pod/warnings.go `GetWarningsForPodTemplate`. */
+
 import type { PodTemplateSpec } from '../../api/apps-v1.ts';
 import type { Pod } from '../../api/core-v1.ts';
+import { dnsLabelFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { podWarnings } from './pod-warnings.ts';
 
@@ -16,3 +18,11 @@ export const templateWarnings = (
   } as unknown as DeepReadonly<Pod>).map(
     (text) => `${field}.${text.replace(/(?<= (with|use) )(?=spec\.)/g, `${field}.`)}`,
   );
+
+/** A workload's name becomes part of the names of its Pods. */
+export function nameWarnings(name = ''): readonly string[] {
+  const faults = dnsLabelFaults(name);
+  if (faults.length === 0) return [];
+  const why = 'this is used in Pod names and hostnames, which can result in surprising behavior';
+  return [`metadata.name: ${why}; a DNS label is recommended: [${faults.join(' ')}]`];
+}

@@ -10,10 +10,15 @@ import { validateSelector } from './affinity.ts';
 import { validateAnnotations, validateLabels, validateMetadata } from './metadata.ts';
 import { validatePodSpec } from './pod.ts';
 import { rareFields } from './rare-fields.ts';
-import { templateWarnings } from './template-warnings.ts';
+import { nameWarnings, templateWarnings } from './template-warnings.ts';
 
-const warnings = ({ spec }: DeepReadonly<ReplicaSet | ReplicationController>): readonly string[] =>
-  templateWarnings(spec?.template, 'spec.template');
+const warnings = (
+  { metadata, spec }: DeepReadonly<ReplicaSet | ReplicationController>,
+  old?: unknown,
+): readonly string[] => [
+  ...(old ? [] : nameWarnings(metadata.name)),
+  ...templateWarnings(spec?.template, 'spec.template'),
+];
 
 export const replicaSet: Validation<ReplicaSet> = {
   validate: ({ metadata, spec = {} }) => validateReplicaSet(spec, validateMetadata(metadata)).causes,

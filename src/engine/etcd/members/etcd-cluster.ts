@@ -5,6 +5,7 @@
  * wal.ts on disk.ts, sends its messages through network.ts, and applies what's committed to state-machine.ts.
  * faults.ts breaks these parts. members.ts puts all this behind the API server.
  */
+import type { KeyValue } from '../../api/key-value.ts';
 import type { ConfState, Entry, Snapshot } from '../../raft/messages.ts';
 import { membersOf } from '../../raft/quorum.ts';
 import { RandomStream } from '../../sim/random.ts';
@@ -158,8 +159,8 @@ export class EtcdCluster {
     this.observer.changed?.(member);
   }
 
-  preload(key: string, value: unknown): void {
-    this.#preloads.push({ index: this.#applied, key, value });
+  preload({ key, value, modRevision }: KeyValue): void {
+    this.#preloads.push({ index: this.#applied, key, value, revision: modRevision });
     for (const { server } of this.members.values())
       server?.node.state.preload(this.#preloads, server.node.applied);
   }

@@ -1,4 +1,5 @@
 /** Puts members that run Raft behind a cluster's `Etcd`, in place of its single member. */
+import type { KeyValue } from '../../api/key-value.ts';
 import { StatusError } from '../../api/status.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Step } from '../../sim/step.ts';
@@ -89,8 +90,8 @@ export class Members implements Replicas {
     return this.#watcher.revision;
   }
 
-  preload(key: string, value: unknown): void {
-    this.cluster.preload(key, value);
+  preload(kv: KeyValue): void {
+    this.cluster.preload(kv);
   }
 
   /** A request of the API server. */

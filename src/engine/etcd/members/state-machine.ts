@@ -16,6 +16,7 @@ export interface Command {
  */
 export interface Preload {
   readonly index: number;
+  readonly revision: number;
   readonly key: string;
   readonly value: unknown;
 }
@@ -54,6 +55,7 @@ export class StateMachine {
       next && next.index <= index;
       next = preloads[++this.#preloaded]
     ) {
+      this.store.revision = next.revision - 1;
       this.store.apply({ success: [{ type: 'put', key: next.key, value: next.value }] });
       this.store.history.pop();
     }
