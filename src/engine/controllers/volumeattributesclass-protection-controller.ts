@@ -8,8 +8,15 @@ const CLASSES = '/apis/storage.k8s.io/v1/volumeattributesclasses';
 
 export function startAttributesClassProtection({ client, watch, queue }: ControllerContext): void {
   const work = queue({ workers: 1, sync });
-  const changed = { added: enqueueAll, updated: enqueueAll, deleted: enqueueAll };
-  const classes = watch<VolumeAttributesClass>(CLASSES, changed);
+  /** The names of the classes that are being deleted. */
+  const leaving = new Set<string>();
+  const note = ({ metadata: { name = '', deletionTimestamp } }: VolumeAttributesClass): void => {
+    if (!deletionTimestamp) return;
+    leaving.add(name);
+    work.add(name);
+  };
+  const classes = watch<VolumeAttributesClass>(CLASSES, { added: note, updated: (_, after) => note(after) });
+  const changed = { updated: enqueueAll, deleted: enqueueAll };
   const volumes = watch<PersistentVolume>('/api/v1/persistentvolumes', changed);
   const claims = watch<PersistentVolumeClaim>('/api/v1/persistentvolumeclaims', changed);
   const protection = new InUseProtection<VolumeAttributesClass>(
@@ -21,11 +28,12 @@ export function startAttributesClassProtection({ client, watch, queue }: Control
   );
 
   function enqueueAll(): void {
-    for (const each of classes.values()) if (protection.concerns(each)) work.add(each.metadata.name ?? '');
+    for (const name of leaving) work.add(name);
   }
 
   async function sync(name: string): Promise<void> {
     const found = classes.get(name);
     if (found) await protection.sync(client, `${CLASSES}/${name}`, found);
+    else leaving.delete(name);
   }
 }
