@@ -6,9 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Browser, chromium } from '@playwright/test';
-import { installedChromium } from '../../scripts/chromium.ts';
-import { type RunningServer, serve } from '../../src/workshop/site-server.ts';
+import type { Browser } from '@playwright/test';
+import type { RunningServer } from '../../src/workshop/site-server.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -18,11 +17,7 @@ let site: Promise<RunningServer> | undefined;
 let browser: Promise<Browser> | undefined;
 const surroundings = {
   site: () => (site ??= builtSite()),
-  browser: () =>
-    (browser ??= chromium.launch({
-      executablePath: installedChromium(),
-      args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
-    })),
+  browser: () => (browser ??= launchedBrowser()),
 };
 
 const results: Record<string, Measures> = {};
@@ -50,7 +45,18 @@ if (unknown.length > 0) {
 const machine = { node: process.version, cpu: cpus()[0]?.model ?? 'unknown', cpus: cpus().length };
 console.log(JSON.stringify({ machine, ...results }, null, 2));
 
+/** Playwright only loads for the benches that use it, so the others don't pay for its heap. */
+async function launchedBrowser(): Promise<Browser> {
+  const { chromium } = await import('@playwright/test');
+  const { installedChromium } = await import('../../scripts/chromium.ts');
+  return chromium.launch({
+    executablePath: installedChromium(),
+    args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+  });
+}
+
 async function builtSite(): Promise<RunningServer> {
+  const { serve } = await import('../../src/workshop/site-server.ts');
   const { status } = spawnSync(process.execPath, ['scripts/astro.ts', 'build'], {
     cwd: root,
     stdio: ['ignore', 2, 2],
