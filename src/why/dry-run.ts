@@ -7,9 +7,10 @@ import type { ReadonlyPod } from '../engine/plugin-api/scheduling/readonly-pod.t
 import { Status } from '../engine/plugin-api/scheduling/status.ts';
 import { SchedulerCache } from '../engine/scheduler/cache.ts';
 import type { CompleteProfile } from '../engine/scheduler/configuration/scheduler-configuration.ts';
+import { makeProfiles } from '../engine/scheduler/configured-profiles.ts';
 import { countAnew } from '../engine/scheduler/fast-path/tallies.ts';
 import { Framework } from '../engine/scheduler/framework-runtime.ts';
-import { makeProfiles, type Profile } from '../engine/scheduler/profile.ts';
+import type { Profile } from '../engine/scheduler/profile.ts';
 import { findNodesThatFitPod } from '../engine/scheduler/schedule-one.ts';
 import { fitErrorMessage } from '../engine/scheduler/scheduling-failure.ts';
 import { ClaimBinder } from '../engine/scheduler/volume-binder.ts';

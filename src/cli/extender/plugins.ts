@@ -5,10 +5,10 @@ import { ApiClient, type ClusterOptions, type Handle, type PluginOrFactory, pars
 import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
 import { loadConfigurationText } from '../../engine/scheduler/configuration/configuration-text.ts';
 import { defaultReferences } from '../../engine/scheduler/configuration/plugin-sets.ts';
+import { makeProfiles } from '../../engine/scheduler/configured-profiles.ts';
 import { type ExtensionPoint, points } from '../../engine/scheduler/extension-points.ts';
 import { countAnew } from '../../engine/scheduler/fast-path/tallies.ts';
 import { Framework } from '../../engine/scheduler/framework-runtime.ts';
-import { makeProfiles } from '../../engine/scheduler/profile.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import type { ProgramRun } from '../program.ts';
 import { RequestError } from '../server/body.ts';

@@ -5,18 +5,25 @@ import type {
   CompleteConfiguration,
   SchedulerConfiguration,
 } from './configuration/scheduler-configuration.ts';
+import { makeProfiles } from './configured-profiles.ts';
 import type { Extenders } from './extenders.ts';
+import type { Setup } from './setup.ts';
 
 export async function configured(
   sim: Simulation,
   config: string | SchedulerConfiguration,
-): Promise<[CompleteConfiguration, Extenders?]> {
+): Promise<[Setup, Extenders?]> {
   const configuration =
     typeof config === 'string'
       ? (await sim.load(() => import('./configuration/configuration-text.ts'))).loadConfigurationText(config)
       : loadConfiguration(config);
-  if (!configuration.extenders?.length) return [configuration];
+  if (!configuration.extenders?.length) return [setupOf(configuration)];
   const { Extenders } = await sim.load(() => import('./extenders.ts'));
   const extenders = new Extenders(configuration.extenders);
-  return [extenders.adapt(configuration), extenders];
+  return [setupOf(extenders.adapt(configuration)), extenders];
 }
+
+const setupOf = (configuration: CompleteConfiguration): Setup => ({
+  ...configuration,
+  makeProfiles: (...args) => makeProfiles(configuration, ...args),
+});

@@ -1,7 +1,7 @@
 /**
- * A profile: the plugins that a KubeSchedulerConfiguration asks for, made and put in order at each extension point.
- * MultiPoint stands for every extension point that a plugin has; what is said of one point goes before it.
- * Source: pkg/scheduler/profile and framework/runtime, `NewFramework` and `expandMultiPointPlugins`, 1.36.4.
+ * A profile: the plugins that the scheduler runs, and their order at each extension point. This file makes the default
+ * one. configured-profiles.ts makes those that a KubeSchedulerConfiguration asks for.
+ * Source: pkg/scheduler/profile and framework/runtime, `NewFramework`, 1.36.4.
  */
 
 import type { ClusterEventWithHint } from '../plugin-api/scheduling/cluster-events.ts';
@@ -12,12 +12,7 @@ import type {
   PluginOrFactory,
   ScorePlugin,
 } from '../plugin-api/scheduling/framework.ts';
-import type {
-  CompleteConfiguration,
-  CompleteProfile,
-  PluginSet,
-} from './configuration/scheduler-configuration.ts';
-import type { ExtensionPoint, PluginOrder, ProfilePlugin } from './extension-points.ts';
+import type { PluginOrder, ProfilePlugin } from './extension-points.ts';
 import { points } from './extension-points.ts';
 import { keptTallies } from './fast-path/tallies.ts';
 import { defaultPlugins } from './plugins/registry.ts';
@@ -39,24 +34,39 @@ export interface Profile {
 }
 
 /**
- * Every profile of a configuration, with the reader's plugins in it. Throws an Error, in the real scheduler's words
- * where it has some, when they don't go together.
- * @param snapshot whose nodes the built-in plugins need not count anew in every cycle
+ * Makes a scheduler's profiles, with the reader's plugins in them. Throws an Error, in the real scheduler's words where
+ * it has some, when they don't go together.
+ * @param snapshot whose nodes the built-in plugins don't have to count again in every cycle
  */
-export function makeProfiles(
-  { profiles }: Pick<CompleteConfiguration, 'profiles'>,
+export type MakeProfiles = (
   readers: ReaderPlugins,
   handleOf: (schedulerName: string) => Handle,
   snapshot?: Snapshot,
-): Profile[] {
-  const own = [...(readers.plugins ?? []), ...(readers.score ?? [])];
-  checkPlugins(own.map(({ plugin }) => plugin));
-  const made = profiles.map((profile) =>
-    makeProfile(profile, own, handleOf(profile.schedulerName), snapshot),
+) => Profile[];
+
+/** The default plugins and then the reader's, each at every extension point that it implements. */
+export const defaultProfiles: MakeProfiles = (readers, handleOf, snapshot) => {
+  const schedulerName = 'default-scheduler';
+  const own = ownPlugins(readers);
+  const handle = handleOf(schedulerName);
+  const available = availablePlugins(own);
+  const plugins = available.map(({ plugin, weight, builtIn }) => ({
+    plugin: instance(plugin, undefined, handle, builtIn && snapshot),
+    weight: weight || 1,
+    builtIn,
+  }));
+  const order = new Map(
+    points.map(([point, , hook]) => [
+      point,
+      plugins.filter(({ plugin }) => plugin[hook]).map(({ plugin }) => plugin.name),
+    ]),
   );
-  checkQueueSort(made, profiles);
-  return made;
-}
+  // The queue is sorted in one way: a reader's own replaces the default one.
+  const sorter = available.slice(defaultPlugins().length).find(({ plugin }) => 'less' in plugin);
+  if (sorter) order.set('queueSort', [sorter.plugin.name]);
+  checkOrder(schedulerName, order);
+  return [{ schedulerName, plugins, order }];
+};
 
 /** The events that each plugin registers; undefined stands for every event. Only refusing plugins have any. */
 export const registeredEvents = (
@@ -70,176 +80,58 @@ export const registeredEvents = (
       .map(({ plugin }) => [plugin.name, plugin.eventsToRegister?.()]),
   );
 
-type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
+export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 
-function checkPlugins(plugins: readonly PluginOrFactory[]): void {
+/** Throws an Error if their names don't tell them apart. */
+export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlugin[] {
+  const own = [...plugins, ...score];
   const seen = new Set<string>();
-  for (const { name } of plugins) {
+  for (const { name } of own.map(({ plugin }) => plugin)) {
     if (typeof name !== 'string' || name === '')
       throw new Error(`One of your scheduler plugins doesn't have a name. Write { name: 'MyPlugin', … }.`);
     if (seen.has(name))
       throw new Error(`There are two scheduler plugins called "${name}". Give each plugin its own name.`);
     seen.add(name);
   }
+  return own;
 }
 
-function makeProfile(
-  profile: CompleteProfile,
+/** The default plugins, or the reader's with their names, and then the reader's other ones. */
+export function availablePlugins(
   own: readonly OwnPlugin[],
-  handle: Handle,
-  snapshot: Snapshot | undefined,
-): Profile {
-  const { schedulerName, percentageOfNodesToScore } = profile;
-  const fail = (why: string): never => {
-    throw new Error(`initializing profiles: creating profile for scheduler name ${schedulerName}: ${why}`);
-  };
-  const sets = withReaders(profile.plugins, own);
-  const needed = new Set(Object.values(sets).flatMap(({ enabled = [] }) => enabled.map(({ name }) => name)));
-  const made = new Map<string, ProfilePlugin>();
-  for (const { plugin, builtIn } of registry(own)) {
-    if (!needed.has(plugin.name)) continue;
-    const args = profile.pluginConfig.find(({ name }) => name === plugin.name)?.args;
-    made.set(plugin.name, {
-      plugin: instance(
-        plugin,
-        args,
-        builtIn && snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle,
-      ),
-      weight: weightOf(plugin.name, sets),
-      builtIn,
-    });
-  }
-  for (const [point, type] of points) checkSet(sets[point], point, type, made, fail);
-  const order = new Map(points.map(([point, type]) => [point, orderAt(point, type, sets, made, fail)]));
+): { plugin: PluginOrFactory; weight: number | undefined; builtIn: boolean }[] {
+  const byName = new Map(
+    defaultPlugins().map(({ plugin, weight }) => [plugin.name, { plugin, weight, builtIn: true }]),
+  );
+  for (const { plugin, weight = byName.get(plugin.name)?.weight } of own)
+    byName.set(plugin.name, { plugin, weight, builtIn: false });
+  return [...byName.values()];
+}
+
+export const profileError = (schedulerName: string, why: string): Error =>
+  new Error(`initializing profiles: creating profile for scheduler name ${schedulerName}: ${why}`);
+
+export function checkOrder(schedulerName: string, order: PluginOrder): void {
+  const profile = `for profile with scheduler name "${schedulerName}"`;
   const sorters = order.get('queueSort')?.length ?? 0;
   if (sorters !== 1)
-    fail(
-      `only one queue sort plugin required for profile with scheduler name "${schedulerName}", but got ${sorters}`,
-    );
+    throw profileError(schedulerName, `only one queue sort plugin required ${profile}, but got ${sorters}`);
   if (order.get('bind')?.length === 0)
-    fail(`at least one bind plugin is needed for profile with scheduler name "${schedulerName}"`);
-  return {
-    schedulerName,
-    ...(percentageOfNodesToScore !== undefined && { percentageOfNodesToScore }),
-    plugins: [...made.values()],
-    order,
-  };
+    throw profileError(schedulerName, `at least one bind plugin is needed ${profile}`);
 }
 
-type Sets = CompleteProfile['plugins'];
-
-/** A reader's plugin that the configuration does not speak of is enabled wherever it can be. */
-function withReaders(sets: Sets, own: readonly OwnPlugin[]): Sets {
-  const weights = new Map(own.map(({ plugin, weight }) => [plugin.name, weight]));
-  const mentioned = new Set(
-    Object.values(sets).flatMap(({ enabled = [], disabled = [] }) =>
-      [...enabled, ...disabled].map(({ name }) => name),
-    ),
-  );
-  const added = own.filter(({ plugin }) => !mentioned.has(plugin.name));
-  const enabled = (sets.multiPoint.enabled ?? []).map((entry) => ({
-    ...entry,
-    weight: weights.get(entry.name) ?? entry.weight ?? 0,
-  }));
-  enabled.push(...added.map(({ plugin, weight = 1 }) => ({ name: plugin.name, weight })));
-  const sorter = added.find(({ plugin }) => 'less' in plugin);
-  return {
-    ...sets,
-    multiPoint: { ...sets.multiPoint, enabled },
-    // The queue is sorted in one way: a reader's own replaces the default one.
-    ...(sorter && { queueSort: { enabled: [{ name: sorter.plugin.name }], disabled: [{ name: '*' }] } }),
-  };
-}
-
-function registry(own: readonly OwnPlugin[]): { plugin: PluginOrFactory; builtIn: boolean }[] {
-  const defaults = defaultPlugins().map(({ plugin }) => plugin);
-  const replaced = defaults.map((plugin) => {
-    const replacement = own.find((other) => other.plugin.name === plugin.name);
-    return { plugin: replacement?.plugin ?? plugin, builtIn: !replacement };
-  });
-  const others = own.filter(({ plugin }) => !defaults.some(({ name }) => name === plugin.name));
-  return [...replaced, ...others.map(({ plugin }) => ({ plugin, builtIn: false }))];
-}
-
-/** What is said at Score goes before MultiPoint; a weight of zero means one. */
-const weightOf = (name: string, { score, multiPoint }: Sets): number =>
-  [...(score.enabled ?? []), ...(multiPoint.enabled ?? [])].find((entry) => entry.name === name)?.weight || 1;
-
-type Fail = (why: string) => never;
-
-function checkSet(
-  { enabled = [] }: PluginSet,
-  point: ExtensionPoint,
-  type: string,
-  made: ReadonlyMap<string, ProfilePlugin>,
-  fail: Fail,
-): void {
-  const seen = new Set<string>();
-  for (const { name } of enabled) {
-    const plugin = made.get(name)?.plugin ?? fail(`${type} "${name}" does not exist`);
-    if (!has(plugin, point)) fail(`plugin "${name}" does not extend ${type} plugin`);
-    if (seen.has(name)) fail(`plugin "${name}" already registered as "${type}"`);
-    seen.add(name);
-  }
-}
-
-/** Plugins that override MultiPoint's, in the order of the point's own set; then MultiPoint's; then the set's others. */
-function orderAt(
-  point: ExtensionPoint,
-  type: string,
-  sets: Sets,
-  made: ReadonlyMap<string, ProfilePlugin>,
-  fail: Fail,
-): string[] {
-  const { enabled = [], disabled = [] } = sets[point];
-  const own = enabled.map(({ name }) => name);
-  const off = new Set(disabled.map(({ name }) => name));
-  if (off.has('*')) return own;
-  const multiPoint: string[] = [];
-  const overridden = new Set<string>();
-  for (const { name } of sets.multiPoint.enabled ?? []) {
-    const plugin = made.get(name)?.plugin ?? fail(`${type} "${name}" does not exist`);
-    if (!has(plugin, point) || off.has(name)) continue;
-    if (own.includes(name)) overridden.add(name);
-    else if (multiPoint.includes(name)) fail(`plugin "${name}" already registered as "${type}"`);
-    else multiPoint.push(name);
-  }
-  return [
-    ...own.filter((name) => overridden.has(name)),
-    ...multiPoint,
-    ...own.filter((name) => !overridden.has(name)),
-  ];
-}
-
-const hooks = new Map(points.map(([name, , hook]) => [name, hook]));
-
-const has = (plugin: AnyPlugin, point: ExtensionPoint): boolean =>
-  plugin[hooks.get(point) as keyof AnyPlugin] !== undefined;
-
-function checkQueueSort(made: readonly Profile[], profiles: readonly CompleteProfile[]): void {
-  const argsOf = (index: number, name: string): string =>
-    JSON.stringify(profiles[index]?.pluginConfig.find((config) => config.name === name)?.args ?? null);
-  const first = made[0]?.order.get('queueSort')?.[0] ?? '';
-  for (const [index, { schedulerName, order }] of made.entries()) {
-    const sorter = order.get('queueSort')?.[0] ?? '';
-    if (sorter !== first)
-      throw new Error(
-        `initializing profiles: different queue sort plugins for profile "${schedulerName}": "${sorter}", first: "${first}"`,
-      );
-    if (argsOf(index, sorter) !== argsOf(0, sorter))
-      throw new Error(
-        `initializing profiles: different queue sort plugin args for profile "${schedulerName}"`,
-      );
-  }
-}
-
-function instance(
+/** @param snapshot for a built-in plugin, which keeps what it has counted on its nodes */
+export function instance(
   plugin: PluginOrFactory,
   args: Readonly<Record<string, unknown>> | undefined,
   handle: Handle,
+  snapshot: Snapshot | false | undefined,
 ): AnyPlugin {
   if (!isFactory(plugin)) return plugin;
-  return plugin.create({ ...(plugin.defaultArgs as object), ...args } as never, handle);
+  return plugin.create(
+    { ...(plugin.defaultArgs as object), ...args } as never,
+    snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle,
+  );
 }
 
 const isFactory = (plugin: PluginOrFactory): plugin is PluginFactory<never, AnyPlugin> =>

@@ -428,10 +428,9 @@ export class SchedulingQueue {
 
   #isOfInterest(event: ClusterEvent): boolean {
     if (event.resource === '*') return true;
-    const all = [...this.#registered.values()].flatMap((registered) => [...registered.values()]);
-    for (const registrations of all) {
-      if (!registrations || registrations.some((one) => eventMatches(one, event))) return true;
-    }
+    for (const registered of this.#registered.values())
+      for (const registrations of registered.values())
+        if (!registrations || registrations.some((one) => eventMatches(one, event))) return true;
     return false;
   }
 

@@ -23,6 +23,7 @@ import type { NodeInfo } from '../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../plugin-api/scheduling/status.ts';
 import { millis } from '../sim/time.ts';
+import type { EventData } from '../trace/events.ts';
 import { lazy, nameList } from './compact-lists.ts';
 import { heapInit } from './heap.ts';
 import { type BatchCycle, isBetter, SortedScoredNodes } from './opportunistic-batch.ts';
@@ -193,19 +194,26 @@ export async function findNodesThatFitPod(
   const { feasible, processed = 0 } = found;
   context.nextStartNodeIndex = (context.nextStartNodeIndex + processed) % all.length;
   const names = nameList(context.cache.snapshot, feasible);
-  const refused = refusals(diagnosis);
-  emit('nodes.filtered', {
-    pod: key,
-    evaluated: processed,
-    get feasible() {
-      return names();
-    },
-    get refused() {
-      return refused();
-    },
-  });
+  emit('nodes.filtered', filtered(key, processed, names, refusals(diagnosis)));
   return { feasible, diagnosis, hint };
 }
+
+/** V8 keeps a getter, and all that its scope can reach, until a full garbage collection. So this scope is small. */
+const filtered = (
+  pod: string,
+  evaluated: number,
+  names: () => readonly string[],
+  refused: () => NodeRefusal[],
+): EventData['nodes.filtered'] => ({
+  pod,
+  evaluated,
+  get feasible() {
+    return names();
+  },
+  get refused() {
+    return refused();
+  },
+});
 
 /** The node that is being made free for the pod, or the one that a batch hints at, is tried first and alone. */
 async function evaluateAlone(

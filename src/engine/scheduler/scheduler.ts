@@ -21,7 +21,6 @@ import type { Simulation } from '../sim/simulation.ts';
 import { micros, seconds } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 import { SchedulerCache } from './cache.ts';
-import { unconfigured } from './configuration/plugin-sets.ts';
 import type { SchedulerConfiguration } from './configuration/scheduler-configuration.ts';
 import { type Decision, decisionOf } from './decision.ts';
 import { EventRecorder } from './event-recorder.ts';
@@ -32,7 +31,7 @@ import { nodeUpdateEvents } from './node-events.ts';
 import { OpportunisticBatch } from './opportunistic-batch.ts';
 import { podUpdateEvents } from './pod-events.ts';
 import { Preemption } from './preemption.ts';
-import { makeProfiles, type Profile, type ReaderPlugins, registeredEvents } from './profile.ts';
+import { type Profile, type ReaderPlugins, registeredEvents } from './profile.ts';
 import {
   BACKOFF_FLUSH_MICROS,
   type QueueOptions,
@@ -41,6 +40,7 @@ import {
 } from './queue.ts';
 import { scheduleOne } from './schedule-one.ts';
 import type { SchedulingContext } from './scheduling-context.ts';
+import { defaultSetup, type Setup } from './setup.ts';
 import type { StatusWriter } from './status-writer.ts';
 import { UNFINISHED, WatchedObjects } from './watched-resources.ts';
 import type { NodeChange } from './what-if.ts';
@@ -65,7 +65,7 @@ export class Scheduler {
   #profiles!: () => Profile[];
   /** By the name of the profile, which pods ask for by their `schedulerName`. */
   readonly #contexts = new Map<string, SchedulingContext>();
-  #configuration!: ReturnType<typeof unconfigured>;
+  #setup!: Setup;
   #extenders: Extenders | undefined;
   /** Where each pod's last cycle began its search, by the pod's uid. */
   readonly #startNodeIndex = new Map<string, number>();
@@ -88,12 +88,12 @@ export class Scheduler {
       this.#queueChanged();
     });
     this.#options = options;
-    if (options.config === undefined) this.#configure(unconfigured());
+    if (options.config === undefined) this.#configure(defaultSetup);
   }
 
   /** Makes the profiles and their queue. */
-  #configure(configuration: ReturnType<typeof unconfigured>): void {
-    this.#configuration = configuration;
+  #configure(setup: Setup): void {
+    this.#setup = setup;
     const options = this.#options;
     const { sim, client } = options;
     const writer = async (): Promise<StatusWriter> => {
@@ -101,9 +101,9 @@ export class Scheduler {
       return new status.StatusWriter(sim, client);
     };
     const handles = new Map<string, Handle>();
-    this.#profiles = () =>
-      makeProfiles(
-        configuration,
+    // V8 only frees a function that's assigned straight to a property in a full garbage collection.
+    const profilesNow = (): Profile[] =>
+      setup.makeProfiles(
         this.#options,
         (schedulerName) => {
           const known = handles.get(schedulerName);
@@ -113,7 +113,8 @@ export class Scheduler {
         },
         this.#cache.snapshot,
       );
-    const profiles = this.#profiles();
+    this.#profiles = profilesNow;
+    const profiles = profilesNow();
     const nominatedPods: Handle['nominatedPods'] = (nodeName) => this.#queue.nominatedPods(nodeName);
     const frameworks = new Map(
       profiles.map(({ schedulerName, plugins, order }) => [
@@ -128,14 +129,12 @@ export class Scheduler {
       less: first?.less ?? (() => false),
       preEnqueue: (pod) => frameworkOf(pod)?.runPreEnqueue(pod),
       registered: this.#registeredBy(profiles),
-      initialBackoffMicros: seconds(configuration.podInitialBackoffSeconds),
-      maxBackoffMicros: seconds(configuration.podMaxBackoffSeconds),
+      initialBackoffMicros: seconds(setup.podInitialBackoffSeconds),
+      maxBackoffMicros: seconds(setup.podMaxBackoffSeconds),
       namespaceLabels: (namespace) => this.#namespaceLabels(namespace),
       emit: this.#emit,
     });
     const hostname = options.hostname ?? 'control-plane';
-    // The search for nodes goes on where the last one of any profile ended.
-    const shared = { nextStartNodeIndex: 0 };
     for (const { schedulerName, percentageOfNodesToScore } of profiles) {
       const framework = frameworks.get(schedulerName);
       if (!framework) continue;
@@ -148,14 +147,9 @@ export class Scheduler {
         writer,
         recorder: new EventRecorder({ sim, client, reportingController: schedulerName, hostname }),
         batch: new OpportunisticBatch(framework, this.#cache.snapshot),
-        percentageOfNodesToScore: percentageOfNodesToScore ?? configuration.percentageOfNodesToScore,
+        percentageOfNodesToScore: percentageOfNodesToScore ?? setup.percentageOfNodesToScore,
         extenders: this.#extenders,
-        get nextStartNodeIndex() {
-          return shared.nextStartNodeIndex;
-        },
-        set nextStartNodeIndex(index: number) {
-          shared.nextStartNodeIndex = index;
-        },
+        nextStartNodeIndex: 0,
         livePod: (pod) => this.#pods.store.get(objectKey(pod)),
       });
     }
@@ -169,9 +163,9 @@ export class Scheduler {
     const { config } = this.#options;
     if (config !== undefined) {
       const { configured } = await this.#sim.load(() => import('./configured.ts'));
-      const [configuration, extenders] = await configured(this.#sim, config);
+      const [setup, extenders] = await configured(this.#sim, config);
       this.#extenders = extenders;
-      this.#configure(configuration);
+      this.#configure(setup);
     }
     this.#nodes.handle({
       added: (node) => this.#nodeAdded(node),
@@ -230,7 +224,7 @@ export class Scheduler {
       nextStartNodeIndex: this.#startNodeIndex.get(pod.metadata.uid ?? '') ?? context.nextStartNodeIndex,
       handle: this.#handle(this.#options.client, context.writer, () => context),
       profile: (handle) => {
-        const profiles = makeProfiles(this.#configuration, this.#options, () => handle);
+        const profiles = this.#setup.makeProfiles(this.#options, () => handle);
         return profiles.find((profile) => profile.schedulerName === schedulerName) as Profile;
       },
     });
@@ -245,10 +239,12 @@ export class Scheduler {
         const context = this.#contextOf(schedulerNameOf(queued.pod));
         this.#startNodeIndex.set(queued.pod.metadata.uid ?? '', context.nextStartNodeIndex);
         await scheduleOne(context, queued);
+        // The search for nodes goes on where the last one of any profile ended.
+        for (const other of this.#contexts.values()) other.nextStartNodeIndex = context.nextStartNodeIndex;
         this.#armFlushes();
       } else {
         await this.#sim.block<void>('a pod in the scheduling queue', (wake) => {
-          this.#wake = () => wake(undefined);
+          this.#wake = wake;
         });
       }
     }

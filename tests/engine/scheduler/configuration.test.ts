@@ -3,10 +3,14 @@ import { expect, test } from 'vitest';
 import { Cluster, type Handle, type ScorePlugin, Status } from '#engine';
 import { loadConfiguration } from '../../../src/engine/scheduler/configuration/configuration.ts';
 import { loadConfigurationText } from '../../../src/engine/scheduler/configuration/configuration-text.ts';
-import { unconfigured } from '../../../src/engine/scheduler/configuration/plugin-sets.ts';
 import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
+import { makeProfiles } from '../../../src/engine/scheduler/configured-profiles.ts';
 import { defaultPlugins } from '../../../src/engine/scheduler/plugins/registry.ts';
-import { makeProfiles } from '../../../src/engine/scheduler/profile.ts';
+import {
+  defaultProfiles,
+  type MakeProfiles,
+  type ReaderPlugins,
+} from '../../../src/engine/scheduler/profile.ts';
 import { fakeApi, node, pod } from './fake-api.ts';
 
 const header = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
@@ -137,12 +141,34 @@ test('a cluster with a wrong configuration refuses every call in the words of ku
   await expect(cluster.until({ pod: 'nginx', phase: 'Running' })).rejects.toThrow(refused);
 });
 
-test('without a configuration the profile is that of an empty one, with the same arguments', () => {
-  const handle = {} as Handle;
-  const [plain] = makeProfiles(unconfigured(), {}, () => handle);
-  const [empty] = makeProfiles(loadConfiguration({}), {}, () => handle);
-  expect(plain?.order).toEqual(empty?.order);
-  expect(plain?.plugins.map(({ weight }) => weight)).toEqual(empty?.plugins.map(({ weight }) => weight));
+const scorer = (name: string): ScorePlugin => ({ name, score: () => 0 });
+
+test.each<[string, ReaderPlugins]>([
+  ['no plugins of a reader', {}],
+  ['new plugins', { score: [{ plugin: scorer('A') }, { plugin: scorer('B'), weight: 5 }] }],
+  ['a weight of zero', { score: [{ plugin: scorer('NodeAffinity'), weight: 0 }] }],
+  ['a replaced plugin', { score: [{ plugin: scorer('TaintToleration') }] }],
+  ['another queue order', { plugins: [{ plugin: { name: 'Oldest', less: () => true } }] }],
+  ['two queue orders', { plugins: [{ plugin: { name: 'NodeName', less: () => true } }] }],
+  ['no queue order', { score: [{ plugin: scorer('PrioritySort') }] }],
+  ['no binder', { score: [{ plugin: scorer('DefaultBinder') }] }],
+])('without a configuration the profile is that of an empty one: %s', (_, readers) => {
+  const outcome = (make: MakeProfiles): unknown => {
+    try {
+      return make(readers, () => ({}) as Handle).map(({ plugins, ...profile }) => ({
+        ...profile,
+        plugins: plugins.map(({ plugin, ...rest }) => ({ name: plugin.name, ...rest })),
+      }));
+    } catch (error) {
+      return String(error);
+    }
+  };
+  expect(outcome(defaultProfiles)).toEqual(
+    outcome((...args) => makeProfiles(loadConfiguration({}), ...args)),
+  );
+});
+
+test('plugins have the same default arguments as in an empty configuration', () => {
   for (const { name, args } of loadConfiguration({}).profiles[0]?.pluginConfig ?? []) {
     const plugin = defaultPlugins().find((one) => one.plugin.name === name)?.plugin;
     const { apiVersion: _, kind: __, ...values } = args;

@@ -15,8 +15,9 @@ import { type ImageState, NodeInfo, podInfoOf } from '../../../src/engine/plugin
 import type { ReadonlyPod } from '../../../src/engine/plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../../src/engine/plugin-api/scheduling/status.ts';
 import { loadConfiguration } from '../../../src/engine/scheduler/configuration/configuration.ts';
+import { makeProfiles } from '../../../src/engine/scheduler/configured-profiles.ts';
 import type { ProfilePlugin } from '../../../src/engine/scheduler/extension-points.ts';
-import { makeProfiles, type ReaderPlugins } from '../../../src/engine/scheduler/profile.ts';
+import type { ReaderPlugins } from '../../../src/engine/scheduler/profile.ts';
 import { numFeasibleNodesToFind, selectHost } from '../../../src/engine/scheduler/schedule-one.ts';
 
 type ReadonlyNode = DeepReadonly<Node>;

@@ -6,7 +6,8 @@ import { ApiClient } from '../../../src/engine/api/client.ts';
 import type { Handle } from '../../../src/engine/plugin-api/scheduling/framework.ts';
 import { loadConfiguration } from '../../../src/engine/scheduler/configuration/configuration.ts';
 import { loadConfigurationText } from '../../../src/engine/scheduler/configuration/configuration-text.ts';
-import { makeProfiles, type Profile } from '../../../src/engine/scheduler/profile.ts';
+import { makeProfiles } from '../../../src/engine/scheduler/configured-profiles.ts';
+import type { Profile } from '../../../src/engine/scheduler/profile.ts';
 import type { Adapter, GoldenCase } from '../adapter.ts';
 
 export const defaultConfiguration: Adapter = {

@@ -7,11 +7,12 @@ import type { Handle, ListedResource } from '../../../src/engine/plugin-api/sche
 import { SchedulerCache } from '../../../src/engine/scheduler/cache.ts';
 import { loadConfiguration } from '../../../src/engine/scheduler/configuration/configuration.ts';
 import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
+import { makeProfiles } from '../../../src/engine/scheduler/configured-profiles.ts';
 import { EventRecorder } from '../../../src/engine/scheduler/event-recorder.ts';
 import { countAnew } from '../../../src/engine/scheduler/fast-path/tallies.ts';
 import { Framework } from '../../../src/engine/scheduler/framework-runtime.ts';
 import { OpportunisticBatch } from '../../../src/engine/scheduler/opportunistic-batch.ts';
-import { makeProfiles, type ReaderPlugins, registeredEvents } from '../../../src/engine/scheduler/profile.ts';
+import { type ReaderPlugins, registeredEvents } from '../../../src/engine/scheduler/profile.ts';
 import { SchedulingQueue } from '../../../src/engine/scheduler/queue.ts';
 import type { SchedulingContext } from '../../../src/engine/scheduler/scheduling-context.ts';
 import { StatusWriter } from '../../../src/engine/scheduler/status-writer.ts';
