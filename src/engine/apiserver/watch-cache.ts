@@ -36,7 +36,7 @@ export interface WatcherOptions {
   readonly prefix: string;
   readonly matches: (object: KubeObject) => boolean;
   /** The only value of the resource's trigger field that it can match, if it asks for one. */
-  readonly trigger?: string;
+  readonly trigger?: string | undefined;
   /** What the watcher is sent in place of an object: a Table, a PartialObjectMetadata, another version. */
   readonly present: (object: KubeObject) => KubeObject;
   /** Names what `present` makes. Watchers with the same view share the events of a change. */
@@ -104,12 +104,12 @@ export class WatchCache {
     this.#bookmark = options.bookmark;
     this.#revision = options.etcd.revision;
     this.#oldest = this.#revision;
-    const { responses } = options.etcd.watch({ key: this.prefix, rangeEnd: prefixEnd(this.prefix) });
-    this.#sim.spawn(`watch cache ${this.prefix}`, async () => {
-      for (let response = await responses.receive(); response; response = await responses.receive()) {
-        this.#take(response);
-      }
-    });
+    const { responses } = options.etcd.watch({ key: this.prefix, rangeEnd: prefixEnd(this.prefix) }, () =>
+      this.#sim.spawn(`watch cache ${this.prefix}`, async () => {
+        for (let response = await responses.receive(); response; response = await responses.receive())
+          this.#take(response);
+      }),
+    );
   }
 
   /** The cached state of a key; it may lag behind etcd. */

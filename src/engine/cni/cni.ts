@@ -103,7 +103,7 @@ export class Cni implements CniState {
         (error) => (failure = error),
       );
     });
-    await this.#sim.sleep(LIST_STARTS_AFTER_MICROS);
+    await this.#sim.spend(LIST_STARTS_AFTER_MICROS);
     // region: chain
     let result: CniResult | undefined;
     for (const config of configs) {
@@ -140,7 +140,7 @@ export class Cni implements CniState {
     const began = this.#sim.now;
     const cause = this.#emit('cni.called', { plugin, command, env, stdin: config });
     const delegate = () => this.invoke(plugins, config.ipam?.type ?? '', config, env);
-    await this.#sim.sleep(micros(span / 2));
+    await this.#sim.spend(micros(span / 2));
     const answer: { stdout?: CniResult; error?: string } = {};
     try {
       const result = await run(config, env, { node: this, random: this.#random, delegate });
@@ -150,7 +150,7 @@ export class Cni implements CniState {
       answer.error = (error as Error).message;
       throw error;
     } finally {
-      await this.#sim.sleep(micros(span / 2));
+      await this.#sim.spend(micros(span / 2));
       this.#emit('cni.answered', { plugin, command, ...answer, micros: this.#sim.now - began }, { cause });
     }
   }

@@ -100,7 +100,7 @@ export class Containerd implements CriRuntime {
     let spec: OciSpec;
     try {
       if (network) {
-        await sim.sleep(NETNS_MICROS);
+        await sim.spend(NETNS_MICROS);
         emit('namespace.created', { path: network.netns });
         network.result = await sim.inStep(18, () => cni.add(network));
       }
@@ -112,12 +112,12 @@ export class Containerd implements CriRuntime {
       throw await (await this.#sandboxSetup()).abandon(this.#node, network, error);
     }
     images.addSnapshot(id);
-    await sim.sleep(SNAPSHOT_MICROS);
-    await sim.sleep(SHIM_MICROS);
+    await sim.spend(SNAPSHOT_MICROS);
+    await sim.spend(SHIM_MICROS);
     await runc.create(id, bundleOf(id), deepFreeze(spec));
     const createdAt = sim.now;
     await runc.start(id);
-    await sim.sleep(SANDBOX_DONE_MICROS);
+    await sim.spend(SANDBOX_DONE_MICROS);
     sandboxes.set(id, { id, config, image, spec, isPlain, network, createdAt, state: 'SANDBOX_READY' });
     emit('container.state', { pod: podKey(config), container: 'pause', id, state: 'running' });
     return { podSandboxId: id };
@@ -127,12 +127,12 @@ export class Containerd implements CriRuntime {
   async PodSandboxStatus({
     podSandboxId,
   }: CriRequest<'PodSandboxStatus'>): Promise<CriResponse<'PodSandboxStatus'>> {
-    await this.#sim.sleep(STATUS_MICROS);
+    await this.#sim.spend(STATUS_MICROS);
     return { status: sandboxStatus(this.#sandbox(podSandboxId)) };
   }
 
   async ListPodSandbox({ filter }: CriRequest<'ListPodSandbox'>): Promise<CriResponse<'ListPodSandbox'>> {
-    await this.#sim.sleep(STATUS_MICROS);
+    await this.#sim.spend(STATUS_MICROS);
     const items = [...this.#node.sandboxes.values()].filter(({ config }) =>
       selects(filter?.labelSelector, config.labels),
     );
@@ -145,7 +145,7 @@ export class Containerd implements CriRuntime {
     config,
   }: CriRequest<'CreateContainer'>): Promise<CriResponse<'CreateContainer'>> {
     const { sim, emit, random, runc, images, tasks } = this.#node;
-    await sim.sleep(CREATE_CONTAINER_MICROS);
+    await sim.spend(CREATE_CONTAINER_MICROS);
     const sandbox = this.#sandbox(podSandboxId);
     const image = images.find(config.image.image);
     if (!image) throw new CriError('NotFound', `failed to resolve image "${config.image.image}": not found`);
@@ -189,7 +189,7 @@ export class Containerd implements CriRuntime {
     const task = this.#task(id);
     const { sandbox, config, spec } = task;
     task.starting = true;
-    await sim.sleep(TASK_MICROS);
+    await sim.spend(TASK_MICROS);
     const setup =
       task.isPlain && sandbox.state === 'SANDBOX_READY' ? undefined : await this.#containerSetup();
     await runc.create(id, bundleOf(id), deepFreeze(spec), await setup?.prepare(this.#node, task));
@@ -203,12 +203,12 @@ export class Containerd implements CriRuntime {
       state: 'running',
     });
     await setup?.run(this.#node, task);
-    await sim.sleep(TASK_DONE_MICROS);
+    await sim.spend(TASK_DONE_MICROS);
     return {};
   }
 
   async ListContainers({ filter }: CriRequest<'ListContainers'>): Promise<CriResponse<'ListContainers'>> {
-    await this.#sim.sleep(STATUS_MICROS);
+    await this.#sim.spend(STATUS_MICROS);
     const tasks = [...this.#node.tasks.values()].filter(({ config }) =>
       selects(filter?.labelSelector, config.labels),
     );
@@ -230,7 +230,7 @@ export class Containerd implements CriRuntime {
   async ContainerStatus({
     containerId,
   }: CriRequest<'ContainerStatus'>): Promise<CriResponse<'ContainerStatus'>> {
-    await this.#sim.sleep(STATUS_MICROS);
+    await this.#sim.spend(STATUS_MICROS);
     const task = this.#task(containerId);
     const { config, state, createdAt, startedAt, image, sandbox } = task;
     const user = task.spec.process.user;
@@ -260,7 +260,7 @@ export class Containerd implements CriRuntime {
   }
 
   async ImageStatus({ image }: CriRequest<'ImageStatus'>): Promise<CriResponse<'ImageStatus'>> {
-    await this.#sim.sleep(STATUS_MICROS);
+    await this.#sim.spend(STATUS_MICROS);
     const found = this.#node.images.find(image.image);
     return found ? { image: criImage(found) } : {};
   }

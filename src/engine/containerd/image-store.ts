@@ -78,7 +78,7 @@ export class ImageStore {
     const id = image.config.digest;
     if (this.images.has(id)) {
       // The time is in an Event's message, and equal messages would be counted as one Event.
-      await sim.sleep(micros(FOUND_MICROS_MIN + sim.random('pulls').below(FOUND_SPREAD_MICROS)));
+      await sim.spend(micros(FOUND_MICROS_MIN + sim.random('pulls').below(FOUND_SPREAD_MICROS)));
       return image;
     }
     const index: Index = JSON.parse(await this.#fetch(image, 'manifests', image.index));
@@ -98,7 +98,7 @@ export class ImageStore {
     const { digest, size, mediaType } = wanted;
     const uri = uriOf(image.reference, kind, digest);
     emit('registry.requested', { method: 'GET', uri });
-    await sim.sleep(micros(REQUEST_MICROS + size / DOWNLOAD_BYTES_PER_MICRO));
+    await sim.spend(micros(REQUEST_MICROS + size / DOWNLOAD_BYTES_PER_MICRO));
     const content = registry.blobs.get(digest) ?? '';
     emitAsRegistry('registry.answered', { uri, status: 200, bytes: size, mediaType });
     if (digestOf(content) !== digest) throw (await this.#registries()).damaged(image, wanted, content);
@@ -115,7 +115,7 @@ export class ImageStore {
       /^(nginx:latest|registry.k8s.io.pause:3.10)$/.test(name) &&
       !sim.outages.has(`registry ${reference.registry}`) &&
       !sim.outages.has(this.puller.name);
-    await sim.sleep(RESOLVE_MICROS);
+    await sim.spend(RESOLVE_MICROS);
     const image = isPlain
       ? registry.image(reference)
       : await (await this.#registries()).answerHead(this.puller, name, uri, auth);
@@ -143,7 +143,7 @@ export class ImageStore {
 
   async #unpack({ digest, size }: Descriptor): Promise<void> {
     const span = micros(UNPACK_LAYER_MICROS + size / UNPACK_BYTES_PER_MICRO);
-    await this.puller.sim.sleep(span);
+    await this.puller.sim.spend(span);
     this.addSnapshot(digest);
     this.puller.emit('layer.unpacked', { digest, bytes: size, micros: span });
   }

@@ -54,6 +54,7 @@ interface Watcher {
   /** It already has the changes up to this revision. */
   readonly after: number;
   readonly responses: Channel<WatchResponse>;
+  beforeFirst: (() => void) | undefined;
 }
 
 interface Lease {
@@ -127,15 +128,18 @@ export class Etcd {
     alone: () => ResponseTo<R>,
     takes: Micros = COMMIT_MICROS,
   ): Promise<ResponseTo<R>> {
-    if (!this.replicas) await this.#sim.sleep(takes);
+    if (!this.replicas) await this.#sim.spend(takes);
     return this.replicas ? this.replicas.send(request) : alone();
   }
   // endregion
 
-  /** The writes to a range from now on. */
-  watch(range: KeyRange): EtcdWatch {
+  /**
+   * The writes to a range from now on.
+   * @param beforeFirst is called before the first of them is sent. Most ranges are never written to.
+   */
+  watch(range: KeyRange, beforeFirst?: () => void): EtcdWatch {
     const responses = new Channel<WatchResponse>(this.#sim, `watch of ${range.key}`);
-    this.#watchers.add({ range, responses, after: this.revision });
+    this.#watchers.add({ range, responses, after: this.revision, beforeFirst });
     return { responses };
   }
 
@@ -187,10 +191,13 @@ export class Etcd {
   /** Sends the changes of one revision to the watches. */
   notify(events: readonly StoreEvent[], revision: number): void {
     const { step } = this.#sim;
-    for (const { range, responses, after } of this.#watchers) {
+    for (const watcher of this.#watchers) {
       let seen: StoreEvent[] | undefined;
-      for (const event of events) if (inRange(event.kv.key, range)) (seen ??= []).push(event);
-      if (seen && revision > after) responses.send({ revision, events: seen, step });
+      for (const event of events) if (inRange(event.kv.key, watcher.range)) (seen ??= []).push(event);
+      if (!seen || revision <= watcher.after) continue;
+      watcher.beforeFirst?.();
+      watcher.beforeFirst = undefined;
+      watcher.responses.send({ revision, events: seen, step });
     }
   }
 }

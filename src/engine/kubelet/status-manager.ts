@@ -89,13 +89,13 @@ export class StatusManager {
     const { namespace, name } = entry.pod.metadata;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     try {
-      await sim.sleep(THINK_MICROS);
+      await sim.spend(THINK_MICROS);
       // region: write
       const stored = await client.get<Pod>(path);
       if (stored.metadata.uid !== uid) return this.forget(uid);
       // After an outage, only the newest status is written.
       if (sim.now - began > seconds(1) && entry !== this.entries.get(uid)) return;
-      await sim.sleep(THINK_MICROS);
+      await sim.spend(THINK_MICROS);
       const patch = createStatusPatch(stored.status, merged(stored.status, entry.status));
       if (Object.keys(patch).length > 0) {
         await client.patch(`${path}/status`, 'application/strategic-merge-patch+json', {

@@ -134,7 +134,7 @@ export class Runc {
     for (const [index, call] of calls.entries()) {
       this.#emit('runc.syscall', { container: id, ...call }, { aside: true });
       if (span > 0 && call.process !== calls[index + 1]?.process)
-        await this.sim.sleep(micros(Math.floor(span / handOvers)));
+        await this.sim.spend(micros(Math.floor(span / handOvers)));
     }
   }
 }

@@ -112,6 +112,14 @@ interface Timer {
   fire: (() => void) | undefined;
 }
 
+/** A process that's ready, in the queue of those that are. */
+interface Turn {
+  readonly process: Process;
+  readonly resume: (value: never) => void;
+  readonly value: unknown;
+  next: Turn | undefined;
+}
+
 const resolved = Promise.resolve();
 
 /** A handle that takes a timer back. */
@@ -140,8 +148,8 @@ export class Simulation {
   #now = 0 as Micros;
   #seq = 0;
   #timers: Timer[] = [];
-  #ready: { process: Process; resume: () => void }[] = [];
-  #readyHead = 0;
+  #firstReady: Turn | undefined;
+  #lastReady: Turn | undefined;
   #current: Process | undefined;
   #outside = new Set<OutsideCall>();
   /** Undefined until a process awaits one. */
@@ -232,6 +240,23 @@ export class Simulation {
     );
   }
 
+  /**
+   * The time that a piece of the engine's own work takes. It's like `sleep`, but if nothing else happens in that time,
+   * the process keeps its turn, which is much faster. Await the result at once.
+   */
+  spend(span: Micros): Promise<void> {
+    const at = micros(this.#now + span);
+    const isAlone =
+      this.#current?.state === 'running' &&
+      !this.#firstReady &&
+      this.#outside.size > 0 &&
+      !this.#clock &&
+      !this.#arrivals;
+    if (!isAlone || span <= 0 || (this.#timers[0]?.at ?? at + 1) <= at) return this.sleep(span);
+    this.#moveClock(at);
+    return resolved;
+  }
+
   /** Waits until everything that is due at this instant is done, as what comes from the outside does. */
   settled(): Promise<void> {
     return this.block<void>('this instant to end', (wake) => {
@@ -274,8 +299,7 @@ export class Simulation {
       register((value) => {
         if (woken || process.state === 'stopped') return;
         woken = true;
-        this.#ready.push({ process, resume: () => resolve(value) });
-        this.#drive();
+        this.#makeReady(process, resolve, value);
       });
       void resolved.then(() => this.#release(process));
     });
@@ -468,7 +492,14 @@ export class Simulation {
       over(failure);
       this.#dispatch();
     };
-    this.#ready.push({ process, resume: () => void resume() });
+    this.#makeReady(process, resume);
+  }
+
+  #makeReady(process: Process, resume: Turn['resume'], value?: unknown): void {
+    const turn: Turn = { process, resume, value, next: undefined };
+    if (this.#firstReady) (this.#lastReady as Turn).next = turn;
+    else this.#firstReady = turn;
+    this.#lastReady = turn;
     this.#drive();
   }
 
@@ -501,20 +532,16 @@ export class Simulation {
 
   #dispatch(): void {
     while (this.#phase === 'driving' && !this.#current) {
-      const next = this.#ready[this.#readyHead];
+      const next = this.#firstReady;
       if (this.#outside.size === 0 && !this.#serving) {
         this.#phase = 'idle'; // Whoever is ready goes on with the next call, not at some moment after the program.
       } else if (next) {
-        this.#readyHead++;
-        if (this.#readyHead === this.#ready.length) {
-          this.#ready = [];
-          this.#readyHead = 0;
-        }
+        this.#firstReady = next.next;
         if (next.process.state === 'stopped') continue;
         this.#current = next.process;
         next.process.state = 'running';
         if (++this.#resumesAtInstant > RESUMES_PER_INSTANT_MAX) this.#stopRunaway(next.process);
-        else next.resume();
+        else next.resume(next.value as never);
       } else if (this.#arrivals?.deliver()) {
         // A process is ready again.
       } else if (this.#clock && !this.#isDue(this.#clock)) {
@@ -531,14 +558,16 @@ export class Simulation {
     const timer = this.#pop();
     if (!timer) return false;
     if (timer.fire) {
-      if (timer.at > this.#now) {
-        this.#now = timer.at;
-        this.#resumesAtInstant = 0;
-        host.clockMoved(this.#now);
-      }
+      if (timer.at > this.#now) this.#moveClock(timer.at);
       timer.fire();
     }
     return true;
+  }
+
+  #moveClock(to: Micros): void {
+    this.#now = to;
+    this.#resumesAtInstant = 0;
+    host.clockMoved(to);
   }
 
   #isDue(clock: RealClock): boolean {

@@ -55,8 +55,8 @@ export class Network {
     if (this.refusal) throw this.refusal;
     // region: dial
     const emit = this.#trace.emitter(client);
-    await this.#sim.sleep(DIAL_MICROS);
-    await this.#sim.sleep(TLS_HANDSHAKE_MICROS);
+    await this.#sim.spend(DIAL_MICROS);
+    await this.#sim.spend(TLS_HANDSHAKE_MICROS);
     const { id } = this.#open(certificate);
     const { now: at, cause } = this.#sim;
     const log = { ...options, id, client, certificate, at, cause, exchanges: [] };
@@ -102,7 +102,7 @@ export class Network {
         path: sent.path,
         ...(sent.body !== undefined && { body: sent.body }),
       });
-      await this.#sim.sleep(ONE_WAY_MICROS);
+      await this.#sim.spend(ONE_WAY_MICROS);
       await arrival();
       return sent;
     };
@@ -112,7 +112,7 @@ export class Network {
         this.#sim.inStep(request.step ?? this.#sim.step, async () => {
           const sent = await send(request);
           const response = await this.#server.handle(sent, connection);
-          await this.#sim.sleep(ONE_WAY_MICROS);
+          await this.#sim.spend(ONE_WAY_MICROS);
           await arrival();
           emit('response.received', { request: sent.id, status: response.status });
           return response;

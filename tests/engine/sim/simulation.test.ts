@@ -22,6 +22,26 @@ describe('processes', () => {
     expect(sim.now).toBe(1_000_000);
   });
 
+  it.each([1, 2, 3, 4, 5])('take the same turns with spend as with sleep (seed %i)', async (seed) => {
+    const turns = async (wait: 'spend' | 'sleep'): Promise<string[]> => {
+      const sim = new Simulation({ seed });
+      const log: string[] = [];
+      const work = (name: string) => async () => {
+        for (let turn = 0; turn < 50; turn++) {
+          await sim[wait](micros(sim.random(name).below(name === 'a' ? 3 : 20)));
+          log.push(`${name}@${sim.now}`);
+          if (turn % 7 === 0) sim.spawn('child', async () => void log.push(`child of ${name}@${sim.now}`));
+        }
+      };
+      await sim.call('main', async () => {
+        for (const worker of ['a', 'b', 'c'].map((name) => sim.spawn(name, work(name))))
+          await sim.join(worker);
+      });
+      return log;
+    };
+    expect(await turns('spend')).toEqual(await turns('sleep'));
+  });
+
   it('answer two calls of the program in the order written, on one clock', async () => {
     const sim = new Simulation();
     const log: string[] = [];
