@@ -87,7 +87,7 @@ export function deepFreeze<T>(value: T): T {
 /** Copies a JSON value, so that you can change it. The keys stay in order. */
 export function deepCopy<T>(value: DeepReadonly<T> | T): T {
   if (typeof value !== 'object' || value === null) return value as T;
-  if (Array.isArray(value)) return value.map((item) => deepCopy(item)) as T;
+  if (Array.isArray(value)) return value.map(deepCopy) as T;
   const copy = { ...value } as Record<string, unknown>;
   for (const key in copy) if (typeof copy[key] === 'object') copy[key] = deepCopy(copy[key]);
   return copy as T;
@@ -97,9 +97,8 @@ export function deepCopy<T>(value: DeepReadonly<T> | T): T {
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((item, index) => deepEqual(item, b[index]));
-  if (Array.isArray(b)) return false;
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  if (Array.isArray(a)) return itemsEqual(a, b as unknown[]);
   const keys = Object.keys(a);
   if (keys.length !== Object.keys(b).length) return false;
   for (const key of keys) {
@@ -108,6 +107,10 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   }
   return true;
 }
+
+/** A closure in deepEqual itself would cost memory in every call, even for two numbers. */
+const itemsEqual = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((item, index) => deepEqual(item, b[index]));
 
 /**
  * An object's `namespace/name`, or just its name if it doesn't have a namespace. Source: client-go

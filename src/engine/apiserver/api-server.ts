@@ -4,7 +4,7 @@
 
 import type { AuditPolicy } from '../api/audit-v1.ts';
 import type { ApiRequest, ApiResponse, Watch } from '../api/client.ts';
-import type { DeepReadonly, KubeObject } from '../api/object.ts';
+import { type DeepReadonly, deepCopy, type KubeObject } from '../api/object.ts';
 import type { Etcd } from '../etcd/etcd.ts';
 import type { AdmissionChain } from '../plugin-api/admission/admission.ts';
 import type {
@@ -20,7 +20,6 @@ import type { Emit, Trace } from '../trace/trace.ts';
 import type { Connection } from './authenticators/authenticator.ts';
 import { authorizeBy } from './authorization.ts';
 import { authorizersInOrder } from './authorizers/registry.ts';
-import { typedCodec } from './decoding/codec.ts';
 import { metadataFor } from './endpoints/draft.ts';
 import { handleRequest, handleWatch } from './handlers.ts';
 import type { MoreKinds, Server } from './request-context.ts';
@@ -52,6 +51,7 @@ export class ApiServer implements Server {
   readonly sim: Simulation;
   readonly storage: Storage;
   admission!: AdmissionChain;
+  readonly trace: Trace;
   readonly emit: Emit;
   readonly random: RandomStream;
   readonly tokens: TokenIssuer;
@@ -60,6 +60,7 @@ export class ApiServer implements Server {
   authorizers!: readonly Authorizer[];
   readonly auditPolicy: AuditPolicy | undefined;
   moreKinds?: MoreKinds;
+  isStartingUp = false;
   declare failed?: (error: unknown) => void;
   readonly #aggregatedRoles: boolean;
   /** Until they are, the core of the bootstrap policy stands for roles and bindings. */
@@ -70,6 +71,7 @@ export class ApiServer implements Server {
   constructor(options: ApiServerOptions) {
     const { sim, trace, etcd, admission, auditPolicy, authorizers, aggregatedRoles = false } = options;
     this.sim = sim;
+    this.trace = trace;
     this.emit = trace.emitter('kube-apiserver');
     this.random = sim.random('kube-apiserver');
     this.storage = new Storage(sim, etcd, this.emit);
@@ -86,7 +88,7 @@ export class ApiServer implements Server {
     this.authorizers = authorizersInOrder(authorizers, this.sim);
   }
 
-  async decide(attributes: AuthorizerAttributes): Promise<AuthorizerVerdict> {
+  decide(attributes: AuthorizerAttributes): AuthorizerVerdict | Promise<AuthorizerVerdict> {
     const { group } = attributes;
     const asksAboutRoles =
       group === RBAC || group === 'authorization.k8s.io' || attributes.verb === 'impersonate';
@@ -94,8 +96,7 @@ export class ApiServer implements Server {
       const verdict = this.authorize(attributes);
       if (verdict.decision === 'Allow' || this.rolesAreMade) return verdict;
     }
-    await this.makeRoles();
-    return this.authorize(attributes);
+    return this.makeRoles().then(() => this.authorize(attributes));
   }
 
   async makeRoles(): Promise<void> {
@@ -122,7 +123,7 @@ export class ApiServer implements Server {
       const resource = findKind(object.apiVersion, object.kind);
       if (!resource)
         throw new Error(`${object.apiVersion} ${object.kind} is no kind that the API server knows`);
-      const draft = typedCodec.draft(object, resource);
+      const draft = deepCopy<KubeObject>(object);
       resource.defaults?.(draft);
       const status = (draft as { status?: unknown }).status;
       resource.prepareForCreate?.(draft, rfc3339(this.sim.now), () => {});

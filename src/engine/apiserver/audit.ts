@@ -8,11 +8,15 @@ import type { RequestContext } from './request-context.ts';
 
 type AuditEvent = Omit<EventData['request.audited'], 'request'>;
 
-export async function audit(context: RequestContext): Promise<void> {
+export function audit(context: RequestContext): void | Promise<void> {
   const { auditPolicy, sim } = context.server;
-  if (auditPolicy) {
-    const { auditorOf } = await sim.load(() => import('./audit-log.ts'));
-    context.auditor = auditorOf(auditPolicy, context);
+  if (auditPolicy && !context.auditor) {
+    return sim
+      .load(() => import('./audit-log.ts'))
+      .then(({ auditorOf }) => {
+        context.auditor = auditorOf(auditPolicy, context);
+        return audit(context);
+      });
   }
   const event = context.auditor?.('RequestReceived');
   context.emit('request.audited', {
@@ -23,6 +27,7 @@ export async function audit(context: RequestContext): Promise<void> {
 
 /** A watch answers at once and goes on: its stage is ResponseStarted. */
 export function auditResponse(context: RequestContext, response: ApiResponse): void {
+  if (context.server.trace.paused) return;
   const { status } = response;
   const stage = context.info.verb === 'watch' && status < 400 ? 'ResponseStarted' : 'ResponseComplete';
   const event = context.auditor?.(stage, response);

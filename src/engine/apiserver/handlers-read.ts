@@ -54,10 +54,10 @@ export async function list(
   const at = revision ?? (isExact ? wanted : undefined);
   const selects = query.labelSelector || query.fieldSelector;
   const page = await context.storage.list(resource, info.namespace, {
-    ...(from !== undefined && { from }),
-    ...(!selects && { limit }),
+    from,
+    limit: selects ? 0 : limit,
     cached: query.resourceVersion === '0',
-    ...(at !== undefined && { revision: at }),
+    revision: at ?? 0,
   });
   const found = page.objects.filter(matches);
   const count = selects ? found.length : page.count;
@@ -126,14 +126,9 @@ export async function watch(
       name: user.name,
       prefix: storageKey(resource, info.namespace, ''),
       matches,
-      ...triggerIn(resource, query),
+      trigger: triggerIn(resource, query),
       present: (object) => present(object) as KubeObject,
-      view: JSON.stringify([
-        groupVersion(resource),
-        request.headers?.accept,
-        query.includeObject,
-        request.managedFields ?? !request.typed,
-      ]),
+      view: `${groupVersion(resource)}\n${request.headers?.accept}\n${query.includeObject}\n${request.managedFields ?? !request.typed}`,
       events,
       bookmark: query.allowWatchBookmarks === 'true' ? printBookmark : undefined,
     },
@@ -148,13 +143,13 @@ export async function watch(
 function triggerIn(
   { trigger }: Resource,
   { fieldSelector = '' }: Readonly<Record<string, string>>,
-): { trigger?: string } {
+): string | undefined {
   const asked =
     trigger &&
     parseFieldSelector(fieldSelector).find(
       ({ field, operator }) => field === trigger.field && operator === '=',
     );
-  return asked ? { trigger: asked.value } : {};
+  return asked?.value;
 }
 
 async function watchStart(server: Server, query: Readonly<Record<string, string>>): Promise<WatchStart> {
@@ -177,6 +172,7 @@ export async function selection(
   query: Readonly<Record<string, string>>,
   name = '',
 ): Promise<(object: KubeObject) => boolean> {
+  if (!(query.labelSelector || query.fieldSelector || name)) return () => true;
   let labels: Selector | undefined;
   let fields: ReturnType<typeof parseFieldSelector> = [];
   try {

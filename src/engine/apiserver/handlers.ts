@@ -14,7 +14,7 @@ import { micros } from '../sim/time.ts';
 import { audit, auditResponse } from './audit.ts';
 import { anonymous } from './authenticators/anonymous.ts';
 import type { Connection } from './authenticators/authenticator.ts';
-import { typedCodec } from './decoding/codec.ts';
+import { podStatusCodec, typedCodec } from './decoding/codec.ts';
 import { codecFor } from './decoding/codec-for.ts';
 import { create } from './endpoints/create.ts';
 import { patch } from './endpoints/patch.ts';
@@ -68,7 +68,7 @@ export async function handleRequest(
     const { inAcceptedType } = await server.sim.load(() => import('./media-types.ts'));
     ({ plain: response, encoded } = inAcceptedType(request, response));
   }
-  await server.sim.sleep(RESPONSE_MICROS);
+  await server.sim.spend(RESPONSE_MICROS);
   sent(context, response);
   return encoded;
 }
@@ -78,7 +78,11 @@ export async function handleWatch(
   request: ApiRequest,
   connection: Connection,
 ): Promise<Watch> {
-  const context = newContext(server, { ...request, query: { ...request.query, watch: 'true' } }, connection);
+  const context = newContext(
+    server,
+    request.query?.watch === 'true' ? request : { ...request, query: { ...request.query, watch: 'true' } },
+    connection,
+  );
   try {
     await pass(context);
     const { resource } = await route(context, await find(context));
@@ -109,6 +113,7 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
     warnings: [],
     step: 5,
     emit(kind, first: unknown, second?: object) {
+      if (server.trace.paused) return;
       const step = second ? (first as Step) : context.step;
       server.emit(kind, step, { request: id, ...(second ?? (first as object)) } as never);
     },
@@ -117,11 +122,11 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
 }
 
 async function pass(context: RequestContext): Promise<void> {
-  for (const link of handlerChain) {
+  for (const link of context.server.isStartingUp ? [authentication] : handlerChain) {
     const done = link(context);
     if (done) await done;
   }
-  await context.server.sim.sleep(CHAIN_MICROS);
+  await context.server.sim.spend(CHAIN_MICROS);
 }
 
 function requestReceived({ emit, info, request }: RequestContext): void {
@@ -135,18 +140,23 @@ function requestReceived({ emit, info, request }: RequestContext): void {
 }
 
 /** Whoever acts as somebody else says so by headers; few do. */
-async function impersonation(context: RequestContext): Promise<void> {
-  const { server, request } = context;
-  if (!Object.keys(request.headers ?? {}).some((name) => name.startsWith('impersonate-'))) return;
+function impersonation(context: RequestContext): Promise<void> | undefined {
+  for (const name in context.request.headers)
+    if (name.startsWith('impersonate-')) return impersonate(context);
+  return undefined;
+}
+
+async function impersonate(context: RequestContext): Promise<void> {
+  const { server } = context;
   const filter = await server.sim.load(() => import('./filters/impersonation.ts'));
   await server.makeRoles();
   filter.impersonation(context);
 }
 
 /** Source: endpoints/filters/request_deadline.go. Nothing here takes so long that it would be cut off. */
-async function requestDeadline({ info, request, server }: RequestContext): Promise<void> {
-  if (info.verb === 'watch' || !request.query?.timeout) return;
-  (await server.sim.load(() => import('./decoding/timeout.ts'))).checkTimeout(request);
+function requestDeadline({ info, request, server }: RequestContext): Promise<void> | undefined {
+  if (info.verb === 'watch' || !request.query?.timeout) return undefined;
+  return server.sim.load(() => import('./decoding/timeout.ts')).then((part) => part.checkTimeout(request));
 }
 
 const reads: readonly string[] = ['get', 'list', 'watch'];
@@ -164,23 +174,24 @@ async function serve(
   context.step = 8;
   if (!context.request.typed && !reads.includes(context.info.verb))
     context.codec = await codecFor(context.request, context.server.sim);
+  else if (named(context.info) === 'pods/status') context.codec = podStatusCodec;
   const { connect } = subresource ?? resource;
   if (connect) return connect(context, resource);
   switch (context.info.verb) {
     case 'get':
       if (subresource?.get)
         return { status: 200, body: await subresource.get(context, resource), contentType: 'text/plain' };
-      return get(context, resource);
+      return await get(context, resource);
     case 'list':
-      return list(context, resource);
+      return await list(context, resource);
     case 'create':
-      return create(context, resource, subresource);
+      return await create(context, resource, subresource);
     case 'update': {
       const { put } = await context.server.sim.load(() => import('./endpoints/put.ts'));
       return put(context, resource, subresource);
     }
     case 'patch':
-      return patch(context, resource, subresource);
+      return await patch(context, resource, subresource);
     case 'delete':
     case 'deletecollection': {
       const { deleteCollection, deleteOne } = await context.server.sim.load(
@@ -194,12 +205,12 @@ async function serve(
 }
 
 /** The resource that the path names. Other paths are answered for elsewhere, if only by a 404. */
-async function find(context: RequestContext): Promise<Resource | undefined> {
+function find(context: RequestContext): Resource | undefined | Promise<Resource | undefined> {
   const { info, server } = context;
   if (!info.isResourceRequest) return undefined;
   return (
     findResource(info.group, info.resource) ??
-    (await server.sim.load(() => import('./resources/more-kinds.ts'))).findMore(context)
+    server.sim.load(() => import('./resources/more-kinds.ts')).then((part) => part.findMore(context))
   );
 }
 
@@ -219,16 +230,14 @@ async function route(
   const named = resource.subresources?.[info.subresource];
   const subresource = named?.loadWhole ? await server.sim.load(named.loadWhole) : named;
   if (info.subresource && !subresource) throw noSuchPath();
-  const onCollection = ['list', 'create', 'deletecollection', 'watch'];
-  const verbs = subresource
-    ? subresourceVerbs(subresource)
-    : info.name
-      ? ['get', 'update', 'patch', 'delete', 'watch', 'list']
-      : onCollection;
+  const verbs = subresource ? subresourceVerbs(subresource) : info.name ? onObject : onCollection;
   if (!verbs.includes(info.verb) || (resource.verbs && !resource.verbs.includes(info.verb)))
     throw methodNotAllowed();
   return { resource, subresource };
 }
+
+const onCollection = ['list', 'create', 'deletecollection', 'watch'];
+const onObject = ['get', 'update', 'patch', 'delete', 'watch', 'list'];
 
 const subresourceVerbs = ({
   create: post,

@@ -15,7 +15,7 @@ import type { UserInfo } from '../plugin-api/authorization/user-info.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Step } from '../sim/step.ts';
-import type { Emit } from '../trace/trace.ts';
+import type { Emit, Trace } from '../trace/trace.ts';
 import type { Connection } from './authenticators/authenticator.ts';
 import type { Codec } from './decoding/codec.ts';
 import type { RequestInfo } from './request-info.ts';
@@ -47,6 +47,12 @@ export interface Server extends ObjectLister {
   readonly admission: AdmissionChain;
   readonly authorizers: readonly Authorizer[];
   readonly auditPolicy: AuditPolicy | undefined;
+  readonly trace: Pick<Trace, 'paused'>;
+  /**
+   * Set while the cluster's components make their first requests, before anyone else can. The built-in roles allow all
+   * of them and they leave no trace, so the chain only has to find out who's asking.
+   */
+  readonly isStartingUp: boolean;
   readonly emit: Emit;
   readonly random: RandomStream;
   readonly tokens: TokenIssuer;
@@ -57,7 +63,7 @@ export interface Server extends ObjectLister {
    * Whether the request is allowed. The roles that the cluster's own components have are known; all roles and bindings
    * are made as objects when that is not enough, or when somebody asks about them.
    */
-  decide(attributes: AuthorizerAttributes): Promise<AuthorizerVerdict>;
+  decide(attributes: AuthorizerAttributes): AuthorizerVerdict | Promise<AuthorizerVerdict>;
   authorize(attributes: AuthorizerAttributes): AuthorizerVerdict;
   /** Makes the objects of the bootstrap policy, if they are not there yet. */
   makeRoles(): Promise<void>;

@@ -35,7 +35,8 @@ const namespaceSubresources = ['status', 'finalize'];
 
 export function requestInfo({ method, path, query = {} }: ApiRequest): RequestInfo {
   const all = path.split('/');
-  const parts = all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1).map(unescaped);
+  const trimmed = all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1);
+  const parts = path.includes('%') ? trimmed.map(unescaped) : trimmed;
   const [apiPrefix = ''] = parts;
   const grouped = apiPrefix === 'apis';
   if (parts.length < (grouped ? 4 : 3) || (!grouped && apiPrefix !== 'api')) return nonResource(method, path);
@@ -58,7 +59,7 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
   if (name === '' && verb === 'get') {
     verb = query.watch === 'true' || query.watch === '1' ? 'watch' : 'list';
     // A selector for a single name counts as a request for that object, so that a rule can allow it by name.
-    name = verb === 'watch' || verb === 'list' ? (nameOfSelector(query.fieldSelector) ?? '') : '';
+    name = (query.fieldSelector && nameOfSelector(query.fieldSelector)) || '';
   } else if (name === '' && verb === 'delete') {
     verb = 'deletecollection';
   }
@@ -95,14 +96,14 @@ const nonResource = (method: string, path: string): RequestInfo => ({
 /** `a b` for `a%20b`; what cannot be read so stays as it is. */
 function unescaped(part: string): string {
   try {
-    return part.includes('%') ? decodeURIComponent(part) : part;
+    return decodeURIComponent(part);
   } catch {
     return part;
   }
 }
 
 /** `nginx` for a field selector that requires metadata.name=nginx. */
-function nameOfSelector(selector = ''): string | undefined {
+function nameOfSelector(selector: string): string | undefined {
   for (const requirement of selector.split(',')) {
     const part = /^metadata\.name==?([^=!]+)$/.exec(requirement);
     if (part) return part[1];

@@ -8,6 +8,6 @@ export function countRequest(totals: RequestTotals, info: RequestInfo, code: num
   const { group, resource, subresource, verb, version, namespace, name, isResourceRequest } = info;
   if (!isResourceRequest) return;
   const scope = name ? 'resource' : namespace ? 'namespace' : 'cluster';
-  const labels = [code, group, resource, scope, subresource, verb, version].join('\n');
+  const labels = `${code}\n${group}\n${resource}\n${scope}\n${subresource}\n${verb}\n${version}`;
   totals.set(labels, (totals.get(labels) ?? 0) + 1);
 }

@@ -55,8 +55,8 @@ export async function negotiate(
   resource: Resource,
   sim: Simulation,
 ): Promise<Form | undefined> {
-  const [first = ''] = (request.headers?.accept ?? '').split(',');
-  if (first === '' || mediaTypes.includes(first)) return undefined;
+  const first = request.headers?.accept?.split(',')[0];
+  if (!first || mediaTypes.includes(first)) return undefined;
   const { formFor } = await sim.load(() => import('./answer-forms.ts'));
   return formFor(request, resource, sim);
 }

@@ -115,7 +115,7 @@ export class Storage {
   async list(
     resource: StoredResource,
     namespace: string,
-    page: { from?: string; limit?: number; revision?: number; cached?: boolean } = {},
+    page: { from?: string | undefined; limit?: number; revision?: number; cached?: boolean } = {},
   ): Promise<RangeResponse & { objects: readonly KubeObject[] }> {
     const prefix = storageKey(resource, namespace, '');
     const response = await this.#etcd.range({

@@ -86,8 +86,10 @@ export class Components implements ClusterParts {
   }
 
   async #start(): Promise<void> {
-    const { sim, trace } = this;
+    const { sim, trace, server } = this;
+    const { authorizers, audit } = this.options;
     trace.paused = true;
+    server.isStartingUp = !authorizers && !audit;
     try {
       await this.scheduler.start();
     } catch (error) {
@@ -97,6 +99,7 @@ export class Components implements ClusterParts {
     for (const kubelet of this.kubelets) await kubelet.start();
     sim.begin();
     trace.paused = false;
+    server.isStartingUp = false;
     this.#startControllers();
     const { faults, etcd } = this.options;
     try {

@@ -45,16 +45,13 @@ export class Trace implements Iterable<TraceEvent> {
   readonly #sim: Simulation;
   readonly #events: TraceEvent[] = [];
   readonly #listeners = new Set<(event: TraceEvent) => void>();
-  #paused = false;
 
   constructor(sim: Simulation) {
     this.#sim = sim;
   }
 
   /** Nothing is recorded while the trace is paused, so it doesn't include the start of the cluster. */
-  set paused(paused: boolean) {
-    this.#paused = paused;
-  }
+  paused = false;
 
   /**
    * A function that records one component's events.
@@ -63,7 +60,7 @@ export class Trace implements Iterable<TraceEvent> {
    */
   emitter(actor: Actor, source?: string): Emit {
     return (kind, first: unknown, second?: unknown, third?: unknown) => {
-      if (this.#paused || this.#sim.cause === UNTRACED) return 0;
+      if (this.paused || this.#sim.cause === UNTRACED) return 0;
       const hasStep = typeof first === 'number';
       const data = (hasStep ? second : first) as EventData[typeof kind];
       const options = (hasStep ? third : second) as EmitOptions | undefined;

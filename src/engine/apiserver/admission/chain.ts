@@ -21,7 +21,7 @@ import {
   VALIDATING_WEBHOOKS,
 } from './order.ts';
 import { patchBetween } from './patched.ts';
-import { plugins as builtInPlugins } from './plugins/registry.ts';
+import { plugins as builtInPlugins, onlyReject } from './plugins/registry.ts';
 import type { Reinvocation } from './reinvocation.ts';
 import type { WebhookServer } from './webhook-server.ts';
 import { Webhooks } from './webhooks.ts';
@@ -141,7 +141,8 @@ export function createAdmissionChain(options: AdmissionOptions = {}): AdmissionC
     let current = attributes;
     for (const link of links) {
       if (link === MUTATING_POLICIES || link === MUTATING_WEBHOOKS) {
-        current = (await rounds[link]?.admit(current, context)) ?? current;
+        const round = rounds[link];
+        if (round) current = await round.admit(current, context);
       } else if (typeof link === 'object' && link.admit && link.handles(current, context)) {
         current = await admitBy(link, current, context);
       }
@@ -155,19 +156,12 @@ export function createAdmissionChain(options: AdmissionOptions = {}): AdmissionC
     attributes: AdmissionAttributes,
     context: AdmissionContext,
   ): Promise<AdmissionAttributes> {
-    const { object: before, ...rest } = attributes;
-    let draft: KubeObject | undefined;
-    // A copy is made for those who look at the object; most only want to know what is written where.
-    const mutable: MutableAttributes = {
-      ...rest,
-      get object() {
-        draft ??= deepCopy<KubeObject>(before as KubeObject);
-        return draft;
-      },
-    };
+    const before = attributes.object as KubeObject;
+    const draft = onlyReject.includes(plugin) ? before : deepCopy(before);
+    const mutable = (draft === before ? attributes : { ...attributes, object: draft }) as MutableAttributes;
     await run(plugin, () => plugin.admit?.(mutable, context), context);
-    if (draft === undefined || deepEqual(draft, before)) return attributes;
-    const object = deepFreeze(draft as KubeObject);
+    if (deepEqual(draft, before)) return attributes;
+    const object = deepFreeze(draft);
     context.emit('admission.mutated', {
       plugin: plugin.name,
       before,

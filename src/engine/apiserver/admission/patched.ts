@@ -40,6 +40,7 @@ function betweenObjects(
     Object.hasOwn(object, key) && object[key] !== undefined;
   const patch: PatchOperation[] = [];
   for (const key in before) {
+    if (before[key] === after[key]) continue;
     const at = `${path}/${escapePointer(key)}`;
     if (present(after, key)) patch.push(...patchBetween(before[key], after[key], at));
     else if (present(before, key)) patch.push({ op: 'remove', path: at });

@@ -67,3 +67,11 @@ export const typedCodec: Codec = {
   draft: copied,
   finished: (draft, kind) => kind.printAlways?.(draft) ?? draft,
 };
+
+function withSameSpec(object: unknown): KubeObject {
+  const { spec } = object as { spec: object };
+  return Object.assign(copied({ ...(object as object), spec: 0 }), { spec });
+}
+
+/** For a kubelet that writes a Pod's status. The stored spec stays as it is, so it isn't copied. */
+export const podStatusCodec: Codec = { ...typedCodec, patched: withSameSpec, draft: withSameSpec };

@@ -22,7 +22,8 @@ const usualVolumeFields = ['name', 'projected', 'emptyDir'];
 export function defaultPod(pod: Pod): void {
   const { spec } = pod;
   pod.status ??= {};
-  if (!spec) return;
+  // A frozen spec is a stored one, which has its defaults.
+  if (!spec || Object.isFrozen(spec)) return;
   defaultPodSpec(spec);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;
   spec.enableServiceLinks ??= true;

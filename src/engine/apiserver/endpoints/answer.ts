@@ -11,6 +11,8 @@ export async function presenter(
   resource: Resource,
 ): Promise<(stored: KubeObject) => unknown> {
   const { server, request } = context;
+  if (request.typed && !request.managedFields && !request.headers?.accept)
+    return (stored) => external(resource, stored);
   const form = await negotiate(request, resource, server.sim);
   const shown = await externalView(context, resource);
   return (stored) => inForm(shown(stored), form, server.sim.now);

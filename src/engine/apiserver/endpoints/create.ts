@@ -32,7 +32,7 @@ export async function create(
   const { draft, options } = decoded;
   const { dryRun } = options;
   context.emit('object.decoded', { object: request.body ?? draft });
-  await server.sim.sleep(OBJECT_MICROS);
+  await server.sim.spend(OBJECT_MICROS);
   if (subresource) {
     subresource.defaults?.(draft);
     if (resource.namespaced && !subresource.kind?.group.startsWith('authentication'))

@@ -40,7 +40,7 @@ export async function write(
   const { storage } = server;
   const present = await presenter(context, resource);
   const decodingWarnings = [...context.warnings];
-  await server.sim.sleep(OBJECT_MICROS);
+  await server.sim.spend(OBJECT_MICROS);
   let latest: { readonly state: NextState; readonly current: KubeObject } | undefined;
   let ended: { readonly stored: KubeObject; readonly object: KubeObject } | undefined;
   const updated = await context.storage.update(

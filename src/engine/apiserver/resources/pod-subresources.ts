@@ -1,6 +1,5 @@
 /** What is reached below a Pod. Source: pkg/registry/core/pod/{strategy.go,storage,rest}. */
 import type { Pod } from '../../api/core-v1.ts';
-import { deepCopy } from '../../api/object.ts';
 import type { Subresource } from '../resource.ts';
 import type { Binding } from './binding-refusals.ts';
 import { take } from './kept-metadata.ts';
@@ -10,7 +9,7 @@ export const podSubresources: Readonly<Record<string, Subresource<Pod>>> = {
   status: {
     update: {
       prepareForUpdate: (draft, old) => {
-        draft.spec = deepCopy<Pod['spec']>(old.spec);
+        draft.spec = old.spec as Pod['spec'];
         draft.status ??= {};
         draft.status.qosClass ??= old.status.qosClass as string;
         // Their feature gates are off.

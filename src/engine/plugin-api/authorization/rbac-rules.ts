@@ -68,7 +68,6 @@ export function ruleAllows(
   { isResourceRequest, verb, group, resource, subresource, name, path }: AuthorizerAttributes,
   { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }: PolicyRule,
 ): boolean {
-  const has = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
   if (!has(verbs, verb)) return false;
   if (!isResourceRequest) return nonResourceURLs.some((url) => pathMatches(url, path));
   const asked = subresource ? `${resource}/${subresource}` : resource;
@@ -80,6 +79,8 @@ export function ruleAllows(
 }
 
 // endregion
+
+const has = (list: readonly string[], value: string): boolean => list.includes(value) || list.includes('*');
 
 const pathMatches = (url: string, path: string): boolean =>
   url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.replace(/\*+$/, '')));

@@ -12,6 +12,9 @@ import { Priority } from './priority.ts';
 import { ServiceAccount } from './service-account.ts';
 import { TaintNodesByCondition } from './taint-nodes-by-condition.ts';
 
+/** They run with the mutating plugins, but never change the object, so they don't need a copy of it. */
+export const onlyReject: readonly AdmissionPlugin[] = [NamespaceLifecycle, NodeRestriction];
+
 export const plugins: readonly AdmissionPlugin[] = [
   NamespaceLifecycle,
   whereThereAre('limitranges', 'LimitRanger', async () => {
