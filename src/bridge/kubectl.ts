@@ -119,7 +119,7 @@ async function main(words: readonly string[]): Promise<number> {
         kubeconfig,
         shell: (line) => runInShell(line, environment),
         connect: async () => {
-          const http = (transport = new HttpTransport(sim, parseServer(server).origin));
+          const http = (transport ??= new HttpTransport(sim, parseServer(server).origin));
           return {
             async roundTrip(request) {
               const response = await http.roundTrip(inJson(request));

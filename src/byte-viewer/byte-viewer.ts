@@ -83,7 +83,14 @@ class ByteViewer {
     this.#view = new ConnectionView(messages);
     this.#content.replaceChildren(this.#view.element);
     const names = messages.map(({ from, name }) => `${from} ${name}`);
-    const choices = [message ?? '', 'client HEADERS', 'client request', 'client bad_certificate'];
+    const choices = [
+      message ?? '',
+      'server stdout',
+      'client port data',
+      'client HEADERS',
+      'client request',
+      'client bad_certificate',
+    ];
     this.#view.show(choices.map((name) => names.indexOf(name)).find((index) => index >= 0));
   }
 

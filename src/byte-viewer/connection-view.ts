@@ -23,7 +23,7 @@ export class ConnectionView {
   #inspector: HTMLElement = element('div');
   #index = 0;
   /** The reader's choice stays from message to message, where it's available. */
-  #layer: Layer['kind'] = 'decrypted';
+  #layer: Layer['kind'] = 'unmasked';
 
   constructor(messages: readonly ListedMessage[]) {
     this.#messages = messages;
@@ -123,4 +123,4 @@ export class ConnectionView {
   }
 }
 
-const isEncrypted = ({ layers }: ListedMessage): boolean => layers[0]?.kind === 'decrypted';
+const isEncrypted = ({ layers }: ListedMessage): boolean => layers.some(({ kind }) => kind === 'decrypted');

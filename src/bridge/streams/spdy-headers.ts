@@ -18,7 +18,7 @@ const PHRASES =
   'publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.';
 
 /** The protocol prescribes these bytes. */
-const dictionary = Buffer.from(
+export const dictionary = Buffer.from(
   WORDS.split(',')
     .map((word) => `\0\0\0${String.fromCharCode(word.length)}${word}`)
     .join('') + PHRASES,

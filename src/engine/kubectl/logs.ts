@@ -194,9 +194,26 @@ async function print(
       client: 'stream',
     });
     if (typeof body === 'string') return show(body);
-    if (body?.output) await showStream(session, body, show);
+    if (body?.output) await showUntilTimeout(session, body, show);
   } catch (error) {
     if (!(error instanceof StatusError) || !flags.on('ignore-errors')) throw error;
     session.stdout += `error: ${error.message}\n`;
   }
+}
+
+/** `--request-timeout` also limits how long a log is followed. */
+async function showUntilTimeout(
+  session: Session,
+  log: OutputStream,
+  show: (text: string) => void,
+): Promise<void> {
+  const { timeout } = session.config;
+  const { sim } = session.environment;
+  const startedAt = sim.now;
+  if (!timeout || timeout < 0) return showStream(session, log, show);
+  await showStream(session, log, show).finally(sim.after(timeout, () => log.close()));
+  if (sim.now < startedAt + timeout) return;
+  const message = 'net/http: request canceled (Client.Timeout or context cancellation while reading body)';
+  session.stderr += `${message}\n`;
+  throw new CommandError(message);
 }

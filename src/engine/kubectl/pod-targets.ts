@@ -49,7 +49,7 @@ export async function podsOf(
     accept.protobuf,
   );
   const cancel = session.environment.sim.after(session.flags.micros('pod-running-timeout'), () =>
-    watch.events.close(),
+    watch.stop(),
   );
   const event = await watch.events.receive();
   cancel();

@@ -78,7 +78,7 @@ async function follow(session: Session, { type, name, namespace }: Info, patienc
       sendInitialEvents: 'true',
       timeoutSeconds: String(300 + sim.random('kubectl').below(300)),
     });
-    const cancel = sim.after((patience.until - sim.now) as Micros, () => watch.events.close());
+    const cancel = sim.after((patience.until - sim.now) as Micros, () => watch.stop());
     try {
       for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
         if (event.type === 'DELETED') throw new CommandError('object has been deleted');

@@ -1,5 +1,6 @@
 /** Output that comes piece by piece, from a log or a program in a container. */
 import type { OutputStream } from '../api/pod-streams.ts';
+import { logStreamEvent } from '../api/stream-log.ts';
 import { CommandError } from './errors.ts';
 import { ask } from './pacing.ts';
 import type { Session } from './session.ts';
@@ -24,15 +25,20 @@ export async function showStream(
   show: (text: string, stream: 'stdout' | 'stderr') => void,
 ): Promise<void> {
   const { sim, terminal, interruptAfter, isProcess } = session.environment;
+  const hangUp = (): void => {
+    logStreamEvent(stream, sim, { kind: 'interrupted' });
+    stream.close();
+  };
   let late = false;
+  let isOver = false;
   const cancel =
     terminal || interruptAfter !== undefined
       ? undefined
       : sim.after(PATIENCE_MICROS, () => {
           late = true;
-          stream.close();
+          hangUp();
         });
-  onInterrupt(session, () => stream.close());
+  onInterrupt(session, () => isOver || hangUp());
   try {
     while (true) {
       if (isProcess) {
@@ -44,6 +50,7 @@ export async function showStream(
       show(piece.text, piece.stream);
     }
   } finally {
+    isOver = true;
     cancel?.();
   }
   if (late)

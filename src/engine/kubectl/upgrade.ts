@@ -4,6 +4,7 @@ import { BASE64_DIGITS } from '../api/base64.ts';
 import type { ApiRequest } from '../api/client.ts';
 import { StatusError } from '../api/status.ts';
 import { CommandError } from './errors.ts';
+import { logStream } from './logged-streams.ts';
 import { wrapped } from './printed-error.ts';
 import type { Session } from './session.ts';
 
@@ -20,25 +21,31 @@ export async function upgrade<T>(
   request: Pick<ApiRequest, 'path' | 'query' | 'repeatedQuery'>,
   [webSocket, spdy]: Protocols = channels,
 ): Promise<T> {
-  const send = (method: 'GET' | 'POST', headers: object): Promise<T> =>
-    session.request<T>({
-      ...request,
-      method,
-      client: 'stream',
-      headers: { connection: 'Upgrade', ...headers },
-    });
+  const { sim, env } = session.environment;
+  const send = async (method: 'GET' | 'POST', headers: object): Promise<T> =>
+    logStream(
+      await session.request<T>({
+        ...request,
+        method,
+        client: 'stream',
+        headers: { connection: 'Upgrade', ...headers },
+      }),
+      sim,
+    );
+  const isCommand = webSocket === channels[0];
+  const gate = env?.[`KUBECTL_${isCommand ? 'REMOTE_COMMAND' : 'PORT_FORWARD'}_WEBSOCKETS`];
   try {
-    const key = `${session.environment.sim.random('kubectl websocket').text(21, BASE64_DIGITS)}A==`;
-    return await send('GET', {
-      upgrade: 'websocket',
-      'sec-websocket-key': key,
-      'sec-websocket-protocol': webSocket,
-      'sec-websocket-version': '13',
-    });
+    if (gate?.toLowerCase() !== 'false')
+      return await send('GET', {
+        upgrade: 'websocket',
+        'sec-websocket-key': `${sim.random('kubectl websocket').text(21, BASE64_DIGITS)}A==`,
+        'sec-websocket-protocol': webSocket,
+        'sec-websocket-version': '13',
+      });
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     // For exec and attach, the API server only asks the kubelet once the WebSocket is open.
-    if (error.status.code === 500 && webSocket === channels[0]) throw new CommandError(error.message);
+    if (error.status.code === 500 && isCommand) throw new CommandError(error.message);
   }
   return wrapped(
     'unable to upgrade connection: ',

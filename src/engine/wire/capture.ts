@@ -10,10 +10,10 @@ import type { Simulation } from '../sim/simulation.ts';
 import type { Trace } from '../trace/trace.ts';
 import { certificateFiles } from './certificate-files.ts';
 import { DIAL_MICROS, LOGS_KEPT, type Network, ONE_WAY_MICROS, TLS_HANDSHAKE_MICROS } from './connection.ts';
-import type { ConnectionLog } from './connection-log.ts';
-import { conversation, isUpgrade } from './conversation.ts';
+import type { ConnectionLog, Exchange } from './connection-log.ts';
+import { conversation } from './conversation.ts';
 import { concat, peerOf, type Side } from './fields.ts';
-import type { HttpStep, Write } from './http-steps.ts';
+import type { Ending, HttpStep, Write } from './http-steps.ts';
 import { http1Writes } from './http1.ts';
 import { Http2Session } from './http2/session.ts';
 import { ResponseHeaders } from './response-headers.ts';
@@ -30,12 +30,6 @@ const CLIENT_ADDRESS = '172.18.0.1';
 /** The ports that Linux picks from for outgoing connections. */
 const [FIRST_PORT, PORTS] = [32_768, 28_232];
 
-interface Ending {
-  readonly at: number;
-  /** Undefined while the connection is open. */
-  readonly by?: Side;
-}
-
 export async function capture(
   { logs }: Network,
   trace: Trace,
@@ -47,9 +41,11 @@ export async function capture(
   const build = log.client === 'kubectl' ? kubectlBuild : clientGoBuild;
   const files = certificateFiles(sim);
   const layer = new RecordLayer();
+  const upgrade = upgradeOf(log);
+  const offer = offerOf(build, log.env ?? {}, hostOf(log));
   const handshake = await shakeHands(layer, {
     endsAt: log.at,
-    offer: offerOf(build, log.env ?? {}, hostOf(log)),
+    offer: upgrade ? { ...offer, protocols: [] } : offer,
     server: files.get(log.serverCertificate ?? 'apiserver.crt'),
     client: log.certificate && files.ofClient(log.certificate),
     authority: files.get('ca.crt').certificate,
@@ -57,29 +53,39 @@ export async function capture(
     random: random('TLS'),
   });
 
-  const ending = endingOf(log, trace) ?? { at: sim.now };
+  const isHttp2 = handshake.protocol === 'h2';
+  const exit = endingOf(log, trace) ?? { at: sim.now };
   const messages = await conversation(log, {
+    isHttp2,
     headers: new ResponseHeaders(sim.seed, trace, log.id),
     restore: storage ? managedFieldsRestorer(trace, storage) : (body) => body,
   });
   const steps = [...shutdowns(trace), ...messages]
-    .filter(({ at }) => at >= log.at && at <= ending.at)
+    .filter(({ at }) => at >= log.at && at <= exit.at)
     .sort((a, b) => a.at - b.at);
+  const stream =
+    upgrade && (await import('./streams/upgraded.ts')).upgraded(upgrade, exit, sim.now, random('WebSocket'));
+  // Usually, kubectl just exits. It only closes the connection itself if it can't use it anymore.
+  const givesUp =
+    upgrade?.request.method === 'GET' || steps.some(({ kind }) => kind === (isHttp2 ? 'shutdown' : 'cancel'));
+  const doneAt = log.exchanges.at(-1)?.replies.at(-1)?.[0] ?? exit.at;
+  const ending: Ending =
+    stream?.ending ?? (exit.by === 'client' && givesUp ? { at: doneAt, by: 'client', notifies: true } : exit);
   if (!log.refusal) {
-    const writes =
-      handshake.protocol === 'h2'
-        ? http2Writes(new Http2Session(log.at, build.maxFrameSize, random('HTTP/2')), steps, ending)
-        : http1Writes(steps);
+    const writes = isHttp2
+      ? http2Writes(new Http2Session(log.at, build.maxFrameSize, random('HTTP/2'), log.env), steps, ending)
+      : [
+          ...http1Writes(steps.filter(({ kind }) => !stream || kind === 'request')),
+          ...(stream?.writes ?? []),
+        ];
     for (const write of writes) layer.write('application_data', write);
   }
 
   const tcp = openTcp(log, random('TCP'));
   const endsAt = Math.max(ending.at, layer.records.at(-1)?.at ?? 0);
-  // Usually, kubectl just exits. It only closes the connection itself if it can't use it anymore.
-  const givesUp = steps.some(({ kind }) => kind === (handshake.protocol === 'h2' ? 'shutdown' : 'cancel'));
-  if (ending.by === 'client' && givesUp) layer.alert(endsAt, 'client', 'close_notify');
+  if (ending.by && ending.notifies) layer.alert(endsAt, ending.by, 'close_notify');
   sendRecords(tcp, layer.records);
-  if (ending.by === 'client' && !log.refusal) exit(tcp, layer, endsAt);
+  if (ending.by === 'client' && !log.refusal) leave(tcp, layer, endsAt);
   else if (ending.by) hangUp(tcp, ending.by, endsAt);
 
   return new Wire({
@@ -92,9 +98,6 @@ export async function capture(
     })),
     records: layer.records,
     packets: tcp.packets,
-    note: log.exchanges.some(isUpgrade)
-      ? 'The WebSocket to the container is a separate connection, which isn’t shown.'
-      : '',
   });
 }
 
@@ -108,6 +111,10 @@ function findLog(logs: readonly ConnectionLog[], connection: number | undefined)
   );
 }
 
+/** For exec, attach and port-forward, kubectl opens a connection with one request, which asks for another protocol. */
+const upgradeOf = ({ client, exchanges }: ConnectionLog): Exchange | undefined =>
+  exchanges.find(({ request }) => client === 'kubectl' && request.headers?.upgrade);
+
 /** The command line that opened a connection. */
 function commandOf({ client, cause = 0 }: ConnectionLog, trace: Trace): string | undefined {
   const started = trace.causes(cause).findLast(({ kind }) => kind === 'command.started');
@@ -116,7 +123,9 @@ function commandOf({ client, cause = 0 }: ConnectionLog, trace: Trace): string |
 
 function titleOf(log: ConnectionLog, trace: Trace): string {
   const request = log.exchanges[0]?.request;
-  return commandOf(log, trace) ?? (request ? `${request.method} ${request.path}` : log.client);
+  const title = commandOf(log, trace) ?? (request ? `${request.method} ${request.path}` : log.client);
+  if (!upgradeOf(log)) return title;
+  return `${request?.method === 'GET' ? 'WebSocket' : 'SPDY'}: ${title}`;
 }
 
 function endingOf(log: ConnectionLog, trace: Trace): Ending | undefined {
@@ -172,7 +181,7 @@ function sendRecords(tcp: TcpConnection, records: readonly TlsRecord[]): void {
 }
 
 /** The client's process is gone when the server's last record arrives, so its kernel resets the connection. */
-function exit(tcp: TcpConnection, layer: RecordLayer, at: number): void {
+function leave(tcp: TcpConnection, layer: RecordLayer, at: number): void {
   tcp.send(at, 'client', ['FIN', 'ACK']);
   layer.alert(at + ONE_WAY_MICROS, 'server', 'close_notify');
   sendRecords(tcp, layer.records.slice(-1));

@@ -19,6 +19,8 @@ export interface DialOptions {
   };
   readonly timeout?: number | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
+  /** Why the client doesn't accept the server's certificate. */
+  refusal?: string;
 }
 
 /** Something that follows a request. `ended` comes from the server, and `stopped` from the client. */
@@ -41,8 +43,6 @@ export interface ConnectionLog extends DialOptions {
   readonly exchanges: Exchange[];
   /** The file of the certificate that a proxy showed. */
   serverCertificate?: string;
-  /** Why the client didn't accept that certificate. */
-  refusal?: string;
 }
 
 /** A transport that adds everything it carries to the log. */

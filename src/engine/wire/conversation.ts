@@ -1,10 +1,13 @@
 /** Turns the log of a connection into HTTP messages, with the headers and bodies that the real programs would send. */
 import type { ApiRequest, ApiResponse } from '../api/client.ts';
+import { isLastRequest } from '../api/connection-reuse.ts';
 import type { OutputStream } from '../api/pod-streams.ts';
 import { requestBody, requestTarget } from '../api/request-text.ts';
 import { StatusError } from '../api/status.ts';
+import { streamLog } from '../api/stream-log.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Micros } from '../sim/time.ts';
+import { compressed } from './compression.ts';
 import { ONE_WAY_MICROS } from './connection.ts';
 import type { ConnectionLog, Exchange } from './connection-log.ts';
 import { bytesOf } from './fields.ts';
@@ -15,6 +18,7 @@ import { httpDate, type ResponseHeaders } from './response-headers.ts';
 import { authorityOf } from './server-name.ts';
 
 export interface Additions {
+  readonly isHttp2: boolean;
   readonly headers: ResponseHeaders;
   /** Completes the objects in a body. */
   restore(body: unknown): unknown;
@@ -22,21 +26,31 @@ export interface Additions {
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 
-/** A real client opens a separate WebSocket for these. */
-export const isUpgrade = ({ request }: Exchange): boolean =>
-  /\/pods\/[^/]+\/(exec|attach|portforward)$/.test(request.path);
-
 /** One request after the other, each with all that follows it. */
 export async function conversation(log: ConnectionLog, additions: Additions): Promise<HttpStep[]> {
   const steps: HttpStep[][] = [];
-  for (const [index, exchange] of log.exchanges.filter((each) => !isUpgrade(each)).entries()) {
+  for (const [index, exchange] of log.exchanges.entries()) {
+    const request = requestStep(exchange.request, log);
     const encoding = await responseEncoding(exchange.request, additions.restore);
-    const replies = [...replySteps(exchange, index, additions.headers, encoding)];
+    const replies: HttpStep[] = [];
+    for (const step of replySteps(exchange, index, additions.headers, encoding)) {
+      if (
+        step.kind === 'response' &&
+        additions.isHttp2 &&
+        isLastRequest(log.certificate, exchange.request, step.status)
+      )
+        replies.push({ kind: 'shutdown', at: step.at, exchange: index });
+      replies.push(step.kind === 'response' ? await compressed(request, step) : step);
+    }
     const deadline = deadlineOf(exchange, log);
     const isLate = (replies[0]?.at ?? Infinity) > deadline;
     steps.push(
-      [{ at: exchange.at, exchange: index, ...requestStep(exchange.request, log) }],
-      isLate ? [{ kind: 'cancel', at: deadline, exchange: index }] : replies,
+      [{ at: exchange.at, exchange: index, ...request }],
+      isLate
+        ? [{ kind: 'cancel', at: deadline, exchange: index }]
+        : replies.map((step) =>
+            step.kind === 'end' && step.at >= deadline ? { ...step, kind: 'cancel' } : step,
+          ),
     );
   }
   return steps.flat();
@@ -51,12 +65,15 @@ function requestStep(request: ApiRequest, log: ConnectionLog): RequestStep {
     'accept-encoding': 'gzip',
     ...(request.body !== undefined && JSON_TYPE),
   };
+  // kubectl offers each version on a line of its own.
+  const offered = request.headers?.['x-stream-protocol-version'];
+  const versions = offered && { 'x-stream-protocol-version': offered.split(', ') };
   return {
     kind: 'request',
     method: request.method,
     authority: authorityOf(log),
     target: requestTarget(request),
-    headers: pairs({ ...defaults, ...request.headers, ...request.repeatedHeaders }),
+    headers: pairs({ ...defaults, ...request.headers, ...request.repeatedHeaders, ...versions }),
     body: request.bodyBytes ?? bytesOf(requestBody(request) ?? ''),
   };
 }
@@ -77,8 +94,11 @@ function* replySteps(
     ...(!isStreamed && { body: encoding.body(logged.request.method === 'HEAD' ? undefined : sent.body) }),
   });
   for (const [at, reply] of logged.replies) {
-    if (reply === 'ended' || reply === 'stopped')
-      return yield { kind: reply === 'ended' ? 'end' : 'cancel', at, exchange };
+    if (reply === 'ended' || reply === 'stopped') {
+      // After Ctrl-C, kubectl exits without a word.
+      if (!wasInterrupted(logged)) yield { kind: reply === 'ended' ? 'end' : 'cancel', at, exchange };
+      return;
+    }
     if (reply instanceof StatusError)
       return yield response(at, { status: reply.status.code, headers: JSON_TYPE, body: reply.status }, false);
     if (reply instanceof Error) return;
@@ -88,9 +108,18 @@ function* replySteps(
         { status: 200, headers: { 'content-type': encoding.watchType }, body: undefined },
         true,
       );
-    else if ('status' in reply)
-      yield response(Math.max(logged.at, at - ONE_WAY_MICROS), reply, isStream(reply.body));
-    else
+    else if ('status' in reply) {
+      const sentAt = Math.max(logged.at, at - ONE_WAY_MICROS);
+      // The server passes a log on as it comes from the kubelet.
+      const isLog = reply.status === 200 && logged.request.path.endsWith('/log') && !isStream(reply.body);
+      const log = isLog ? encoding.body(reply.body) : undefined;
+      yield response(sentAt, reply, isStream(reply.body) || Boolean(log?.length));
+      if (log?.length)
+        yield* [
+          { kind: 'chunk', at: sentAt, exchange, body: log },
+          { kind: 'end', at: sentAt, exchange },
+        ] as const;
+    } else
       yield {
         kind: 'chunk',
         at,
@@ -99,6 +128,11 @@ function* replySteps(
       };
   }
 }
+
+const wasInterrupted = ({ request, replies }: Exchange): boolean =>
+  [request, (replies[0]?.[1] as Partial<ApiResponse> | undefined)?.body]
+    .flatMap(streamLog)
+    .some(({ kind }) => kind === 'interrupted');
 
 const isStream = (body: unknown): boolean =>
   (body as Partial<OutputStream> | undefined)?.output instanceof Channel;

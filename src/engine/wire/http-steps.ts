@@ -40,7 +40,22 @@ export interface Write {
   readonly at: number;
   readonly from: Side;
   readonly content: Labeled;
+  /** The same bytes before a WebSocket client masked them. */
+  readonly unmasked?: Labeled;
 }
+
+export interface Ending {
+  readonly at: number;
+  /** Undefined while the connection is open. */
+  readonly by?: Side;
+  /** Whether that side ends TLS first. A process that exits doesn't. */
+  readonly notifies?: boolean;
+}
+
+/** The OpenAPI documents are served like files, so their length is known unless they're compressed. */
+export const isFile = ({ headers }: ResponseStep): boolean =>
+  headers.some(([name]) => name === 'accept-ranges') &&
+  !headers.some(([name]) => name === 'content-encoding');
 
 /** Go leaves out the length of an empty body, unless the method usually has a body. */
 export const requestLength = ({ method, body }: RequestStep): Header[] =>

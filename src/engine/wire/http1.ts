@@ -1,8 +1,9 @@
-/** The same requests and responses in HTTP/1.1, for a client that has `DISABLE_HTTP2` set. Source: Go's net/http. */
+/** The same requests and responses in HTTP/1.1, for a client that has `DISABLE_HTTP2` set or wants a WebSocket. Source: Go's net/http. */
 import { statusText } from '../api/status-text.ts';
 import { bytesOf, field, group, join, type Labeled, text } from './fields.ts';
 import {
   type HttpStep,
+  isFile,
   type RequestStep,
   type ResponseStep,
   requestLength,
@@ -46,10 +47,12 @@ function request(step: RequestStep): Labeled {
   return group('request', [head(`${step.method} ${step.target} HTTP/1.1`, headers), labeledBody(step.body)]);
 }
 
-function response({ status, headers, date, body }: ResponseStep): Labeled {
-  const headWith = (last: Header) =>
-    head(`HTTP/1.1 ${status} ${statusText(status)}`, [...headers, ['date', date], last]);
-  if (body && body.length <= RESPONSE_BUFFER_BYTES)
+function response(step: ResponseStep): Labeled {
+  const { status, headers, date, body } = step;
+  const headWith = (...last: Header[]) =>
+    head(`HTTP/1.1 ${status} ${statusText(status)}`, [...headers, ['date', date], ...last]);
+  if ([204, 304].includes(status)) return group('response', [headWith()]);
+  if (body && (isFile(step) || body.length <= RESPONSE_BUFFER_BYTES))
     return group('response', [headWith(['content-length', String(body.length)]), labeledBody(body)]);
   return group('response', [
     headWith(['transfer-encoding', 'chunked']),
@@ -57,10 +60,12 @@ function response({ status, headers, date, body }: ResponseStep): Labeled {
   ]);
 }
 
-const head = (firstLine: string, headers: readonly Header[]): Labeled =>
+export const head = (firstLine: string, headers: readonly Header[]): Labeled =>
   join([
     text('first line', `${firstLine}\r\n`),
-    ...headers.map(([name, value]) => field(name, bytesOf(`${capitalized(name)}: ${value}\r\n`), value)),
+    ...headers.map(([name, value]) =>
+      field(name.toLowerCase(), bytesOf(`${capitalized(name)}: ${value}\r\n`), value),
+    ),
     text('empty line', '\r\n'),
   ]);
 
@@ -71,4 +76,5 @@ const chunk = (body: Uint8Array): Labeled =>
     text('line break', '\r\n'),
   ]);
 
-const capitalized = (name: string): string => name.replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
+const capitalized = (name: string): string =>
+  name.replace(/(^|-)[a-z]/g, (start) => start.toUpperCase()).replace('Websocket', 'WebSocket');

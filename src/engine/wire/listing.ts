@@ -6,7 +6,7 @@ import type { Packet } from './tcp.ts';
 import type { Handshake } from './tls/handshake.ts';
 import type { TlsRecord } from './tls/record.ts';
 
-export interface Captured extends Handshake, Pick<Listing, 'connection' | 'connections' | 'note'> {
+export interface Captured extends Handshake, Pick<Listing, 'connection' | 'connections'> {
   readonly packets: readonly Packet[];
   readonly records: readonly TlsRecord[];
 }
@@ -30,13 +30,13 @@ export interface ListedMessage {
   readonly from: Side;
   readonly at: number;
   readonly name: string;
-  readonly phase: 'tcp' | 'handshake' | 'http' | 'closing';
+  readonly phase: 'tcp' | 'handshake' | 'http' | 'stream' | 'closing';
   /** Innermost first. The packet is the one in which the record starts. */
   readonly layers: readonly Layer[];
 }
 
 export interface Layer {
-  readonly kind: 'decrypted' | 'record' | 'packet';
+  readonly kind: 'unmasked' | 'decrypted' | 'record' | 'packet';
   readonly hex: string;
   readonly fields: readonly Field[];
 }
@@ -50,12 +50,13 @@ const phases = {
   alert: 'closing',
 } as const;
 
-export function listingOf({ connection, connections, note, keyLog, packets, records }: Captured): Listing {
+export function listingOf({ connection, connections, keyLog, packets, records }: Captured): Listing {
   const listed = packets.slice(0, PACKETS_LISTED);
   const messages: ListedMessage[] = [];
   let next = 0;
   // How many bytes of the records so far are still to come in later packets.
   let owed = 0;
+  let isStream = false;
   for (const [index, packet] of listed.entries()) {
     const { from, at, flags, payload } = packet;
     const isOpening = index < TCP_HANDSHAKE_PACKETS;
@@ -70,18 +71,20 @@ export function listingOf({ connection, connections, note, keyLog, packets, reco
     owed -= payload.length;
     while (owed < 0) {
       const record = records[next++] as TlsRecord;
+      const unmasked = record.unmasked ? [layer('unmasked', record.unmasked)] : [];
       const inside = record.sequence === undefined ? [] : [layer('decrypted', record.content)];
       messages.push({
         from,
         at,
         name: record.name,
-        phase: phases[record.type],
-        layers: [...inside, layer('record', record), layer('packet', packet)],
+        phase: isStream && record.type === 'application_data' ? 'stream' : phases[record.type],
+        layers: [...unmasked, ...inside, layer('record', record), layer('packet', packet)],
       });
       owed += record.bytes.length;
+      isStream ||= record.name === 'Switching Protocols';
     }
   }
-  const cut =
+  const note =
     packets.length > listed.length
       ? `These are the first ${listed.length} of ${packets.length} packets.`
       : '';
@@ -89,7 +92,7 @@ export function listingOf({ connection, connections, note, keyLog, packets, reco
     connection,
     connections,
     messages,
-    note: `${note} ${cut}`.trim(),
+    note,
     pcapng: bytesToHex(pcapng(listed, keyLog)),
   };
 }

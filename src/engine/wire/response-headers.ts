@@ -33,9 +33,9 @@ export class ResponseHeaders {
         etag: etag(body),
         vary: 'Accept',
       }),
-      // A request is classified after it's authenticated. A request for a log never is.
+      // A request is classified after it's authenticated. One for a log or a stream never is.
       ...(status !== 401 &&
-        !/\/pods\/[^/]+\/log$/.test(exchange.request.path) && {
+        !/\/pods\/[^/]+\/(log|exec|attach|portforward)$/.test(exchange.request.path) && {
           'x-kubernetes-pf-flowschema-uid': this.#uid('FlowSchema', flow?.flowSchema),
           'x-kubernetes-pf-prioritylevel-uid': this.#uid('PriorityLevelConfiguration', flow?.priorityLevel),
         }),

@@ -15,9 +15,8 @@ export function verifyServer(log: ConnectionLog, sim: Simulation): void {
   const refusals = authorities(log.tls?.authority ?? '', sim).map((authority) =>
     shown.refusal({ host: hostOf(log), authority, time: rfc3339(sim.now) }),
   );
-  if (!refusals.every((refusal) => refusal !== undefined)) return;
-  log.refusal = String(refusals[0]);
-  throw new TransportError(`tls: failed to verify certificate: ${log.refusal}`);
+  if (refusals.every((refusal) => refusal !== undefined)) log.refusal ??= String(refusals[0]);
+  if (log.refusal) throw new TransportError(`tls: failed to verify certificate: ${log.refusal}`);
 }
 
 /** Like Go, it skips what it can't read. If nothing is left, the client trusts the cluster's CA. */

@@ -72,8 +72,7 @@ export class Wire implements Displayable {
       rows: this.records.map(({ from, name, bytes, sequence }) =>
         [from, name, String(bytes.length), sequence === undefined ? 'no' : 'yes'].map((text) => ({ text })),
       ),
-      caption:
-        `${this.records.length} TLS records in ${this.packets.length} packets. ${this.#captured.note}`.trim(),
+      caption: `${this.records.length} TLS records in ${this.packets.length} packets.`,
     };
   }
 }

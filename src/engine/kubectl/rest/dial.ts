@@ -38,8 +38,10 @@ export async function checkServer(session: Session): Promise<ApiResponse | undef
   if (listener === 'http') throw new TransportError('http: server gave HTTP response to HTTPS client');
   const fault =
     !tls.insecure && certificateFault(session, listener, tls.serverName || url.host, tls.authority);
-  if (fault) throw new TransportError(`tls: failed to verify certificate: x509: ${fault}`);
-  return undefined;
+  if (!fault) return undefined;
+  // The handshake takes place all the same, so a reader can look at it.
+  await session.environment.connect({ ...session.config, refusal: `x509: ${fault}` }).catch(() => {});
+  throw new TransportError(`tls: failed to verify certificate: x509: ${fault}`);
 }
 
 async function reach(session: Session, url: ServerUrl, prefix = ''): Promise<ServerCertificate | 'http'> {

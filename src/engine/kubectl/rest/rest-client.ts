@@ -2,8 +2,10 @@
 
 import { base64 } from '../../api/base64.ts';
 import type { ApiRequest, ApiResponse, Transport, Watch } from '../../api/client.ts';
+import { allowsHttp2, isLastRequest } from '../../api/connection-reuse.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { ApiStatus } from '../../api/status.ts';
+import { logStreamEvent } from '../../api/stream-log.ts';
 import { TransportError } from '../../api/transport-error.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { formatDuration } from '../../sim/time.ts';
@@ -63,7 +65,7 @@ export class RestClient implements Client {
     try {
       const transport = await this.#connected();
       if ('status' in transport) throw new TransportError(String(transport.body).trim());
-      const watch = await transport.watch(this.#authorized(sent));
+      const watch = await this.#stoppable(transport, this.#authorized(sent));
       done?.({ status: 200, headers: {}, body: undefined });
       const { timeout } = session.config;
       if (timeout && timeout > 0) this.#sim.after(timeout, () => watch.stop());
@@ -71,6 +73,23 @@ export class RestClient implements Client {
     } catch (error) {
       throw (await this.#unexpected()).unanswered(session, sent, error as Error);
     }
+  }
+
+  async #stoppable(transport: Transport, request: ApiRequest): Promise<Watch> {
+    const session = this.#session;
+    const watch = await transport.watch(request);
+    let isStopped = false;
+    return {
+      ...watch,
+      stop: () => {
+        if (!isStopped && session.interrupted) logStreamEvent(request, this.#sim, { kind: 'interrupted' });
+        // HTTP/1.1 can only cancel a request by closing its connection.
+        if (!isStopped && !watch.events.closed && !allowsHttp2(session.environment.env))
+          session.transport = undefined;
+        isStopped = true;
+        watch.stop();
+      },
+    };
   }
 
   #unexpected() {
@@ -149,10 +168,12 @@ export class RestClient implements Client {
   }
 
   async #send(request: ApiRequest): Promise<ApiResponse> {
-    const transport = await this.#connected();
+    // A request that switches protocols needs a connection of its own.
+    const transport = await (request.headers?.upgrade ? this.#dial() : this.#connected());
     if ('status' in transport) return transport;
     for (let sent = request, count = 1; ; count++) {
       const response = await transport.roundTrip(this.#authorized(sent));
+      this.#dropIfClosed(sent, response);
       const next = redirected(sent, response, this.#session.config.server);
       if (!next) return response;
       if (count === REDIRECTS_MAX) throw new TransportError(`stopped after ${REDIRECTS_MAX} redirects`);
@@ -160,22 +181,36 @@ export class RestClient implements Client {
     }
   }
 
+  #dropIfClosed(request: ApiRequest, { status }: ApiResponse): void {
+    const session = this.#session;
+    const { server, certificate } = { ...session.config, ...this.#credentials };
+    const isHttp2 = server.startsWith('https:') && allowsHttp2(session.environment.env);
+    if (isHttp2 && isLastRequest(certificate, this.#authorized(request), status))
+      session.transport = undefined;
+  }
+
   #authorized(request: ApiRequest): ApiRequest {
     return { ...request, headers: { ...request.headers, ...this.#credentials?.headers } };
   }
 
-  /** A server that doesn't speak kubectl's protocol has only one response. */
   async #connected(): Promise<Transport | ApiResponse> {
     const session = this.#session;
-    if (session.transport) return session.transport;
+    const transport = session.transport ?? (await this.#dial());
+    if (!('status' in transport)) session.transport = transport;
+    return transport;
+  }
+
+  /** A server that doesn't speak kubectl's protocol has only one response. */
+  async #dial(): Promise<Transport | ApiResponse> {
+    const session = this.#session;
     const { config, environment } = session;
     this.#credentials ??= await config.credentials?.();
     const refusal =
       session.clientConfig && (await (await this.#sim.load(() => import('./dial.ts'))).checkServer(session));
     if (refusal) return refusal;
     const { certificate } = this.#credentials ?? {};
-    session.transport = await environment.connect({ ...config, ...(certificate && { certificate }) });
+    const transport = await environment.connect({ ...config, ...(certificate && { certificate }) });
     session.connectedAt = this.#sim.now;
-    return session.transport;
+    return transport;
   }
 }

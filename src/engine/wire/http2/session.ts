@@ -2,9 +2,11 @@
 import type { RandomStream } from '../../sim/random.ts';
 import { seconds } from '../../sim/time.ts';
 import { ONE_WAY_MICROS } from '../connection.ts';
+import type { DialOptions } from '../connection-log.ts';
 import { bigEndian, bytesOf, chunks, concat, join, peerOf, randomBytes, type Side } from '../fields.ts';
 import {
   type HttpStep,
+  isFile,
   type RequestStep,
   type ResponseStep,
   requestLength,
@@ -39,7 +41,7 @@ const CLIENT_WINDOW_INCREMENT = 1 << 30;
 const WINDOW_UPDATE_MIN = 4096;
 /** The server only knows a body's length in advance if the body fits into its buffer. */
 const RESPONSE_BUFFER_BYTES = 4096;
-const PING_AFTER = seconds(30);
+const PING_AFTER_SECONDS = 30;
 const CONNECTION = 0;
 const EMPTY = new Uint8Array();
 
@@ -80,12 +82,15 @@ export class Http2Session {
   readonly writes: Write[] = [];
   readonly #senders = { client: new Sender(), server: new Sender() };
   readonly #random: RandomStream;
+  readonly #pingAfter: number;
   #now: number;
   /** When the server last sent a frame. */
   #heardAt: number | undefined;
   #lastStream = 0;
 
-  constructor(at: number, maxFrameSize: number, random: RandomStream) {
+  constructor(at: number, maxFrameSize: number, random: RandomStream, env: DialOptions['env'] = {}) {
+    const { HTTP2_READ_IDLE_TIMEOUT_SECONDS: idle = '' } = env;
+    this.#pingAfter = seconds(/^\d{1,9}$/.test(idle) ? Number(idle) : PING_AFTER_SECONDS) || Infinity;
     this.#now = at;
     this.#random = random;
     const { server } = this.#senders;
@@ -130,9 +135,9 @@ export class Http2Session {
   /** If the server is silent for too long in the meantime, the client checks that it's still there. */
   waitUntil(at: number): void {
     this.#exchangeSettings();
-    while (this.#heardAt !== undefined && this.#heardAt + PING_AFTER <= at) {
+    while (this.#heardAt !== undefined && this.#heardAt + this.#pingAfter <= at) {
       const payload = randomBytes(this.#random, 8);
-      this.#now = this.#heardAt + PING_AFTER;
+      this.#now = this.#heardAt + this.#pingAfter;
       this.#write('client', frame('PING', CONNECTION, payload));
       this.#now += ONE_WAY_MICROS;
       this.#write('server', frame('PING', CONNECTION, payload, 'ACK'));
@@ -169,10 +174,9 @@ export class Http2Session {
     if (body.length > 0) this.#data('client', stream, body, true);
   }
 
-  #response(stream: number, { status, headers, date, body }: ResponseStep): void {
-    // The OpenAPI documents are served like files, whose length is known.
-    const isFile = headers.some(([name]) => name === 'accept-ranges');
-    const fits = body !== undefined && (isFile || body.length <= RESPONSE_BUFFER_BYTES);
+  #response(stream: number, response: ResponseStep): void {
+    const { status, headers, date, body } = response;
+    const fits = body !== undefined && (isFile(response) || body.length <= RESPONSE_BUFFER_BYTES);
     const length: Header[] =
       fits && ![204, 304].includes(status) ? [['content-length', String(body.length)]] : [];
     this.#headers(

@@ -1,4 +1,5 @@
 /** What a client offers in its ClientHello, and what the API server picks from that. Source: Go's crypto/tls. */
+import { allowsHttp2 } from '../../api/connection-reuse.ts';
 import { cipherSuites, groups, namesOf, signatureSchemes, type versions } from './parameters.ts';
 
 export interface Offer {
@@ -52,7 +53,7 @@ export function offerOf(build: ClientBuild, env: Readonly<Record<string, string>
     groups: namesOf(groups).filter((group) => !isOff(group)),
     signatureSchemes: schemes.filter((name) => godebug.tlssha1 === '1' || !name.endsWith('_sha1')),
     certificateSchemes: schemes,
-    protocols: env.DISABLE_HTTP2 ? [] : PROTOCOLS,
+    protocols: allowsHttp2(env) ? PROTOCOLS : [],
     serverName: /^[\d.]+$|:/.test(host) ? '' : host.replace(/\.$/, ''),
   };
 }

@@ -36,7 +36,13 @@ export class RecordLayer {
         isGrowing ? FIRST_RECORD_BYTES * ++sender.dataRecords : Infinity,
       );
       const content = slice(write.content, offset, offset + size);
-      const record = new TlsRecord({ ...write, content }, type, sender.keys, sender.sequence++);
+      const unmasked = write.unmasked && slice(write.unmasked, offset, offset + size);
+      const record = new TlsRecord(
+        { ...write, content, ...(unmasked && { unmasked }) },
+        type,
+        sender.keys,
+        sender.sequence++,
+      );
       this.records.push(record);
       sender.bytes += record.bytes.length;
       offset += size;

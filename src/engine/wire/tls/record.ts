@@ -38,8 +38,10 @@ export class TlsRecord implements Displayable {
   readonly fields: readonly Field[];
   /** What's in it, before encryption. */
   readonly content: { readonly bytes: Uint8Array; readonly fields: readonly Field[] };
+  /** If kubectl sent it on a WebSocket: the content without its mask. */
+  readonly unmasked: TlsRecord['content'] | undefined;
 
-  constructor({ at, from, content }: Write, type: ContentType, keys?: TrafficKeys, sequence = 0) {
+  constructor({ at, from, content, unmasked }: Write, type: ContentType, keys?: TrafficKeys, sequence = 0) {
     this.from = from;
     this.at = at as Micros;
     this.name = [...new Set(content.fields.filter(({ depth }) => depth === 0).map(({ name }) => name))].join(
@@ -48,6 +50,7 @@ export class TlsRecord implements Displayable {
     this.type = type;
     this.sequence = keys && sequence;
     this.content = content;
+    this.unmasked = unmasked;
     const version = this.name === 'ClientHello' ? 'TLS 1.0' : 'TLS 1.2';
     const { bytes, fields } = keys
       ? encrypted(type, content.bytes, keys, sequence)

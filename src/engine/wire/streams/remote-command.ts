@@ -1,0 +1,111 @@
+/** exec and attach, over a WebSocket or SPDY. Source: k8s.io/client-go/tools/remotecommand, k8s.io/apiserver/pkg/util/proxy. */
+import type { ProcessStream } from '../../api/pod-streams.ts';
+import { bytesOf, join, type Labeled, type Side, uint } from '../fields.ts';
+import type { Write } from '../http-steps.ts';
+import { goJsonText, labeledBody } from '../json-body.ts';
+import type { SpdySession } from './spdy.ts';
+import { type StreamStep, textPieces } from './stream-parts.ts';
+import type { WebSocketFrames } from './websocket.ts';
+
+export interface Command extends Partial<Pick<ProcessStream, 'exitCode' | 'error'>> {
+  /** When the connection switched protocols. */
+  readonly at: number;
+  readonly query: Readonly<Record<string, string>>;
+  readonly steps: readonly StreamStep[];
+}
+
+/** In the order of their numbers. Kubernetes calls `status` the error stream. */
+const channels = ['stdin', 'stdout', 'stderr', 'status', 'resize'] as const;
+const CLOSE_CHANNEL = 255;
+
+type Channel = (typeof channels)[number];
+
+interface Protocol {
+  send(at: number, channel: Channel, content: Labeled): void;
+  closeInput(at: number): void;
+  ping(at: number, count: number): void;
+  close(at: number): void;
+}
+
+const senderOn = (channel: Channel): Side =>
+  channel === 'stdin' || channel === 'resize' ? 'client' : 'server';
+const json = (value: object, end = ''): Labeled => labeledBody(bytesOf(goJsonText(value) + end));
+
+export function commandOverWebSocket(command: Command, frames: WebSocketFrames): Write[] {
+  const number = (channel: Channel) => uint('channel', 1, channels.indexOf(channel), channel);
+  const writes = [frames.message(command.at, 'server', 'ready', number('stdout'))];
+  run(command, {
+    send: (at, channel, content) =>
+      writes.push(frames.message(at, senderOn(channel), channel, join([number(channel), content]))),
+    closeInput(at) {
+      const content = join([uint('channel', 1, CLOSE_CHANNEL, 'close'), number('stdin')]);
+      writes.push(frames.message(at, 'client', 'end of stdin', content));
+    },
+    ping: (at) => writes.push(frames.control(at, 'client', 'ping'), frames.control(at, 'server', 'pong')),
+    close: (at) => writes.push(frames.control(at, 'server', 'close')),
+  });
+  return writes;
+}
+
+export function commandOverSpdy(command: Command, spdy: SpdySession): Write[] {
+  const { stdin, tty } = command.query;
+  const wanted: Channel[] = [
+    'status',
+    ...(stdin ? ['stdin' as const] : []),
+    'stdout',
+    tty ? 'resize' : 'stderr',
+  ];
+  const streams = wanted.map((name) =>
+    spdy.open(command.at, { streamtype: name === 'status' ? 'error' : name }),
+  );
+  const streamOf = (channel: Channel) => streams[wanted.indexOf(channel)] ?? 0;
+  run(command, {
+    send: (at, channel, content) => spdy.data(at, senderOn(channel), streamOf(channel), channel, content),
+    closeInput: (at) => spdy.finish(at, 'client', streamOf('stdin')),
+    ping: (at, count) => spdy.ping(at, count),
+    close(at) {
+      for (const stream of streams) spdy.reset(at, 'server', stream);
+      spdy.goAway(at, 'server');
+    },
+  });
+  return spdy.writes;
+}
+
+function run(command: Command, protocol: Protocol): void {
+  const { tty } = command.query;
+  const send = (at: number, channel: Channel, text: string) => {
+    for (const piece of textPieces(text)) protocol.send(at, channel, piece);
+  };
+  if (tty) protocol.send(command.at, 'resize', json({ Width: 80, Height: 24 }, '\n'));
+  for (const step of command.steps) {
+    const { at } = step;
+    if (step.kind === 'ping') protocol.ping(at, step.count);
+    else if (step.kind === 'stdin-closed') protocol.closeInput(at);
+    else if (step.kind === 'exited') {
+      protocol.send(at, 'status', json(statusOf(command)));
+      protocol.close(at);
+    } else if ('text' in step && !tty) send(at, step.kind, step.text);
+    else if ('text' in step) {
+      // A terminal has one output, and repeats what you type on it.
+      if (step.kind === 'stdin') send(at, 'stdin', step.text.replaceAll('\n', '\r'));
+      send(at, 'stdout', step.text.replaceAll('\x04', '').replace(/\r?\n/g, '\r\n'));
+    }
+  }
+}
+
+function statusOf({ exitCode, error }: Command): object {
+  const failure = (message: string, reason: string, cause: object) => ({
+    ...{ metadata: {}, status: 'Failure', message, reason },
+    details: { causes: [cause] },
+  });
+  if (error) {
+    const cause = { message: error.replace('Internal error occurred: ', '') };
+    return { ...failure(error, 'InternalError', cause), code: 500 };
+  }
+  if (!exitCode) return { metadata: {}, status: 'Success' };
+  return failure(
+    `command terminated with non-zero exit code: command terminated with exit code ${exitCode}`,
+    'NonZeroExitCode',
+    { reason: 'ExitCode', message: String(exitCode) },
+  );
+}

@@ -1,0 +1,85 @@
+/** The frames of SPDY/3.1 that Kubernetes uses. Source: SPDY draft 3.1, section 2; github.com/moby/spdystream. */
+import { ONE_WAY_MICROS } from '../connection.ts';
+import { field, group, join, type Labeled, type Side, sized, text, uint } from '../fields.ts';
+import type { Write } from '../http-steps.ts';
+
+const controlTypes = { SYN_STREAM: 1, SYN_REPLY: 2, RST_STREAM: 3, PING: 6, GOAWAY: 7 } as const;
+/** The first bit marks a control frame. */
+const VERSION = 0x8003;
+const CANCEL = 5;
+/** It names the dictionary that SPDY prescribes. */
+const ZLIB_HEADER = Uint8Array.of(0x78, 0xf9, 0xe3, 0xc6, 0xa7, 0xc2);
+
+/** Puts a frame on the connection, as it is or in a WebSocket message. */
+export type Carrier = (at: number, from: Side, name: string, frame: Labeled) => Write;
+
+export class SpdySession {
+  readonly writes: Write[] = [];
+  readonly #carrier: Carrier;
+  #streams = 0;
+
+  constructor(carrier: Carrier) {
+    this.#carrier = carrier;
+  }
+
+  /** The client opens a stream, and the server accepts it. Returns its number. */
+  open(at: number, headers: Readonly<Record<string, string>>): number {
+    const isFirst = this.#streams === 0;
+    const stream = 2 * this.#streams++ + 1;
+    const unused = field('parent and priority', new Uint8Array(6), 'none');
+    this.#control(at, 'client', 'SYN_STREAM', streamId(stream), unused, headerBlock(headers, isFirst));
+    this.#control(at, 'server', 'SYN_REPLY', streamId(stream), headerBlock({}, isFirst));
+    return stream;
+  }
+
+  data(at: number, from: Side, stream: number, name: string, content: Labeled): void {
+    this.#send(at, from, name, join([streamId(stream), flags(false), sized(3, content)]));
+  }
+
+  finish(at: number, from: Side, stream: number): void {
+    this.#send(at, from, 'end of stream', join([streamId(stream), flags(true), sized(3)]));
+  }
+
+  reset(at: number, from: Side, stream: number): void {
+    this.#control(at, from, 'RST_STREAM', streamId(stream), uint('reason', 4, CANCEL, 'CANCEL'));
+  }
+
+  /** @param count how many came before */
+  ping(at: number, count: number): void {
+    const id = uint('ping ID', 4, 2 * count + 1);
+    this.#control(at, 'client', 'PING', id);
+    this.#control(at + ONE_WAY_MICROS, 'server', 'PING', id);
+  }
+
+  goAway(at: number, from: Side): void {
+    const last = from === 'server' ? 2 * this.#streams - 1 : 0;
+    this.#control(at, from, 'GOAWAY', uint('last stream', 4, last), uint('reason', 4, 0, 'OK'));
+  }
+
+  #control(at: number, from: Side, type: keyof typeof controlTypes, ...parts: Labeled[]): void {
+    const start = [uint('SPDY version', 2, VERSION, '3'), uint('SPDY type', 2, controlTypes[type], type)];
+    this.#send(at, from, `SPDY ${type}`, join([...start, flags(false), sized(3, ...parts)]));
+  }
+
+  #send(at: number, from: Side, name: string, frame: Labeled): void {
+    this.writes.push(this.#carrier(at, from, name, frame));
+  }
+}
+
+const streamId = (stream: number): Labeled => uint('SPDY stream', 4, stream);
+const flags = (isLast: boolean): Labeled => uint('SPDY flags', 1, Number(isLast), isLast ? 'FIN' : 'none');
+
+/** Each direction has one zlib stream for all headers. The blocks here are stored ones (RFC 1951, section 3.2.4). */
+function headerBlock(headers: Readonly<Record<string, string>>, isFirst: boolean): Labeled {
+  const pairs = Object.entries(headers).map(([name, value]) =>
+    group(name, [sized(4, text('name', name)), sized(4, text('value', value))], value),
+  );
+  const content = join([uint('number of headers', 4, pairs.length), ...pairs]);
+  const stored = (length: number) => Uint8Array.of(0, length, length >> 8, ~length, ~length >> 8);
+  return group('SPDY headers', [
+    ...(isFirst ? [field('zlib header', ZLIB_HEADER)] : []),
+    field('zlib block', stored(content.bytes.length)),
+    content,
+    field('zlib flush', stored(0)),
+  ]);
+}

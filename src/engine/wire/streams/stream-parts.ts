@@ -1,0 +1,31 @@
+/** What the protocols of exec, attach and port-forward have in common. */
+import type { LoggedStreamEvent } from '../../api/stream-log.ts';
+import { bytesOf, chunks, field, type Labeled, textOf } from '../fields.ts';
+
+/** Go copies from one stream to another in pieces of this size. */
+const PIECE_BYTES = 32 * 1024;
+const PREVIEW_BYTES = 60;
+
+export type StreamStep = LoggedStreamEvent | { readonly kind: 'ping'; readonly at: number; count: number };
+
+/** The events with kubectl's regular pings between them. */
+export function withPings(
+  events: readonly LoggedStreamEvent[],
+  from: number,
+  until: number,
+  period: number,
+): StreamStep[] {
+  const pings = Array.from({ length: Math.max(0, Math.ceil((until - from) / period) - 1) }, (_, count) => ({
+    kind: 'ping' as const,
+    at: from + (count + 1) * period,
+    count,
+  }));
+  return [...events, ...pings].sort((a, b) => a.at - b.at);
+}
+
+export const textPieces = (text: string): Labeled[] =>
+  text ? chunks(bytesOf(text), PIECE_BYTES).map((bytes) => field('text', bytes, preview(bytes))) : [];
+
+const preview = (bytes: Uint8Array): string =>
+  JSON.stringify(textOf(bytes.subarray(0, PREVIEW_BYTES)).replaceAll('\0', '')).slice(1, -1) +
+  (bytes.length > PREVIEW_BYTES ? '…' : '');
