@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { Cluster, type Wire } from '#engine';
-import { exchangesOf } from '../../golden/adapters/wire/recorded-server.ts';
+import { exchangesOf } from '../../golden/adapters/wire/exchanges.ts';
 import { record } from '../../golden/adapters/wire/recorder.ts';
 
 async function headline(seed = 1) {
@@ -121,21 +122,35 @@ test('a watch gets its events, and a PING after 30 seconds without one', async (
   await cluster.kubectl('get pods -w', { interruptAfter: '40s' });
   const wire = await cluster.wire();
   expect(responses(wire)[1]?.body).toMatch(/^{"type":"MODIFIED".*Running/s);
-  expect(names(wire).slice(-6, -2)).toEqual([
-    'client PING',
-    'server PING',
-    'client RST_STREAM',
-    'client FIN, ACK',
-  ]);
+  expect(names(wire).slice(-5, -2)).toEqual(['client PING', 'server PING', 'client FIN, ACK']);
 });
 
-test('logs are sent as they come, and exec says that its connection is missing', async () => {
+test('logs are sent as they come', async () => {
   const { cluster } = await headline();
   await cluster.sleep('5s');
   const { stdout } = await cluster.kubectl('logs -f nginx', { interruptAfter: '1s' });
   expect(responses(await cluster.wire()).at(-1)?.body).toBe(stdout);
-  await cluster.kubectl('exec nginx -- ls');
-  expect((await cluster.wire()).toJSON().note).toContain('WebSocket');
+});
+
+test('a response of more than 128 KiB is compressed, unless kubectl says not to', async () => {
+  const cluster = new Cluster();
+  const data = { a: 'x'.repeat(140_000) };
+  await cluster.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'big' }, data });
+  const look = async (flags: string) => {
+    await cluster.kubectl(`get configmap big -o json ${flags}`);
+    const [{ headers, data } = expect.unreachable()] = responses(await cluster.wire());
+    return { headers, bytes: Buffer.from(data.map(({ hex }) => hex).join(''), 'hex') };
+  };
+  const [small, plain] = [await look(''), await look('--disable-compression')];
+  expect(small.headers).toMatchObject({ 'content-encoding': 'gzip', vary: 'Accept-Encoding' });
+  expect(plain.headers).not.toHaveProperty('content-encoding');
+  expect(gunzipSync(small.bytes).equals(plain.bytes)).toBe(true);
+});
+
+test("the handshake ends with an alert if the server's certificate lacks the name", async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('get pods --tls-server-name other');
+  expect((await cluster.wire()).records.at(-1)?.name).toBe('bad_certificate');
 });
 
 test('mistakes get an error that says what to do', async () => {

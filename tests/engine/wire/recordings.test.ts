@@ -31,7 +31,7 @@ test.each([
   const connection = record(await cluster.wire());
   // Recordings only have bodies that are text.
   const http2 = connection.http2?.map((frame) =>
-    frame.body?.startsWith('k8s') ? { ...frame, body: undefined } : frame,
+    frame.body?.startsWith('k8s') ? { ...frame, body: undefined, hex: undefined } : frame,
   );
   const recording = {
     ...JSON.parse(text),
@@ -53,26 +53,18 @@ test.each([
   expect((await differenceIn(JSON.parse(text.replaceAll(before, after))))?.path).toContain(place);
 });
 
-test('a recording of exec is played, and its WebSocket is reported as missing', async () => {
-  const cluster = new Cluster();
-  await cluster.kubectl('run nginx --image nginx');
-  await cluster.sleep('5s');
-  await cluster.kubectl('exec nginx -- ls');
-  const http1 = [
-    {
-      dir: 'client',
-      text: 'GET /api/v1/namespaces/default/pods/nginx/exec HTTP/1.1\r\nUpgrade: websocket\r\n\r\n',
-    },
-    { dir: 'server', text: 'HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n\r\n' },
-  ];
-  const recording = {
-    ...JSON.parse(text),
-    server: 'https://172.18.0.2:6443',
-    argv: ['kubectl', 'exec', 'nginx', '--', 'ls'],
-    connections: [record(await cluster.wire()), { tlsRecords: [], http1 }],
-  };
-  expect(await differenceIn(recording)).toBeUndefined();
-  expect(await differenceIn(recording, 1)).toMatchObject({
-    expected: 'a connection that switches to websocket',
-  });
+const exec = readFileSync('tests/golden/recordings/wire/exec-exit-code.json', 'utf8');
+const hex = (words: string) => Buffer.from(words).toString('hex');
+
+test.each([
+  ['Sec-WebSocket-Version: 13', 'Sec-WebSocket-Version: 12', 'headers'],
+  [hex('non-zero exit'), hex('not-zero exit'), 'server error'],
+  ['880203e8', '880203e9', 'server close'],
+])('a recording of exec in which %s is %s differs', async (before, after, place) => {
+  expect((await differenceIn(JSON.parse(exec.replaceAll(before, after)), 1))?.path).toContain(place);
+});
+
+test('a recording of exec is played if its recorder only kept text', async () => {
+  const recording = JSON.parse(exec, (name, value) => (name === 'hex' ? undefined : value));
+  expect(await differenceIn(recording, 1)).toBeUndefined();
 });

@@ -2,10 +2,10 @@
  * The recordings of golden/wire. The engine's kubectl runs the recorded command, its bytes are read back, and what's the
  * same in every run is compared. The recorded headers also have to compress to the recorded bytes.
  */
+import type { Wire } from '#engine';
 import { HpackEncoder } from '../../../src/engine/wire/http2/hpack-encoder.ts';
 import type { Adapter, Comparison } from '../adapter.ts';
 import { play } from './wire/playback.ts';
-import { upgradeOf } from './wire/recorded-server.ts';
 import { record } from './wire/recorder.ts';
 import type { RecordedConnection, RecordedFrame, WireRecording } from './wire/recording.ts';
 import { stableParts } from './wire/stable-parts.ts';
@@ -16,30 +16,23 @@ export const wire: Adapter = {
     typeof content === 'object' && content !== null && 'connections' in content && 'argv' in content,
   cases(content) {
     const recording = content as WireRecording;
+    let played: Promise<Wire[]> | undefined;
     return recording.connections.map((connection, index) => ({
       topic: 'wire',
       name: index === 0 ? recording.name : `${recording.name}-${index + 1}`,
-      compare: () => compare(recording, connection),
+      compare: async () => compare(recording, connection, await (played ??= play(recording))),
     }));
   },
 };
 
-async function compare(recording: WireRecording, recorded: RecordedConnection): Promise<Comparison> {
-  const wires = await play(recording);
-  const upgrade = upgradeOf(recorded);
-  if (upgrade)
-    return {
-      expected: { connection: `a connection that switches to ${upgrade}` },
-      actual: { connection: "none: the engine doesn't compute the bytes of exec, attach and port-forward" },
-    };
-  const plain = recording.connections.filter((connection) => !upgradeOf(connection));
-  const own = wires[plain.indexOf(recorded)];
+function compare(recording: WireRecording, recorded: RecordedConnection, wires: readonly Wire[]): Comparison {
+  const own = wires[recording.connections.indexOf(recorded)];
   const stable = (connection: RecordedConnection) =>
     stableParts(connection, recorded, recording.terminatedByRecorder);
   const blocks = (recorded.http2 ?? []).filter(({ headers, hpackHex }) => headers && hpackHex);
   return {
     expected: {
-      connections: plain.length,
+      connections: recording.connections.length,
       ...stable(recorded),
       hpack: blocks.map(({ hpackHex }) => hpackHex),
     },

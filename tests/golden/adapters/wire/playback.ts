@@ -6,66 +6,68 @@ import { kubectl } from '../../../../src/engine/kubectl/kubectl.ts';
 import type { Machine } from '../../../../src/engine/kubectl/machine.ts';
 import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
 import { Simulation } from '../../../../src/engine/sim/simulation.ts';
-import { micros, seconds } from '../../../../src/engine/sim/time.ts';
+import { micros, millis, seconds } from '../../../../src/engine/sim/time.ts';
 import { Trace } from '../../../../src/engine/trace/trace.ts';
 import { capture } from '../../../../src/engine/wire/capture.ts';
 import { Network } from '../../../../src/engine/wire/connection.ts';
-import { exchangesOf, RecordedServer } from './recorded-server.ts';
-import {
-  extensionOf,
-  framesOf,
-  messageOf,
-  type RecordedConnection,
-  type WireRecording,
-} from './recording.ts';
+import { exchangesOf, type RecordedExchange } from './exchanges.ts';
+import { framesOf } from './frames.ts';
+import { RecordedServer } from './recorded-server.ts';
+import type { WireRecording } from './recording.ts';
+import { certificateOf, serverNameOf, surroundingsOf } from './surroundings.ts';
+
+/** The time until the engine's kubectl sends its first request, and a little more, so it can finish by itself. */
+const START_MICROS = millis(300);
 
 export async function play(recording: WireRecording): Promise<Wire[]> {
   const { server, connections, discoveryCacheWarm } = recording;
-  const [first = { tlsRecords: [] }] = connections;
   const sim = new Simulation();
   const trace = new Trace(sim);
-  const apiServer = new RecordedServer(sim, connections);
+  const exchanges = connections.flatMap(exchangesOf).sort((a, b) => a.request.us - b.request.us);
+  const apiServer = new RecordedServer(sim, exchanges, recording.argv);
   const network = new Network(sim, trace, apiServer);
   const env = Object.fromEntries((recording.env ?? []).map((pair) => pair.split(/=(.*)/s)));
-  const { certificate, serverName, token } = kubeconfigOf(first);
+  const surroundings = await surroundingsOf(recording, env, exchanges, apiServer.standIns);
 
   const { host } = new URL(server);
   const machine: Machine = {
     servers: { [host]: apiServerCertificate },
-    roots: [apiServerCertificate.issuer],
-    cache: { discovered: new Set([host]), responses: await apiServer.cachedResponses() },
+    roots: [],
+    cache: {
+      discovered: new Set(discoveryCacheWarm ? [host] : []),
+      hasOpenApi: !exchanges.some(({ path }) => /^\/openapi\/(v2|v3\/)/.test(path)),
+      responses: await apiServer.cachedResponses(),
+    },
   };
+  const closedAt = Math.max(...connections.map(({ closed }) => closed?.[0]?.us ?? seconds(60)));
 
-  const runKubectl = () => {
-    const flags = [
-      discoveryCacheWarm ? '' : '--cache-dir=/tmp/empty',
-      serverName && `--tls-server-name=${serverName}`,
-      token && `--token=${token}`,
-    ].filter(Boolean);
-    const words = [...flags, ...recording.argv.slice(1)].map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
-    return kubectl(words.join(' '), {
-      sim,
-      trace,
-      env,
-      machine,
+  const runKubectl = async () => {
+    const words = recording.argv.slice(1).map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
+    await kubectl(words.join(' '), {
+      ...{ sim, trace, env, machine, ...surroundings },
       kubeconfig: { ...kubeconfig, server },
-      connect: (used) => network.dial('kubectl', certificate, { ...used, env }),
+      connect: (used) => network.dial('kubectl', used.certificate, { ...used, env }),
       shell: () => Promise.reject(new Error('Every word is quoted, so no line needs a shell.')),
-      interruptAfter: micros((connections.at(-1)?.closed?.[0]?.us ?? seconds(60)) + seconds(1)),
+      interruptAfter: micros(Math.max(0, closedAt - (exchanges[0]?.request.us ?? 0)) + START_MICROS),
     });
+    await apiServer.ports?.use(sim);
   };
   // The recording is all we know about another program, so its requests are sent as they are.
   const runProgram = async () => {
     for (const connection of connections) {
-      const transport = await network.dial('program', certificate, { server, env, tls: { serverName } });
-      for (const request of requestsOf(connection)) await transport.roundTrip(request);
+      const certificate = certificateOf(connection) ? parseCertificate(certificateOf(connection)) : undefined;
+      const tls = { serverName: serverNameOf(connection) };
+      const transport = await network.dial('program', certificate, { server, env, tls });
+      for (const exchange of exchangesOf(connection)) await transport.roundTrip(requestOf(exchange));
     }
   };
 
-  // The GOAWAY shows when the API server got its SIGTERM.
-  const signaledAt = connections
-    .flatMap(framesOf)
-    .find(({ dir, frame }) => dir === 'server' && frame === 'GOAWAY')?.us;
+  // A GOAWAY that comes after the responses have begun shows when the API server got its SIGTERM.
+  const signaledAt = connections.flatMap((connection) => {
+    const frames = framesOf(connection).filter(({ dir }) => dir === 'server');
+    const begun = frames.findIndex(({ frame }) => frame === 'HEADERS');
+    return frames.filter(({ frame }, index) => frame === 'GOAWAY' && index > begun);
+  })[0]?.us;
   await sim.call('client', async () => {
     if (signaledAt)
       sim.after(micros(signaledAt), () =>
@@ -73,34 +75,19 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
       );
     await (recording.program === 'kubectl' ? runKubectl() : runProgram());
   });
-  apiServer.useRecordedBodies();
+  apiServer.useRecordedBodies(network.logs);
   return Promise.all(network.logs.map(({ id }) => capture(network, trace, { sim }, id)));
 }
 
-/** A recording doesn't include its kubeconfig, but the connection shows what was in it. */
-function kubeconfigOf(connection: RecordedConnection) {
-  const message = messageOf(connection, 'client', 'Certificate');
-  const shown = message?.certificates?.[0];
+function requestOf({ method, path, query, request: { headers, body } }: RecordedExchange): ApiRequest {
+  const own = Object.entries(headers).filter(
+    ([name]) => !/^(:|host$|content-length$|accept-encoding$)/.test(name),
+  );
   return {
-    certificate: message
-      ? shown && parseCertificate(`subject=${shown.subject}\nissuer=${shown.issuer}`)
-      : kubeconfig.certificate,
-    serverName: String(extensionOf(messageOf(connection, 'client', 'ClientHello'), 0) ?? ''),
-    token: /^Bearer (.*)/.exec(exchangesOf(connection)[0]?.request.headers['authorization'] ?? '')?.[1] ?? '',
+    method: method as ApiRequest['method'],
+    path,
+    query: Object.fromEntries(query),
+    headers: Object.fromEntries(own),
+    ...(body && { bodyText: body }),
   };
 }
-
-const requestsOf = (connection: RecordedConnection): ApiRequest[] =>
-  exchangesOf(connection).map(({ request: { headers, body } }) => {
-    const [path = '', query] = (headers[':path'] ?? '').split('?');
-    const own = Object.entries(headers).filter(
-      ([name]) => !/^(:|host$|content-length$|accept-encoding$)/.test(name),
-    );
-    return {
-      method: headers[':method'] as ApiRequest['method'],
-      path,
-      query: Object.fromEntries(new URLSearchParams(query)),
-      headers: Object.fromEntries(own),
-      ...(body && { bodyText: body }),
-    };
-  });

@@ -1,8 +1,4 @@
-/**
- * An API server that answers with the recorded objects, since a recording doesn't say what was in its cluster. Where a
- * recording has no body, as for discovery, a new cluster answers.
- */
-import { Cluster } from '#engine';
+/** An API server that answers with the recorded objects, since a recording doesn't say what was in its cluster. */
 import {
   type ApiRequest,
   type ApiResponse,
@@ -10,135 +6,154 @@ import {
   type Watch,
 } from '../../../../src/engine/api/client.ts';
 import type { KubeObject, WatchEvent } from '../../../../src/engine/api/object.ts';
+import type { OutputPiece } from '../../../../src/engine/api/pod-streams.ts';
 import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { micros } from '../../../../src/engine/sim/time.ts';
 import type { RequestHandler } from '../../../../src/engine/wire/connection.ts';
-import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
-import { endedStream } from '../ended-stream.ts';
-import { framesOf, groupFrames, type RecordedConnection, type RecordedFrame } from './recording.ts';
-
-export interface RecordedMessage {
-  readonly us: number;
-  readonly headers: Readonly<Record<string, string>>;
-  /** With those that are there more than once. */
-  readonly allHeaders: readonly Header[];
-  readonly data: readonly RecordedFrame[];
-  /** Undefined if it was too long to be recorded, or isn't text. */
-  readonly body: string | undefined;
-}
-
-export function exchangesOf(
-  connection: RecordedConnection,
-): { request: RecordedMessage; response: RecordedMessage }[] {
-  const streams = groupFrames(
-    framesOf(connection).filter(({ stream }) => stream),
-    ({ stream }) => stream,
-  );
-  return [...streams.values()].map((frames) => ({
-    request: joined(frames.filter(({ dir }) => dir === 'client')),
-    response: joined(frames.filter(({ dir }) => dir === 'server')),
-  }));
-}
-
-/** The protocol that a connection's first request asks to switch to, such as `websocket`. */
-export const upgradeOf = (connection: RecordedConnection): string | undefined =>
-  exchangesOf(connection)[0]?.request.headers['upgrade'];
-
-function joined(frames: readonly RecordedFrame[]): RecordedMessage {
-  const headers = frames.flatMap((frame) => frame.headers ?? []);
-  const data = frames.filter(({ frame }) => frame === 'DATA');
-  return {
-    us: frames[0]?.us ?? 0,
-    headers: Object.fromEntries(headers),
-    allHeaders: headers,
-    data,
-    body: data.every(({ body }) => body !== undefined) ? data.map(({ body }) => body).join('') : undefined,
-  };
-}
+import type { ConnectionLog, Exchange } from '../../../../src/engine/wire/connection-log.ts';
+import { objectIn, type RecordedExchange, type RecordedMessage } from './exchanges.ts';
+import { RecordedPorts, recordedProcess } from './recorded-streams.ts';
+import type { RecordedFrame } from './recording.ts';
+import { StandIns } from './stand-ins.ts';
 
 /** The engine has to come up with these by itself. */
 const addedByTheWire =
   /^(:|x-kubernetes-pf-|cache-control: no-cache, private$|(audit-id|content-length|transfer-encoding|date):)/;
 
-export class RecordedServer implements RequestHandler {
-  readonly #sim: Simulation;
-  readonly #left: ReturnType<typeof exchangesOf>;
-  readonly #cluster = new Cluster();
-  readonly #sentBodies = new Map<{ body: unknown }, string | Uint8Array>();
+const lengthOf = (data: readonly RecordedFrame[]): number =>
+  data.reduce((sum, { length = 0 }) => sum + length, 0);
 
-  constructor(sim: Simulation, connections: readonly RecordedConnection[]) {
+export class RecordedServer implements RequestHandler {
+  readonly standIns: StandIns;
+  /** The other end of a port-forward, once kubectl has asked for it. */
+  ports: RecordedPorts | undefined;
+  readonly #sim: Simulation;
+  readonly #left: RecordedExchange[];
+  readonly #sentBodies = new Map<{ body: unknown }, string | Uint8Array>();
+  /** For each watch, in order: its frames, if some of their bodies are missing. */
+  readonly #watches: (readonly RecordedFrame[] | undefined)[] = [];
+
+  constructor(sim: Simulation, exchanges: readonly RecordedExchange[], argv: readonly string[]) {
+    this.standIns = new StandIns(exchanges, argv);
     this.#sim = sim;
-    this.#left = connections.flatMap(exchangesOf);
+    this.#left = [...exchanges];
   }
 
   async handle(request: ApiRequest): Promise<ApiResponse> {
-    const recorded = this.#take(request);
-    if (recorded?.headers[':status'] === '101')
-      return { status: 101, headers: {}, body: endedStream(this.#sim) };
-    const own = await this.#sim.load(() => this.#cluster.request({ ...request, managedFields: true }));
-    if (!recorded || recorded.headers['content-type']?.includes('APIGroupDiscoveryList')) return own;
-    const { headers, allHeaders, body, data } = recorded;
+    const sim = this.#sim;
+    const exchange = this.#take(request);
+    if (!exchange || exchange.response.headers['content-type']?.includes('APIGroupDiscoveryList'))
+      return sim.load(() => this.standIns.own(request));
+    const { headers, allHeaders, body, data } = exchange.response;
+    const status = Number(headers[':status']);
+    if (status === 101 && !request.path.endsWith('/portforward')) return recordedProcess(sim, exchange);
+    if (status === 101) return { status: 200, headers: {}, body: (this.ports = new RecordedPorts(exchange)) };
     const sent: Record<string, string[]> = {};
     for (const [name, value] of allHeaders)
       if (!addedByTheWire.test(`${name}: ${value}`)) (sent[name] ??= []).push(value);
-    const isJson = body?.startsWith('{') && headers['content-type']?.includes('json');
-    const response = {
-      status: Number(headers[':status']),
-      headers: sent,
-      body: body && isJson ? JSON.parse(body) : (body ?? this.#standIn(request, own.body)),
-    };
-    const length = data.reduce((sum, frame) => sum + (frame.length ?? 0), 0);
-    this.#sentBodies.set(response, body ?? new Uint8Array(length));
+    if (request.query?.['follow'] && status === 200)
+      return { status, headers: sent, body: this.#log(exchange.response) };
+    const type = headers['content-type'] ?? '';
+    const object = type.includes('json') ? objectIn({ body }) : undefined;
+    const known = body && type.includes('protobuf') ? Buffer.from(body) : body;
+    const standIn = () =>
+      status < 400
+        ? sim.load(() => this.standIns.body(request, exchange))
+        : {
+            kind: 'Status',
+            status: 'Failure',
+            code: status,
+            message: '',
+            reason: headers[':status'] === '404' ? 'NotFound' : '',
+          };
+    const response = { status, headers: sent, body: object ?? known ?? (await standIn()) };
+    this.#sentBodies.set(response, body ?? new Uint8Array(lengthOf(data)));
     return response;
   }
 
-  /** For a list that was too long to be recorded. The watch that follows shows which version it had. */
-  #standIn({ path }: ApiRequest, own: unknown): unknown {
-    const next = this.#left
-      .map(({ request }) => request.headers[':path'])
-      .find((each) => each?.startsWith(`${path}?`));
-    const resourceVersion = new URLSearchParams(next?.slice(path.length)).get('resourceVersion');
-    return resourceVersion ? { ...(own as object), metadata: { resourceVersion } } : own;
+  async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
+    const exchange = this.#take(request);
+    const { us = 0, headers = {}, data = [], body } = exchange?.response ?? {};
+    if (Number(headers[':status']) >= 400) throw statusError(JSON.parse(body ?? '{}'));
+    this.#watches.push(body === undefined ? data : undefined);
+    let unfinished = '';
+    const eventsIn = async (frame: RecordedFrame): Promise<WatchEvent[]> => {
+      if (frame.body === undefined && exchange) return this.standIns.events(exchange, frame);
+      const lines = (unfinished + frame.body).split('\n');
+      unfinished = lines.pop() ?? '';
+      return lines.filter((line) => line.startsWith('{"type"')).map((line) => JSON.parse(line));
+    };
+    const batches = await this.#sim.load(() => Promise.all(data.map(eventsIn)));
+    const events = this.#channel({ us, data }, batches as WatchEvent<T>[][]);
+    return { events, stop: () => events.close() };
   }
 
   /** What kubectl had in its cache. Only the requests that ask whether it's still good show that. */
   async cachedResponses(): Promise<Map<string, ApiResponse>> {
     const responses = new Map<string, ApiResponse>();
-    for (const { request } of this.#left) {
-      const { ':path': target = '', accept = '', 'if-none-match': etag } = request.headers;
-      const [path = ''] = target.split('?');
-      if (!etag) continue;
-      const { body } = await this.#cluster.request({ method: 'GET', path, headers: { accept } });
-      responses.set(path, { status: 200, headers: { etag }, body });
+    for (const { path, request } of this.#left) {
+      const { accept = '', 'if-none-match': etag, 'if-modified-since': modified } = request.headers;
+      if (!etag && !modified) continue;
+      const { body } = await this.standIns.own({ method: 'GET', path, headers: { accept } });
+      const headers = { ...(etag && { etag }), ...(modified && { 'last-modified': modified }) };
+      responses.set(path, { status: 200, headers, body });
     }
     return responses;
   }
 
   /** Once kubectl has read the objects, the responses get their recorded bytes, or at least as many. */
-  useRecordedBodies(): void {
+  useRecordedBodies(logs: readonly ConnectionLog[]): void {
     for (const [response, body] of this.#sentBodies) response.body = body;
+    const watches = logs
+      .flatMap(({ exchanges }) => exchanges.map(({ replies }) => replies))
+      .filter(([first]) => first?.[1] === 'watching');
+    for (const [index, replies] of watches.entries()) {
+      const data = this.#watches[index];
+      if (data) replaceEvents(replies, data);
+    }
   }
 
-  async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
-    const { us: start = 0, headers = {}, data = [], body = '' } = this.#take(request) ?? {};
-    if (Number(headers[':status']) >= 400) throw statusError(JSON.parse(body));
-    const events = new Channel<WatchEvent<T>>(this.#sim, 'recorded watch');
-    let unfinished = '';
-    for (const { us = 0, body = '', flagNames } of data)
+  #log(response: RecordedMessage) {
+    const pieces = response.data.map((frame) => (frame.length ? [pieceOf(frame)] : []));
+    const output = this.#channel(response, pieces);
+    return { output, close: () => output.close() };
+  }
+
+  /** Each batch arrives when its frame did. */
+  #channel<T>(
+    { us: start, data }: Pick<RecordedMessage, 'us' | 'data'>,
+    batches: readonly T[][],
+  ): Channel<T> {
+    const channel = new Channel<T>(this.#sim, 'recorded stream');
+    for (const [index, { us = 0, flagNames }] of data.entries())
       this.#sim.after(micros(us - start), () => {
-        const lines = (unfinished + body).split('\n');
-        unfinished = lines.pop() ?? '';
-        for (const line of lines) if (line.startsWith('{"type"')) events.send(JSON.parse(line));
-        if (flagNames?.includes('END_STREAM')) events.close();
+        for (const message of batches[index] ?? []) channel.send(message);
+        if (flagNames?.includes('END_STREAM')) channel.close();
       });
-    return { events, stop: () => events.close() };
+    return channel;
   }
 
-  #take({ method, path }: ApiRequest): RecordedMessage | undefined {
-    const at = this.#left.findIndex(
-      ({ request: { headers } }) => headers[':method'] === method && headers[':path']?.split('?')[0] === path,
-    );
-    return at < 0 ? undefined : this.#left.splice(at, 1)[0]?.response;
+  #take({ method, path }: ApiRequest): RecordedExchange | undefined {
+    const at = this.#left.findIndex((each) => each.method === method && each.path === path);
+    return at < 0 ? undefined : this.#left.splice(at, 1)[0];
   }
+}
+
+const pieceOf = ({ body, length = 0 }: RecordedFrame): OutputPiece => ({
+  stream: 'stdout',
+  text: body ?? 'x'.repeat(length),
+});
+
+/** The recorded frames take the place of a watch's events. Their times matter, because silence leads to a PING. */
+function replaceEvents(replies: Exchange['replies'], data: readonly RecordedFrame[]): void {
+  const [[startedAt] = [0], ...rest] = replies;
+  const ending = rest.filter(([, reply]) => typeof reply === 'string');
+  const pieces = data
+    .filter(({ length }) => length)
+    .map((frame): Exchange['replies'][number] => [
+      micros(Math.min(startedAt + (frame.us ?? 0) - (data[0]?.us ?? 0), ending[0]?.[0] ?? Infinity)),
+      pieceOf(frame),
+    ]);
+  replies.splice(1, Infinity, ...pieces, ...ending);
 }

@@ -19,11 +19,33 @@ const recordTypes = ['change_cipher_spec', 'alert', 'handshake', 'application_da
 const typeName = (type = 0) => recordTypes[type - 20] ?? String(type);
 const alerts: Record<number, string> = { 0: 'close_notify', 42: 'bad_certificate' };
 
+type Keys = Readonly<Record<Side, Pick<TrafficKeys, 'key' | 'iv'>>>;
+
+const sides = ['client', 'server'] as const;
+
 export function record(wire: Wire): RecordedConnection {
-  const sides = ['client', 'server'] as const;
-  const stateOf = (side: Side) => ({ keys: wire.handshakeKeys[side], sequence: 0, data: [] as Buffer[] });
+  const { tlsRecords, data } = readRecords(wire.records, wire.handshakeKeys, wire.keys);
+  const isHttp2 =
+    String(extensionOf(messageOf({ tlsRecords }, 'server', 'EncryptedExtensions'), 16)) === 'h2';
+  const fin = wire.packets.find(({ flags }) => flags.includes('FIN'));
+  return {
+    tlsRecords,
+    closed: fin ? [{ by: fin.from, how: 'EOF' }] : [],
+    ...(isHttp2
+      ? { http2: sides.flatMap((dir) => wire.frames(data[dir]).map((frame) => recordedFrame(dir, frame))) }
+      : { http1: sides.map((dir) => ({ dir, text: data[dir].toString(), hex: data[dir].toString('hex') })) }),
+  };
+}
+
+/** Decrypts the records of a connection. `data` is what each side sent after the handshake. */
+export function readRecords(
+  records: readonly { readonly from: Side; readonly bytes: Uint8Array }[],
+  handshakeKeys: Keys,
+  keys: Keys,
+): { tlsRecords: RecordedRecord[]; data: Record<Side, Buffer> } {
+  const stateOf = (side: Side) => ({ keys: handshakeKeys[side], sequence: 0, data: [] as Buffer[] });
   const states = { client: stateOf('client'), server: stateOf('server') };
-  const tlsRecords = wire.records.map(({ from: dir, bytes }): RecordedRecord => {
+  const tlsRecords = records.map(({ from: dir, bytes }): RecordedRecord => {
     const state = states[dir];
     const outside = { dir, recordType: typeName(bytes[0]), length: Buffer.from(bytes).readUInt16BE(3) };
     const inner =
@@ -34,19 +56,12 @@ export function record(wire: Wire): RecordedConnection {
     if (type === 'alert') return { ...outside, alert: alerts[content.readUInt8(1)] ?? 'unknown' };
     if (type !== 'handshake') return outside;
     const message = readMessage(new Reader(content));
-    if (message.message === 'Finished') Object.assign(state, { keys: wire.keys[dir], sequence: 0 });
+    if (message.message === 'Finished') Object.assign(state, { keys: keys[dir], sequence: 0 });
     return { ...outside, handshake: [message] };
   });
-  const data = (side: Side) => Buffer.concat(states[side].data);
-  const isHttp2 =
-    String(extensionOf(messageOf({ tlsRecords }, 'server', 'EncryptedExtensions'), 16)) === 'h2';
-  const fin = wire.packets.find(({ flags }) => flags.includes('FIN'));
   return {
     tlsRecords,
-    closed: fin ? [{ by: fin.from, how: 'EOF' }] : [],
-    ...(isHttp2
-      ? { http2: sides.flatMap((dir) => wire.frames(data(dir)).map((frame) => recordedFrame(dir, frame))) }
-      : { http1: sides.map((dir) => ({ dir, text: data(dir).toString() })) }),
+    data: { client: Buffer.concat(states.client.data), server: Buffer.concat(states.server.data) },
   };
 }
 
@@ -64,13 +79,13 @@ export function decrypt(
   return Buffer.concat([cipher.update(bytes.subarray(5, -16)), cipher.final()]);
 }
 
-function recordedFrame(dir: Side, { type, flags, stream, payload, headers }: Frame): RecordedFrame {
+export function recordedFrame(dir: Side, { type, flags, stream, payload, headers }: Frame): RecordedFrame {
   if (type === 'preface') return { dir, frame: '(connection preface)' };
   const reader = new Reader(Buffer.from(payload));
   return {
     ...{ dir, frame: type, stream, flagNames: flags, length: payload.length },
     ...(headers && { headers }),
-    ...(type === 'DATA' && { body: reader.rest.toString() }),
+    ...(type === 'DATA' && { body: reader.rest.toString(), hex: reader.rest.toString('hex') }),
     ...(type === 'SETTINGS' && {
       settings: reader.list((each) => ({ id: each.number(2), value: each.number(4) })),
     }),

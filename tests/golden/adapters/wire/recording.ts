@@ -44,14 +44,26 @@ export interface RecordedFrame {
   readonly headers?: readonly Header[];
   readonly hpackHex?: string;
   readonly body?: string;
+  /** The body's bytes. Only our own recorders write them. */
+  readonly hex?: string;
+  readonly sha256?: string;
   readonly errorCode?: number;
   readonly lastStream?: number;
+}
+
+export interface RecordedText {
+  readonly dir: Side;
+  readonly us?: number;
+  /** A byte that isn't UTF-8 is U+FFFD here. */
+  readonly text: string;
+  /** Only our own recorders write this. */
+  readonly hex?: string;
 }
 
 export interface RecordedConnection {
   readonly tlsRecords: readonly RecordedRecord[];
   readonly http2?: readonly RecordedFrame[];
-  readonly http1?: readonly { readonly dir: Side; readonly text: string }[];
+  readonly http1?: readonly RecordedText[];
   readonly closed?: readonly { readonly by: Side; readonly how: string; readonly us?: number }[];
 }
 
@@ -78,42 +90,6 @@ export const messageOf = (
 
 export const extensionOf = (message: HandshakeMessage | undefined, type: number): unknown =>
   message?.extensions?.find((extension) => extension.type === type)?.value;
-
-/** The frames of a connection. Messages of HTTP/1.1 are turned into frames, so the rest only has to know one form. */
-export function framesOf({ http2, http1 = [] }: RecordedConnection): readonly RecordedFrame[] {
-  if (http2) return http2;
-  return (['client', 'server'] as const).flatMap((dir) => {
-    const text = http1.flatMap((piece) => (piece.dir === dir ? piece.text : [])).join('');
-    const messages = text.split(/(?=HTTP\/1\.1 \d{3} |\b[A-Z]+ \/\S* HTTP\/1\.1\r)/).filter(Boolean);
-    return messages.flatMap((message, index) => http1Frames(message, dir, 2 * index + 1));
-  });
-}
-
-function http1Frames(message: string, dir: Side, stream: number): RecordedFrame[] {
-  const [head = '', ...rest] = message.split('\r\n\r\n');
-  const [firstLine = '', ...lines] = head.split('\r\n');
-  const [first = '', second = '', ...reason] = firstLine.split(' ');
-  const pseudo =
-    dir === 'client'
-      ? { ':method': first, ':path': second }
-      : { ':status': second, ':reason': reason.join(' ') };
-  const headers = lines.map(
-    (line): Header => [line.slice(0, line.indexOf(':')).toLowerCase(), line.slice(line.indexOf(':') + 2)],
-  );
-  const raw = rest.join('\r\n\r\n');
-  const isChunked = headers.some(([name]) => name === 'transfer-encoding');
-  const body = isChunked
-    ? raw
-        .split('\r\n')
-        .filter((_, index) => index % 2 === 1)
-        .join('')
-    : raw;
-  const flagNames = !isChunked || raw.endsWith('0\r\n\r\n') ? ['END_STREAM'] : [];
-  return [
-    { dir, stream, frame: 'HEADERS', headers: [...Object.entries(pseudo), ...headers] },
-    { dir, stream, frame: 'DATA', flagNames, body, length: Buffer.byteLength(body) },
-  ];
-}
 
 export function groupFrames<Key>(
   frames: readonly RecordedFrame[],

@@ -1,0 +1,77 @@
+/** A container that does what the recorded one did, for exec, attach and port-forward. */
+import type { ApiResponse } from '../../../../src/engine/api/client.ts';
+import type { OutputPiece, PortForwarder } from '../../../../src/engine/api/pod-streams.ts';
+import type { ApiStatus } from '../../../../src/engine/api/status.ts';
+import { logStreamEvent } from '../../../../src/engine/api/stream-log.ts';
+import { localPorts } from '../../../../src/engine/kubectl/local-ports.ts';
+import type { Listener } from '../../../../src/engine/linux/network.ts';
+import { Channel } from '../../../../src/engine/sim/channel.ts';
+import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
+import { micros } from '../../../../src/engine/sim/time.ts';
+import type { RecordedExchange } from './exchanges.ts';
+import { type StreamMessage, streamMessages } from './stream-messages.ts';
+
+/** All that one side sent on a lane. */
+export const textOn = (messages: readonly StreamMessage[], dir: string, lane: string): string =>
+  Buffer.from(
+    messages
+      .flatMap((each) => (each.isData && each.dir === dir && each.lane === lane ? each.text : []))
+      .join(''),
+    'latin1',
+  ).toString();
+
+export function recordedProcess(sim: Simulation, { connection, response }: RecordedExchange): ApiResponse {
+  const messages = streamMessages(connection).filter(({ dir, isData }) => dir === 'server' && isData);
+  const output = new Channel<OutputPiece>(sim, 'recorded output');
+  for (const message of messages)
+    sim.after(micros(Math.max(1, message.us - response.us)), () => {
+      const stream = message.lane;
+      if (stream === 'stdout' || stream === 'stderr')
+        output.send({ stream, text: textOn([message], 'server', stream) });
+      else output.close();
+    });
+  const status: Partial<ApiStatus> = JSON.parse(textOn(messages, 'server', 'error') || '{}');
+  const body = {
+    output,
+    reads: new Channel(sim, 'recorded reads'),
+    close: () => output.close(),
+    write: () => {},
+    endInput: () => {},
+    exitCode: status.reason === 'NonZeroExitCode' ? Number(status.details?.causes?.[0]?.message) : 0,
+    error: status.code ? status.message : undefined,
+  };
+  return { status: 200, headers: {}, body };
+}
+
+export class RecordedPorts implements PortForwarder<Listener> {
+  readonly #exchange: RecordedExchange;
+  readonly #messages: readonly StreamMessage[];
+  #connections = 0;
+
+  constructor(exchange: RecordedExchange) {
+    this.#exchange = exchange;
+    this.#messages = streamMessages(exchange.connection);
+  }
+
+  async connect(): Promise<{ listener: Listener } | { error: string }> {
+    const id = this.#connections++;
+    const error = textOn(this.#messages, 'server', `error ${id}`);
+    return error ? { error } : { listener: { text: () => textOn(this.#messages, 'server', `data ${id}`) } };
+  }
+
+  /** Does what the person did: connects to the local port, and presses Ctrl-C in the end. */
+  async use(sim: Simulation): Promise<void> {
+    const { connection, response } = this.#exchange;
+    const startedAt = sim.now;
+    const until = (us: number) => sim.sleep(micros(Math.max(0, us - response.us - (sim.now - startedAt))));
+    const [accept] = localPorts(sim).values();
+    for (const { dir, us, lane, text, isData } of this.#messages) {
+      if (dir !== 'client' || isData || !lane.startsWith('data') || !text.startsWith('open')) continue;
+      await until(us);
+      const listener: Listener | undefined = await accept?.();
+      listener?.text?.(textOn(this.#messages, 'client', lane));
+    }
+    await until(connection.closed?.[0]?.us ?? 0);
+    logStreamEvent(this, sim, { kind: 'interrupted' });
+  }
+}

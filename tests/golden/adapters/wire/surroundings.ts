@@ -1,0 +1,151 @@
+/** A recording doesn't include kubectl's kubeconfig, files or standard input, but its connections show what was in them. */
+import type { KubeObject } from '../../../../src/engine/api/object.ts';
+import { unpackTar } from '../../../../src/engine/api/tar.ts';
+import { absolute } from '../../../../src/engine/kubectl/clientcmd/loader.ts';
+import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
+import { objectIn, type RecordedExchange } from './exchanges.ts';
+import { textOn } from './recorded-streams.ts';
+import { extensionOf, messageOf, type RecordedConnection, type WireRecording } from './recording.ts';
+import type { StandIns } from './stand-ins.ts';
+import { streamMessages } from './stream-messages.ts';
+
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+export interface Surroundings {
+  readonly files: Readonly<Record<string, string>>;
+  readonly stdin: string;
+}
+
+export const serverNameOf = (connection: RecordedConnection): string =>
+  String(extensionOf(messageOf(connection, 'client', 'ClientHello'), 0) ?? '');
+
+/** In the engine's text form. Empty if the client had none. One that wasn't decrypted is the administrator's. */
+export function certificateOf(connection: RecordedConnection): string {
+  const message = messageOf(connection, 'client', 'Certificate');
+  const shown = message?.certificates?.[0];
+  if (!message) return 'subject=O=system:masters,CN=kubernetes-admin';
+  return shown ? `subject=${shown.subject}\nissuer=${shown.issuer}` : '';
+}
+
+export async function surroundingsOf(
+  recording: WireRecording,
+  env: Readonly<Record<string, string>>,
+  exchanges: readonly RecordedExchange[],
+  standIns: StandIns,
+): Promise<Surroundings> {
+  const { argv, connections } = recording;
+  const manifest = flagOf(argv, '-f') ?? flagOf(argv, '--filename');
+  const objects = manifest && !argv.includes('logs') ? await objectsOf(exchanges, standIns) : [];
+  const text = objects.map((object) => JSON.stringify(object)).join('\n');
+  const stdin = textOn(connections.flatMap(streamMessages), 'client', 'stdin');
+  const source =
+    argv.includes('cp') && argv.slice(argv.indexOf('cp') + 1).find((word) => !word.startsWith('-'));
+  return {
+    stdin: manifest === '-' ? text : stdin,
+    files: {
+      ...kubeconfigFiles(recording, env, exchanges[0]),
+      ...(manifest && text && { [manifest]: text }),
+      ...(source && copiedFiles(source, stdin)),
+    },
+  };
+}
+
+/** The value of `--name=value` or `--name value`. */
+function flagOf(argv: readonly string[], name: string): string | undefined {
+  const words = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
+  const joined = words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
+  return joined ?? (words.includes(name) ? words[words.indexOf(name) + 1] : undefined);
+}
+
+function kubeconfigFiles(
+  { argv, server, connections: [first = { tlsRecords: [] }] }: WireRecording,
+  env: Readonly<Record<string, string>>,
+  exchange: RecordedExchange | undefined,
+): Record<string, string> {
+  const flag = (name: string) => flagOf(argv, `--${name}`);
+  const names = {
+    cluster: flag('cluster') ?? 'c',
+    user: flag('user') ?? 'u',
+    context: flag('context') ?? 'x',
+  };
+  const [authority, certificate, key] = [
+    flag('certificate-authority') ?? '/ca.crt',
+    flag('client-certificate') ?? '/client.crt',
+    flag('client-key') ?? '/client.key',
+  ];
+  const serverName = serverNameOf(first);
+  const isRefused = first.tlsRecords.some(
+    ({ dir, alert }) => dir === 'client' && alert === 'bad_certificate',
+  );
+  const isInsecure =
+    !isRefused && !apiServerCertificate.names.includes(serverName || new URL(server).hostname);
+  const cluster = {
+    server,
+    'tls-server-name': serverName,
+    'disable-compression': exchange !== undefined && !exchange.request.headers['accept-encoding'],
+    ...(isInsecure ? { 'insecure-skip-tls-verify': true } : { 'certificate-authority': authority }),
+  };
+  const user = {
+    ...(certificateOf(first) && { 'client-certificate': certificate, 'client-key': key }),
+    ...identityIn(exchange),
+  };
+  const namespace = /\/namespaces\/([^/]+)\//.exec(exchange?.path ?? '')?.[1];
+  const config = {
+    clusters: [{ name: names.cluster, cluster }],
+    users: [{ name: names.user, user }],
+    contexts: [{ name: names.context, context: { cluster: names.cluster, user: names.user, namespace } }],
+    'current-context': names.context,
+  };
+  // In a kubeconfig, a relative path would start at the kubeconfig's folder.
+  return {
+    [flag('kubeconfig') ?? env['KUBECONFIG']?.split(':')[0] ?? '~/.kube/config']: JSON.stringify(
+      config,
+      (name, value) => (/certificate|key/.test(name) ? absolute(value) : value),
+    ),
+    [authority]: `subject=CN=${isRefused ? 'another' : apiServerCertificate.issuer}`,
+    [certificate]: certificateOf(first),
+    [key]: 'key',
+  };
+}
+
+/** The parts of a kubeconfig's user that end up in headers. */
+function identityIn(exchange: RecordedExchange | undefined): object {
+  const { headers = {}, allHeaders = [] } = exchange?.request ?? {};
+  const [scheme, secret = ''] = headers['authorization']?.split(' ') ?? [];
+  const [username, password] = Buffer.from(secret, 'base64').toString().split(/:(.*)/s);
+  return {
+    ...(scheme === 'Bearer' && { token: secret }),
+    ...(scheme === 'Basic' && { username, password }),
+    as: headers['impersonate-user'],
+    'as-uid': headers['impersonate-uid'],
+    'as-groups': allHeaders.flatMap(([name, value]) => (name === 'impersonate-group' ? value : [])),
+  };
+}
+
+/** The objects of a manifest: as kubectl noted them in an annotation, as it sent them, or else as it named them. */
+async function objectsOf(exchanges: readonly RecordedExchange[], standIns: StandIns): Promise<KubeObject[]> {
+  const objects = new Map<string, KubeObject>();
+  for (const exchange of exchanges.filter(({ path }) => /^\/apis?\/.+\/.+/.test(path))) {
+    const { path, request, response } = exchange;
+    const [sent, got] = [objectIn<KubeObject>(request), objectIn<KubeObject>(response)];
+    const applied = (sent ?? got)?.metadata?.annotations?.[LAST_APPLIED];
+    const whole: KubeObject | undefined = applied
+      ? JSON.parse(applied)
+      : sent?.metadata?.name
+        ? sent
+        : undefined;
+    const isObject =
+      /^\/(api|apis\/[^/]+)\/[^/]+(\/namespaces\/[^/]+\/|\/(?!namespaces\/))[^/]+\/[^/]+$/.test(path);
+    const object = whole ?? (isObject ? await standIns.object(path, exchange) : undefined);
+    const key = `${object?.kind} ${object?.metadata.name}`;
+    if (object && (whole || !objects.has(key))) objects.set(key, object);
+  }
+  return [...objects.values()];
+}
+
+/** What `kubectl cp` packed. */
+function copiedFiles(source: string, archive: string): Record<string, string> {
+  const files = unpackTar(archive)?.filter(({ kind }) => kind === 'file') ?? [];
+  if (files.length === 0) return source.includes(':') ? {} : { [source]: '' };
+  return Object.fromEntries(files.map(({ name, text }) => [name.replace(/^[^/]+/, source), text]));
+}
