@@ -9,14 +9,13 @@ import { keepStatus, statusSubresource } from './spec-and-status.ts';
 export const ipAddresses: Resource<IPAddress> = {
   ...served('networking.k8s.io/v1', 'ipaddresses'),
   loadValidation: async () => (await import('../validation/service-addresses.ts')).ipAddress,
-  columns: columnsOf('Name', 'ParentRef', 'Age'),
-  cells: ({ metadata, spec }, now) => {
+  columns: columnsOf('Name', 'ParentRef'),
+  cells: ({ metadata, spec }) => {
     const { group, resource = '', namespace, name } = spec?.parentRef ?? {};
     const type = (group ? `${resource}.${group}` : resource).toLowerCase();
     return [
       metadata.name ?? '',
       spec?.parentRef ? [type, ...(namespace ? [namespace] : []), name].join('/') : '<none>',
-      age(metadata.creationTimestamp, now),
     ];
   },
 };
