@@ -95,6 +95,7 @@ export class Cluster implements Displayable {
       addresses: [apiServerAddress, '10.96.0.1:443'],
       connect: (used) =>
         this.#components.network.dial('kubectl', used.certificate, { ...used, env: environment.env }),
+      notesHiddenErrors: true,
       explain: async (plural, namespace, name) =>
         plural === 'pods'
           ? (await this.#explain({ pod: name, namespace, phase: 'Running' })).message

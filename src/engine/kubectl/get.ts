@@ -258,7 +258,7 @@ function sortedRows(session: Session, rows: readonly TableRow[], sort: Sorter): 
     return rows.length === 0 ? rows : sort(rows, (row) => row.object);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    if (session.environment.explain)
+    if (session.environment.notesHiddenErrors)
       session.stderr += `Note: ${error.message}. The real kubectl doesn't tell you this when it prints a table.\n`;
     return rows.length === 1 ? rows : [];
   }

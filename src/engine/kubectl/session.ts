@@ -24,10 +24,9 @@ export interface KubectlEnvironment extends CommandOptions {
   readonly isProcess?: boolean;
   /** Runs a line that only a shell understands, such as one with a pipe. */
   shell(line: string): Promise<CommandResult>;
-  /**
-   * Says why an object isn't what `wait` is waiting for. Only the book's own cluster has this. With it, kubectl also adds
-   * a note where the real one hides an error.
-   */
+  /** Adds a note to stderr where the real kubectl hides an error, such as a misspelled `--sort-by` field. */
+  readonly notesHiddenErrors?: boolean;
+  /** Says why an object isn't what `wait` is waiting for. Only the book's own cluster has this. */
   explain?(plural: string, namespace: string, name: string): Promise<string | undefined>;
 }
 
