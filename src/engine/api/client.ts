@@ -74,6 +74,8 @@ export interface ApiResponse {
  */
 export interface Watch<T extends KubeObject = KubeObject> {
   readonly events: Channel<WatchEvent<T>>;
+  /** Of the response, if the transport has them. */
+  readonly headers?: ApiResponse['headers'];
   stop(): void;
 }
 

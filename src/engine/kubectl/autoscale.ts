@@ -2,13 +2,14 @@
 
 import type { KubeObject } from '../api/object.ts';
 import { isQuantity } from '../api/quantities.ts';
-import { fileFlags, infosOf } from './builder.ts';
+import { StatusError } from '../api/status.ts';
+import { asWritten, fileFlags, infosOf, namesFiles } from './builder.ts';
 import { CommandError } from './errors.ts';
-import { type FlagSpecs, quote } from './flags.ts';
+import type { FlagSpecs } from './flags.ts';
 import { forEach } from './for-each.ts';
 import { asGoPrints, whole } from './generator.ts';
 import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
-import { findType, resourcePath } from './resources.ts';
+import { apiVersionOf, findType, resourcePath } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
@@ -46,7 +47,7 @@ export async function autoscale(session: Session): Promise<void> {
     ...(flags.get('memory') ? [metric('memory', flags.get('memory'))] : []),
   ];
   const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await infosOf(session, flags.args);
+  const { infos, errors } = await (namesFiles(session) ? asWritten(session) : infosOf(session, flags.args));
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to autoscale');
   const type = findType('horizontalpodautoscalers');
   await forEach(infos, errors, async ({ type: target, name }) => {
@@ -55,33 +56,42 @@ export async function autoscale(session: Session): Promise<void> {
         `cannot autoscale a ${target.kind}: could not find scale subresource for ${target.group}/${target.version}, Resource=${target.plural} in discovery information`,
       );
     const namespace = flags.get('namespace');
-    const built = await session.environment.sim.complete(() =>
-      asGoPrints(type.group, {
-        kind: type.kind,
-        apiVersion: `${type.group}/${type.version}`,
-        metadata: { name: flags.get('name') || name, ...(namespace && { namespace }) },
-        spec: {
-          scaleTargetRef: {
-            kind: target.kind,
-            name,
-            apiVersion: target.group ? `${target.group}/${target.version}` : target.version,
-          },
-          ...(min > 0 && { minReplicas: min }),
-          maxReplicas: max,
-          ...(metrics.length > 0 && { metrics }),
-        },
-      }),
-    );
-    const scaler = whole(session, built);
-    if (dryRun === 'client') return report(scaler as unknown as KubeObject, 'created');
-    const created = await session.request<KubeObject>({
-      method: 'POST',
-      accept: accept.protobuf,
-      path: resourcePath({ type }, session.namespace),
-      query: writeQuery(session, dryRun),
-      body: scaler,
-    });
-    report(created, 'autoscaled');
+    const metadata = { name: flags.get('name') || name, ...(namespace && { namespace }) };
+    const spec = {
+      scaleTargetRef: { kind: target.kind, name, apiVersion: apiVersionOf(target) },
+      ...(min > 0 && { minReplicas: min }),
+      maxReplicas: max,
+    };
+    const create = async (version: string, targets: object): Promise<void> => {
+      const { sim } = session.environment;
+      const inGo = (object: object) => sim.complete(() => asGoPrints(type.group, { ...object }));
+      const apiVersion = `${type.group}/${version}`;
+      const body = whole(
+        session,
+        await inGo({ kind: type.kind, apiVersion, metadata, spec: { ...spec, ...targets } }),
+      );
+      if (dryRun === 'client') return report(body as unknown as KubeObject, 'created');
+      const created = await session.request<KubeObject>({
+        method: 'POST',
+        accept: accept.protobuf,
+        path: resourcePath({ type: { ...type, version } }, session.namespace),
+        query: writeQuery(session, dryRun),
+        body,
+      });
+      report((await inGo(created)) as unknown as KubeObject, 'autoscaled');
+    };
+    try {
+      await create('v2', metrics.length > 0 ? { metrics } : {});
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      // Whatever the server has refused, kubectl tries the older version, and loses the target on the way.
+      const cpu = flags.get('cpu').trim();
+      if (!cpu.endsWith('%') || flags.get('memory'))
+        throw new CommandError(
+          `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${cpu ? '%!w(<nil>)' : 'empty input'}`,
+        );
+      await create('v1', {});
+    }
   });
 }
 
@@ -90,9 +100,7 @@ function metric(name: 'cpu' | 'memory', text: string): object {
   const percent = /^(\d+)%$/.exec(text.trim())?.[1];
   const amount = /^\d+$/.test(text.trim()) ? `${text.trim()}${name === 'cpu' ? 'm' : 'Mi'}` : text.trim();
   if (percent === undefined && !isQuantity(amount))
-    throw new CommandError(
-      `invalid ${name} value ${quote(text)}: write 70% or ${name === 'cpu' ? '500m' : '200Mi'}`,
-    );
+    throw new CommandError(`invalid resource ${name} value: ${text.trim()}`);
   const target = percent
     ? { type: 'Utilization', averageUtilization: Number(percent) }
     : { type: 'AverageValue', averageValue: amount };

@@ -105,6 +105,11 @@ async function localInfos(session: Session, words: readonly string[]): Promise<I
     throw new CommandError(
       "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
     );
+  return asWritten(session);
+}
+
+/** The objects as the files have them, for verbs that don't read them from the server. */
+export async function asWritten(session: Session): Promise<Infos> {
   const { manifests, errors } = await manifestsOf(session, session.command.replace('kubectl ', ''));
   const infos = manifests.map(({ type, object }) => infoOf(type, object));
   return { infos, errors: [...errors], single: infos.length === 1 };

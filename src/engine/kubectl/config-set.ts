@@ -103,9 +103,6 @@ export async function setCluster(session: Session): Promise<void> {
   if (flags.on('embed-certs') && !flags.get('certificate-authority'))
     throw new CommandError('you must specify a --certificate-authority to embed');
   const authority = fileFields(session, 'certificate-authority');
-  const insecure = flags.changed('insecure-skip-tls-verify') && {
-    'insecure-skip-tls-verify': flags.on('insecure-skip-tls-verify'),
-  };
   const entry: ClusterEntry = {
     ...config.clusters.get(name),
     ...(flags.changed('server') && { server: flags.get('server'), 'tls-server-name': '' }),
@@ -114,9 +111,9 @@ export async function setCluster(session: Session): Promise<void> {
       'certificate-authority': '',
       'certificate-authority-data': '',
     }),
-    ...insecure,
+    // Leaving the flag out turns it off.
+    'insecure-skip-tls-verify': flags.on('insecure-skip-tls-verify'),
     ...authority,
-    ...(flags.get('certificate-authority') && { 'insecure-skip-tls-verify': false }),
     ...(flags.changed('proxy-url') && { 'proxy-url': flags.get('proxy-url') }),
   };
   write({ ...config, clusters: withEntry(config.clusters, name, present(entry)) });

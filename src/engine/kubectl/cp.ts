@@ -102,7 +102,10 @@ async function runAt(
   const path = resourcePath({ type: findType('pods'), name }, namespace || session.namespace);
   const pod = await session.request<Pod>({ method: 'GET', path });
   refuseEnded(pod, 'exec into');
-  const container = containerOf(session, pod, session.flags.get('container'), command[0] === 'test');
+  // A download shows the messages of `exec` on stdout.
+  const notes = { stderr: '', flags: session.flags };
+  const container = containerOf(notes, pod, session.flags.get('container'), command[0] === 'test');
+  session[stdin ? 'stderr' : 'stdout'] += notes.stderr;
   const stream = await upgrade<ProcessStream>(session, {
     path: `${path}/exec`,
     query: { container, ...(stdin && { stdin: 'true' }), stderr: 'true', stdout: 'true' },

@@ -1,8 +1,10 @@
 /** `kubectl create configmap` and `create secret`. Source: k8s.io/kubectl/pkg/cmd/create/create_{configmap,secret*}.go. */
 import { base64 } from '../api/base64.ts';
+import { Files } from './clientcmd/loader.ts';
 import { dataFlags, dataOf, fileText } from './data-sources.ts';
 import { CommandError } from './errors.ts';
 import type { Generator } from './generator.ts';
+import type { Session } from './session.ts';
 
 export const configMap: Generator = {
   flags: dataFlags,
@@ -28,6 +30,11 @@ export const genericSecret: Generator = {
   },
 };
 
+function pemFile(session: Session, path: string): string {
+  if (new Files(session.environment.files).has(path)) return fileText(session, path);
+  throw new CommandError(`Cannot read file ${path}, open ${path}: no such file or directory`);
+}
+
 export const tlsSecret: Generator = {
   flags: {
     'append-hash': { kind: 'bool' },
@@ -38,7 +45,7 @@ export const tlsSecret: Generator = {
   build(session) {
     const [cert, key] = [session.flags.get('cert'), session.flags.get('key')];
     if (!cert || !key) throw new CommandError('key and cert must be specified');
-    const [certificate, secret] = [fileText(session, cert), fileText(session, key)];
+    const [certificate, secret] = [pemFile(session, cert), pemFile(session, key)];
     if (!certificate.includes('-----BEGIN CERTIFICATE-----'))
       throw new CommandError('tls: failed to find any PEM data in certificate input');
     if (!/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(secret))

@@ -87,7 +87,9 @@ async function create(session: Session, generator: Generator, kind: Creatable): 
       query: { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) },
       body: object,
     });
-    report(created, 'created');
+    // Protobuf leaves out the empty fields that JSON has.
+    const printed = await session.environment.sim.complete(() => asGoPrints(type.group, { ...created }));
+    report(printed as unknown as KubeObject, 'created');
   } catch (error) {
     if (!(error instanceof StatusError) || generator.failure === undefined) throw error;
     throw new CommandError(generator.failure + error.message);

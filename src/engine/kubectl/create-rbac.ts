@@ -1,6 +1,6 @@
 /** `kubectl create role`, `clusterrole` and their bindings. Source: k8s.io/kubectl/pkg/cmd/create/create_{role,clusterrole,rolebinding,clusterrolebinding}.go. */
 import type { Subject } from '../api/rbac-v1.ts';
-import { withTypes } from './discovery.ts';
+import { withoutPrefix, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
 import type { Generator } from './generator.ts';
@@ -15,7 +15,9 @@ const roleFlags: FlagSpecs = {
 
 export const role: Generator = {
   flags: roleFlags,
-  build: async (session) => ({ rules: await withTypes(session, (types) => rulesOf(session, 'role', types)) }),
+  build: async (session) => ({
+    rules: await withTypes(session, (types) => rulesOf(session, 'role', types)).catch(withoutPrefix),
+  }),
 };
 
 export const clusterRole: Generator = {
@@ -30,7 +32,9 @@ export const clusterRole: Generator = {
       const matchLabels = Object.fromEntries(labels.split(',').map((pair) => pair.split('=')));
       return { rules: null, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] } };
     }
-    return { rules: await withTypes(session, (types) => rulesOf(session, 'clusterrole', types)) };
+    return {
+      rules: await withTypes(session, (types) => rulesOf(session, 'clusterrole', types)).catch(withoutPrefix),
+    };
   },
 };
 

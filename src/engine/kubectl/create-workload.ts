@@ -3,6 +3,7 @@ import type { KubeObject } from '../api/object.ts';
 import { infosOf } from './builder.ts';
 import { CommandError } from './errors.ts';
 import type { Generator } from './generator.ts';
+import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -70,11 +71,14 @@ export const job: Generator = {
 };
 
 async function ofCronJob(session: Session, from: string) {
+  session.accept = accept.any;
   const { infos, errors } = await infosOf(session, [from]);
+  session.accept = accept.protobuf;
   if (errors[0]) throw errors[0];
   const [info] = infos;
   if (!info || infos.length > 1) throw new CommandError('from must be an existing cronjob');
-  if (info.type.kind !== 'CronJob') throw new CommandError(`unknown object type ${info.type.kind}`);
+  if (info.type.kind !== 'CronJob')
+    throw new CommandError(`unknown object type *${info.type.version}.${info.type.kind}`);
   const { metadata, spec } = info.object as KubeObject & {
     spec: { jobTemplate: { metadata?: KubeObject['metadata']; spec: Json } };
   };

@@ -4,14 +4,16 @@
  */
 
 import type { Container, Pod, PodSpec } from '../api/core-v1.ts';
+import { imageReference } from '../api/image-reference.ts';
 import { applyMergePatch } from '../api/json-patch.ts';
 import type { KubeObject } from '../api/object.ts';
 import { inFiles, namesFiles } from './builder.ts';
 import { valuesOf } from './documents.ts';
 import { CommandError } from './errors.ts';
 import { attachTo } from './exec.ts';
-import type { FlagSpecs, Flags } from './flags.ts';
+import { type FlagSpecs, quote } from './flags.ts';
 import { textOf } from './manifests.ts';
+import { objectNamed } from './pod-targets.ts';
 import { accept } from './rest/media-types.ts';
 import { parseEnv } from './run-values.ts';
 import type { Session } from './session.ts';
@@ -52,33 +54,53 @@ export async function debug(session: Session): Promise<void> {
   const [names, program] = [flags.args.slice(0, count), flags.args.slice(count)];
   if (namesFiles(session))
     names.push(...(await inFiles(session, [], [])).map(({ type, name }) => `${type.plural}/${name}`));
-  check(flags, names, program);
+  check(session, names, program);
   for (const name of names) {
-    const [kind, node] = name.split('/');
+    const object = await objectNamed(session, name);
+    const { kind, apiVersion, metadata } = object;
+    if (kind !== 'Node' && kind !== 'Pod')
+      throw new CommandError(`"${apiVersion.replace(/^v1$/, '/v1')}, Kind=${kind}" not supported by debug`);
     const { pod, container } =
-      node !== undefined && ['node', 'nodes', 'no'].includes(kind ?? '')
-        ? await onNode(session, node, program)
-        : flags.get('copy-to')
-          ? await onCopy(session, node ?? name, program)
-          : await inPod(session, node ?? name, program);
+      kind === 'Node'
+        ? await onNode(session, metadata.name ?? '', program)
+        : await (flags.get('copy-to') ? onCopy : inPod)(session, object as Pod, program);
     const attaches = flags.changed('attach') ? flags.on('attach') : flags.on('stdin');
     if (attaches && container) await follow(session, pod, container);
   }
 }
 
-function check(flags: Flags, names: readonly string[], program: readonly string[]): void {
+function check(session: Session, names: readonly string[], program: readonly string[]): void {
+  const { flags } = session;
+  if (!profiles.has(flags.get('profile'))) throw new CommandError(`unknown profile: ${flags.get('profile')}`);
   const copies = flags.get('copy-to') !== '';
   const image = flags.get('image');
   const only = ['replace', 'same-node', 'set-image'].find((name) => flags.changed(name));
+  const hasContainer = image || flags.get('container');
+  if (flags.on('attach') && !hasContainer)
+    throw new CommandError(
+      'you must specify --container or create a new container using --image in order to attach.',
+    );
+  if (copies && program.length > 0 && !hasContainer)
+    throw new CommandError('you must specify an existing container or a new image when specifying args.');
   if (copies && !image && !flags.changed('set-image') && program.length === 0)
     throw new CommandError('you must specify --image, --set-image or command arguments.');
   if (!copies && only) throw new CommandError(`--${only} may only be used with --copy-to.`);
   if (!copies && !image) throw new CommandError('you must specify --image when not using --copy-to.');
+  if (image && !imageReference.test(image))
+    throw new CommandError(`invalid image name ${quote(image)}: invalid reference format`);
   if (names.length === 0) throw new CommandError('NAME or filename is required for debug');
-  if (flags.get('target') && copies)
+  const [pull, target] = [flags.get('image-pull-policy'), flags.get('target')];
+  if (!['', 'Always', 'IfNotPresent', 'Never'].includes(pull))
+    throw new CommandError(`invalid image pull policy: ${pull}`);
+  if (target && copies)
     throw new CommandError('--target is incompatible with --copy-to. Use --share-processes instead.');
+  if (target && !flags.on('quiet'))
+    session.stdout += `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`;
   if (flags.on('tty') && !flags.on('stdin'))
     throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
+  if (flags.get('profile') === 'legacy')
+    session.stderr +=
+      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n';
 }
 
 interface Debugged {
@@ -142,7 +164,6 @@ const profiles: ReadonlyMap<string, object | undefined> = new Map<string, object
 /** The fields of the container that `--profile` and `--custom` set. */
 function profileOf(session: Session, isInPod: boolean): Partial<Container> {
   const [name, file] = [session.flags.get('profile'), session.flags.get('custom')];
-  if (!profiles.has(name)) throw new CommandError(`unknown profile: ${name}`);
   const securityContext = (isInPod || name !== 'general') && profiles.get(name);
   const [custom] = file ? valuesOf(file, textOf(session, file)) : [];
   const fields = applyMergePatch(
@@ -156,12 +177,12 @@ function profileOf(session: Session, isInPod: boolean): Partial<Container> {
   return fields;
 }
 
-async function inPod(session: Session, name: string, program: readonly string[]): Promise<Debugged> {
-  const { flags } = session;
-  const target = flags.get('target');
-  if (target && !flags.on('quiet'))
-    session.stdout += `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`;
-  await session.request<Pod>({ method: 'GET', path: pathOf(session, name) });
+async function inPod(
+  session: Session,
+  { metadata: { name } }: Pod,
+  program: readonly string[],
+): Promise<Debugged> {
+  const target = session.flags.get('target');
   const container = nameOf(session);
   const added = {
     ...containerFrom(session, container, program),
@@ -178,9 +199,20 @@ async function inPod(session: Session, name: string, program: readonly string[])
   return { pod, container };
 }
 
-async function onCopy(session: Session, name: string, program: readonly string[]): Promise<Debugged> {
+async function onCopy(
+  session: Session,
+  { metadata, spec }: Pod,
+  program: readonly string[],
+): Promise<Debugged> {
   const { flags } = session;
-  const { metadata, spec } = await session.request<Pod>({ method: 'GET', path: pathOf(session, name) });
+  const given = flags.get('container');
+  // It's the profile that strips the copy, and it only applies if there's a container to debug with.
+  const hasTools = flags.get('image') !== '' || spec.containers.some(({ name }) => name === given);
+  if (!hasTools && !flags.changed('set-image'))
+    throw new CommandError('you must specify image when creating new container');
+  const isLegacy = flags.get('profile') === 'legacy';
+  const keeps = (part: string): boolean =>
+    !hasTools || (isLegacy ? part !== 'labels' : flags.on(`keep-${part}`));
   const images = new Map(
     flags
       .all('set-image')
@@ -192,20 +224,26 @@ async function onCopy(session: Session, name: string, program: readonly string[]
     const image = images.get(each.name) ?? images.get('*');
     return {
       ...rest,
-      ...(livenessProbe && flags.on('keep-liveness') && { livenessProbe }),
-      ...(readinessProbe && flags.on('keep-readiness') && { readinessProbe }),
-      ...(startupProbe && flags.on('keep-startup') && { startupProbe }),
+      ...(livenessProbe && keeps('liveness') && { livenessProbe }),
+      ...(readinessProbe && keeps('readiness') && { readinessProbe }),
+      ...(startupProbe && keeps('startup') && { startupProbe }),
       ...(image && { image }),
     };
   });
-  const given = flags.get('container');
   const at = containers.findIndex((each) => each.name === given);
   let container = '';
   if (at >= 0) {
     container = given;
-    const { image, resources: _, ...changes } = containerFrom(session, given, program);
+    const {
+      image,
+      resources: _,
+      terminationMessagePolicy: __,
+      ...changes
+    } = containerFrom(session, given, program);
+    const { args, ...before } = containers[at] as Container;
     containers[at] = {
-      ...(containers[at] as Container),
+      ...before,
+      ...(args && !changes.command && { args }),
       ...changes,
       ...(image && { image }),
       ...profileOf(session, true),
@@ -218,9 +256,11 @@ async function onCopy(session: Session, name: string, program: readonly string[]
   const copy: PodSpec = {
     ...kept,
     containers,
-    ...(initContainers && flags.on('keep-init-containers') && { initContainers }),
+    ...(initContainers && keeps('init-containers') && { initContainers }),
     ...(nodeName && flags.on('same-node') && { nodeName }),
-    shareProcessNamespace: flags.on('share-processes'),
+    ...((flags.changed('share-processes') || (hasTools && !isLegacy)) && {
+      shareProcessNamespace: flags.on('share-processes'),
+    }),
   };
   const { labels, annotations } = metadata;
   const pod = await created(
@@ -228,41 +268,40 @@ async function onCopy(session: Session, name: string, program: readonly string[]
     {
       name: flags.get('copy-to'),
       namespace: session.namespace,
-      ...(labels && flags.on('keep-labels') && { labels }),
-      ...(annotations && flags.on('keep-annotations') && { annotations }),
+      ...(labels && keeps('labels') && { labels }),
+      ...(annotations && keeps('annotations') && { annotations }),
     },
     copy,
   );
-  if (flags.on('replace')) await session.request({ method: 'DELETE', path: pathOf(session, name) });
+  if (flags.on('replace')) await session.request({ method: 'DELETE', path: pathOf(session, metadata.name) });
   return { pod, container };
 }
 
 /** A Pod with the node's processes, network and files. */
 async function onNode(session: Session, node: string, program: readonly string[]): Promise<Debugged> {
   const { flags } = session;
-  await session.request({ method: 'GET', path: `/api/v1/nodes/${node}` });
   const container = flags.get('container') || 'debugger';
   const name = `node-debugger-${node}-${suffix(session)}`;
   if (!flags.on('quiet'))
     session.stdout += `Creating debugging pod ${name} with container ${container} on node ${node}.\n`;
   const root = 'host-root';
+  const seesProcesses = !['baseline', 'restricted'].includes(flags.get('profile'));
+  const seesFiles = seesProcesses && flags.get('profile') !== 'netadmin';
   const pod = await created(
     session,
     { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
     {
-      volumes: [{ name: root, hostPath: { path: '/' } }],
+      ...(seesFiles && { volumes: [{ name: root, hostPath: { path: '/' } }] }),
       containers: [
         {
           ...containerFrom(session, container, program),
-          volumeMounts: [{ name: root, mountPath: '/host' }],
+          ...(seesFiles && { volumeMounts: [{ name: root, mountPath: '/host' }] }),
           ...profileOf(session, false),
         },
       ],
       restartPolicy: 'Never',
       nodeName: node,
-      hostNetwork: true,
-      hostPID: true,
-      hostIPC: true,
+      ...(seesProcesses && { hostNetwork: true, hostPID: true, hostIPC: true }),
       tolerations: [{ operator: 'Exists' }],
     },
   );

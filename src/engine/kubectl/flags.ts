@@ -2,6 +2,7 @@
  * Parses flags as spf13/pflag does, with its texts. Source: github.com/spf13/pflag, `FlagSet.parseArgs`.
  * A flag's value stays text but for its check; `strings` collects every use (`StringArray`).
  */
+import { utf8 } from '../api/utf8.ts';
 import { type Micros, parseDuration } from '../sim/time.ts';
 import { UsageError } from './errors.ts';
 
@@ -17,15 +18,26 @@ export interface FlagSpec {
 
 export type FlagSpecs = Readonly<Record<string, FlagSpec>>;
 
+/** Returns a flag's value as it's kept, or throws an Error that says what's wrong with it (flag-values.ts). */
+export type ValueReader = (kind: FlagKind, value: string, flag: string) => string;
+
+/** Throws for every value that would need a check. */
+const readText: ValueReader = (kind, value) => {
+  if (kind.startsWith('string') || (kind === 'bool' && value === 'true')) return value;
+  throw new Error();
+};
+
 /** The flags of one command line, and the words that are none. */
 export class Flags {
   readonly #specs: FlagSpecs;
+  readonly #read: ValueReader;
   readonly #values = new Map<string, string[]>();
   readonly args: string[] = [];
   /** How many of `args` come before `--`, if the line has one. */
   dash: number | undefined;
 
-  constructor(specs: FlagSpecs) {
+  constructor(specs: FlagSpecs, read: ValueReader = readText) {
+    this.#read = read;
     this.#specs = specs;
   }
 
@@ -63,9 +75,8 @@ export class Flags {
     return parseDuration(this.get(name) || '0');
   }
 
-  set(name: string, spec: FlagSpec, value: string, shown: string): void {
-    const fault = faultOf(spec.kind, value);
-    if (fault) throw new Error(`invalid argument ${quote(value)} for ${quote(shown)} flag: ${fault}`);
+  set(name: string, spec: FlagSpec, text: string, shown: string): void {
+    const value = this.#read(spec.kind, text, shown);
     const before = this.#values.get(name);
     if (before && spec.kind === 'strings') before.push(value);
     else this.#values.set(name, [value]);
@@ -76,31 +87,14 @@ export class Flags {
 export const boolOf = (text: string): boolean | undefined =>
   /^(1|t|T|true|True|TRUE)$/.test(text) || (/^(0|f|F|false|False|FALSE)$/.test(text) ? false : undefined);
 
-const INT64_LIMIT = 0x8000_0000_0000_0000;
-
-function faultOf(kind: FlagKind, value: string): string | undefined {
-  if (kind === 'bool' && boolOf(value) === undefined)
-    return `strconv.ParseBool: parsing ${quote(value)}: invalid syntax`;
-  if (kind === 'int' && !/^([-+]?\d+|0x[\da-f]+)$/i.test(value))
-    return `strconv.ParseInt: parsing ${quote(value)}: invalid syntax`;
-  if (kind === 'int' && Math.abs(Number(value)) > INT64_LIMIT)
-    return `strconv.ParseInt: parsing ${quote(value)}: value out of range`;
-  if (kind !== 'duration') return undefined;
-  if (/^[-+]?\d*\.?\d+$/.test(value) && Number(value) !== 0)
-    return `time: missing unit in duration ${quote(value)}`;
-  try {
-    if (value === '') throw new Error();
-    parseDuration(value);
-    return undefined;
-  } catch {
-    const unit = /^[-+]?(?:[\d.]+[^\d.]+)*?\d+([^\d.]+)$/.exec(value)?.[1];
-    return `time: ${unit ? `unknown unit ${quote(unit)} in` : 'invalid'} duration ${quote(value)}`;
-  }
-}
-
 /** Parses the words behind the verb. `command` is the command's path, for the sentence that says where help is. */
-export function parseFlags(words: readonly string[], specs: FlagSpecs, command: string): Flags {
-  const flags = new Flags(specs);
+export function parseFlags(
+  words: readonly string[],
+  specs: FlagSpecs,
+  command: string,
+  read?: ValueReader,
+): Flags {
+  const flags = new Flags(specs, read);
   try {
     // region: words
     for (let at = 0; at < words.length; at++) {
@@ -145,7 +139,11 @@ function short(flags: Flags, specs: FlagSpecs, word: string, next: string | unde
     const letter = word[at];
     const rest = word.slice(at + 1);
     const [name, spec] = Object.entries(specs).find(([, candidate]) => candidate.short === letter) ?? [];
-    if (!name || !spec) throw new Error(`unknown shorthand flag: '${letter}' in -${word.slice(at)}`);
+    // pflag names only the first byte of the letter.
+    if (!name || !spec)
+      throw new Error(
+        `unknown shorthand flag: '${String.fromCharCode(utf8(word.slice(at))[0] ?? 0)}' in -${word.slice(at)}`,
+      );
     const shown = `-${letter}, --${name}`;
     const bare = bareOf(spec);
     if (rest.length > 1 && rest.startsWith('=')) return take(flags, name, spec, rest.slice(1), shown);

@@ -10,6 +10,7 @@ import { CommandError, ExitError } from './errors.ts';
 import { getNamed } from './named-object.ts';
 import { printerFor } from './output.ts';
 import type { Printable } from './printable.ts';
+import { ifFound } from './printed-error.ts';
 import { resourcePath, type Target } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
@@ -71,13 +72,23 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
     const limit = !named && flags.int('chunk-size') > 0 && { limit: flags.get('chunk-size') };
     const query = { ...selection, ...limit, ...(next && { continue: next }) };
     const request = { method: 'GET', path: resourcePath(target, namespace), accept: kind, query } as const;
-    found = await getNamed(session, request, named && target.type.namespaced ? namespace : '');
+    const asked = getNamed<KubeObject | Table>(
+      session,
+      request,
+      named && target.type.namespaced ? namespace : '',
+    );
+    const page = await (flags.on('ignore-not-found') ? ifFound(asked) : asked);
+    if (!page) return;
+    found = page;
     pages.push(found);
     next = (found as Table).metadata?.continue;
   } while (next);
   session.streams = true;
   const rows = pages.flatMap((page) => (page as Table).rows ?? []);
-  const initial = found.kind === 'Table' ? [{ ...pages[0], rows }] : pages.flatMap(itemsOf);
+  const items = found.kind === 'Table' ? [{ ...pages[0], rows }] : pages.flatMap(itemsOf);
+  // What's there already is aligned together.
+  const inColumns = flags.get('output').startsWith('custom-columns') && !flags.on('output-watch-events');
+  const initial = inColumns && items.length > 0 ? [{ items }] : items;
   if (!flags.on('watch-only')) for (const object of initial) print('ADDED', object);
   const events = await session.watch(
     resourcePath({ type: target.type }, namespace),

@@ -13,6 +13,7 @@ import type { Printable, Printer } from './printable.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
+import type { Sorted } from './sorting.ts';
 import { printTable, type Table, type TableRow } from './table.ts';
 import { asTable, tableOptions } from './table-options.ts';
 
@@ -76,13 +77,12 @@ export async function get(session: Session): Promise<void> {
 }
 
 /** Puts items in the order of `--sort-by`, by the object of each. Without the flag, they stay as they are. */
-type Sorter = <T>(items: readonly T[], object: (item: T) => unknown) => readonly T[];
+type Sorter = <T>(what: Sorted, items: readonly T[], object: (item: T) => unknown) => readonly T[];
 
-async function sorterOf({ environment, flags }: Session): Promise<Sorter> {
-  const field = flags.get('sort-by');
-  if (!field) return (items) => items;
-  const { sortedBy } = await environment.sim.load(() => import('./sorting.ts'));
-  return (items, object) => sortedBy(items, field, object);
+async function sorterOf(session: Session): Promise<Sorter> {
+  if (!session.flags.get('sort-by')) return (_, items) => items;
+  const { sortedBy } = await session.environment.sim.load(() => import('./sorting.ts'));
+  return (what, items, object) => sortedBy(session, what, items, object);
 }
 
 function check({ flags }: Session): void {
@@ -210,7 +210,7 @@ function printObjects(
   }
   const found = answers.flatMap(({ pages }) => pages.flatMap((page) => itemsOf(page)));
   if (found.length === 0 && !failure && session.flags.on('ignore-not-found')) return;
-  const items = sort(found, (item) => item);
+  const items = sort('objects', found, (item) => item);
   session.stdout += printer({ apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: '' }, items });
   if (failure) throw failure;
 }
@@ -229,6 +229,10 @@ function printTables(
   sort: Sorter,
 ): void {
   const { flags } = session;
+  const responses = answers.flatMap(({ pages }) => pages);
+  // With several tables, kubectl looks for the field in the tables themselves, and not in their rows.
+  if (responses.length > 1 && responses.every(({ kind }) => kind === 'Table'))
+    sort('objects', responses, (table) => table);
   const groups: { type: ResourceType; rows: TableRow[]; table: Table }[] = [];
   for (const { type, pages } of answers) {
     for (const table of pages.map((page) => asTable(page, session.environment.sim.now))) {
@@ -255,7 +259,7 @@ function printTables(
 /** If a table can't be sorted, the real kubectl drops it and says that it found nothing. It never sorts a single row. */
 function sortedRows(session: Session, rows: readonly TableRow[], sort: Sorter): readonly TableRow[] {
   try {
-    return rows.length === 0 ? rows : sort(rows, (row) => row.object);
+    return rows.length === 0 ? rows : sort('rows', rows, (row) => row.object);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     if (session.environment.notesHiddenErrors)

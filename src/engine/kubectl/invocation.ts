@@ -4,6 +4,7 @@ import { goJson } from '../api/go-values.ts';
 import { StatusError } from '../api/status.ts';
 import { findCommand } from './command-path.ts';
 import { CommandError } from './errors.ts';
+import { readValue } from './flag-values.ts';
 import { type FlagSpecs, parseFlags } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
 import { verbose } from './klog.ts';
@@ -46,7 +47,7 @@ export async function invocationOf(words: readonly string[], around: CommandOpti
     ...verb.flags,
     ...(recording.test(name) && { record: { kind: 'bool' } }),
   };
-  const flags = parseFlags(rest, specs, command);
+  const flags = parseFlags(rest, specs, command, readValue);
   preferred?.setDefaults(flags, specs);
   const help =
     flags.on('help') &&

@@ -3,7 +3,12 @@ import { quote } from './flags.ts';
 import type { Session } from './session.ts';
 
 /** Writes to stderr as Kubernetes' programs log. `place` is a line of the real kubectl's source. */
-export function klog(session: Session, severity: 'I' | 'W' | 'E', place: string, message: string): void {
+export function klog(
+  session: Session,
+  severity: 'I' | 'W' | 'E' | 'F',
+  place: string,
+  message: string,
+): void {
   const now = rfc3339Micro(session.environment.sim.now);
   session.stderr += `${severity}${now.slice(5, 7)}${now.slice(8, 10)} ${now.slice(11, 26)}       1 ${place}] ${message}\n`;
 }

@@ -72,7 +72,7 @@ export async function* visitManifests(
     faults.push(error);
   };
   const read = async (source: string, object: unknown): Promise<Manifest> => {
-    checkMetadata(source, object);
+    checkMetadata(source, sorted(object));
     checkKind(source, object, false);
     return manifest(session, source, object as KubeObject, namespace);
   };
@@ -222,14 +222,15 @@ function typeOf(
   { apiVersion, kind, metadata }: KubeObject,
   types: readonly ResourceType[],
 ): ResourceType {
-  const [version, group = ''] = apiVersion.split('/').reverse();
+  const [version = '', group = ''] = apiVersion.split('/').reverse();
   const found = types.find(
     (type) =>
       [type.kind, type.kind.toLowerCase()].includes(kind) &&
       type.group === group &&
       (type.version === version || apiVersion === ''),
   );
-  if (found) return found;
+  // Without an apiVersion, kubectl asks for a path without one.
+  if (found) return apiVersion === '' ? { ...found, version } : found;
   const { name = '', namespace = '' } = metadata;
   throw new UnknownTypeError(
     `resource mapping not found for name: ${quote(name)} namespace: ${quote(namespace)} from ${quote(source)}: no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,

@@ -45,7 +45,8 @@ export async function cacheOpenApi(session: Session, apiVersion: string): Promis
   const { hasOpenApi, responses } = cacheOf(session);
   try {
     const url = await urlOf(session, apiVersion);
-    if (url && !hasOpenApi && !responses.has(url.replace(/\?.*/, '')))
+    // `-v=6` also logs what comes from the cache.
+    if (url && (session.flags.int('v') >= 6 || (!hasOpenApi && !responses.has(url.replace(/\?.*/, '')))))
       await fetched(session, url, accept.json);
     return url !== undefined;
   } catch (error) {

@@ -96,7 +96,7 @@ const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The container that's asked for, else the Pod's default one, else its first, which stderr mentions if it has others. */
 export function containerOf(
-  session: Session,
+  session: Pick<Session, 'flags' | 'stderr'>,
   pod: Pod,
   asked: string,
   quiet: boolean = session.flags.on('quiet'),

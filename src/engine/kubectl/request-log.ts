@@ -64,11 +64,12 @@ export function logRequestBody(session: Session, request: KubectlRequest, sent: 
 
 export function logResponseBody(session: Session, request: KubectlRequest, { body }: ApiResponse): void {
   if (request.client === 'stream' || session.flags.int('v') < 8) return;
+  const end = request.path.startsWith('/openapi/') ? '' : '\n';
   logBody(
     session,
     request,
     'Response Body',
-    typeof body === 'string' || body instanceof Uint8Array ? body : `${goJson(body, '', false)}\n`,
+    typeof body === 'string' || body instanceof Uint8Array ? body : goJson(body, '', false) + end,
   );
 }
 
@@ -83,6 +84,7 @@ function logBody(session: Session, request: KubectlRequest, title: string, body:
 const callers: Readonly<Record<string, readonly [helper: number, generated: number]>> = {
   GET: [105, 165],
   LIST: [113, 183],
+  WATCH: [170, 201],
   POST: [246, 213],
   PUT: [318, 228],
   PATCH: [269, 289],
@@ -91,13 +93,17 @@ const callers: Readonly<Record<string, readonly [helper: number, generated: numb
 
 function callerOf(
   session: Session,
-  { method, path, client, accept: kind = session.accept }: KubectlRequest,
+  { method, path, client, query, accept: kind = session.accept }: KubectlRequest,
 ): string {
+  const isList = method === 'GET' && path.replace(/^\/apis\/[^/]+/, '/api').split('/').length % 2 === 0;
+  if (path.startsWith('/openapi/v3')) return path === '/openapi/v3' ? 'client.go:46' : 'groupversion.go:75';
+  // It waits with the dynamic client.
+  if (session.command === 'kubectl delete' && method === 'GET' && client !== 'discovery' && !isList)
+    return 'simple.go:242';
   if (client === 'discovery')
     return `discovery_client.go:${{ '/api': 255, '/apis': 318, '/version': 667 }[path] ?? 413}`;
   if (path.endsWith('/log')) return 'logs.go:497';
-  const isList = method === 'GET' && path.replace(/^\/apis\/[^/]+/, '/api').split('/').length % 2 === 0;
-  const [helper, generated] = callers[isList ? 'LIST' : method] ?? [];
+  const [helper, generated] = callers[query?.watch ? 'WATCH' : isList ? 'LIST' : method] ?? [];
   return kind === accept.protobuf ? `type.go:${generated}` : `helper.go:${helper}`;
 }
 

@@ -119,8 +119,15 @@ const findTypes = (word: string, types: Types): ResourceType[] => [
 
 export function parseTargets(args: readonly string[], types: Types = resourceTypes): Target[] {
   const [first = '', ...names] = args;
+  // `pod,svc nginx` is short for `pod/nginx svc/nginx`.
+  const words = [...new Set(first.split(','))];
+  if (words.length > 1 && names.length > 0)
+    return words
+      .flatMap((word) => names.map((name) => split(`${word}/${name}`)))
+      .map(([word, name]) => ({ type: findType(word, types), name }));
   refuseMixedForms(args);
-  if (args.some((arg) => arg.includes('/'))) return args.map((arg) => slashed(arg, types));
+  if (args.some((arg) => arg.includes('/')))
+    return args.map(split).map(([word, name]) => ({ type: findType(word, types), name }));
   if (names.length > 0 && inCategory(first, types).length > 1)
     throw new CommandError('you must specify only one resource');
   return findTypes(first, types).flatMap((found) =>
@@ -136,7 +143,7 @@ export function refuseMixedForms(args: readonly string[]): void {
     );
 }
 
-function slashed(arg: string, types: Types): Target {
+function split(arg: string): [resource: string, name: string] {
   const parts = arg.split('/');
   const [resource = '', name = ''] = parts;
   if (parts.length !== 2)
@@ -144,17 +151,21 @@ function slashed(arg: string, types: Types): Target {
   if (!resource || !name || resource.includes(',')) {
     throw new CommandError('arguments in resource/name form must have a single resource and name');
   }
-  return { type: findType(resource, types), name };
+  return [resource, name];
 }
+
+/** As Go escapes the parts of a path. */
+const escaped = (segment: string): string =>
+  encodeURI(segment).replace(/[!'()*?#]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 
 /** The path of a collection, or of an object in it. `namespace` is ignored for what has none; '' means all of them. */
 export function resourcePath({ type, name }: Target, namespace: string): string {
   if (name === '') throw new CommandError('resource name may not be empty');
   if (type.namespaced) checkSegment('namespace', namespace);
   checkSegment('resource name', name ?? '');
-  const root = `${type.group ? `/apis/${type.group}` : '/api'}/${type.version}`;
-  const within = type.namespaced && namespace ? `/namespaces/${encodeURIComponent(namespace)}` : '';
-  return `${root}${within}/${type.plural}${name === undefined ? '' : `/${encodeURIComponent(name).replaceAll('%3A', ':')}`}`;
+  const root = (type.group ? `/apis/${type.group}` : '/api') + (type.version && `/${type.version}`);
+  const within = type.namespaced && namespace ? `/namespaces/${escaped(namespace)}` : '';
+  return `${root}${within}/${type.plural}${name === undefined ? '' : `/${escaped(name)}`}`;
 }
 
 /** `pod`, `lease.coordination.k8s.io`: what stands before the slash. */

@@ -12,6 +12,7 @@ import { podTemplateLines } from './describe-containers.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { forEach } from './for-each.ts';
+import { asGoPrints } from './generator.ts';
 import { LAST_APPLIED } from './last-applied.ts';
 import { printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
@@ -20,6 +21,7 @@ import { resourcePath } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import { rolledOut, rolloutFlags } from './rollout.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 import { TabbedText } from './tabbed-text.ts';
 
 export const historyFlags: FlagSpecs = {
@@ -122,8 +124,18 @@ export async function history(session: Session): Promise<void> {
       return;
     }
     const title = `${nameOf(info.object as unknown as Printable)} ${chosen ? `with revision #${wanted}` : ''}`;
-    session.stdout += `${title}\n${chosen ? templateText(chosen.template) : listText(revisions)}\n`;
+    session.stdout += `${title}\n${chosen ? templateText(withCause(chosen)) : listText(revisions)}\n`;
   });
+}
+
+/** The template of a ReplicaSet is shown with the reason for its revision. */
+function withCause({ template, cause, patch }: Revision): PodTemplateSpec {
+  if (patch || !cause) return template;
+  const { metadata = {} } = template;
+  return {
+    ...template,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, [CHANGE_CAUSE]: cause } },
+  };
 }
 
 function listText(revisions: readonly Revision[]): string {
@@ -175,7 +187,7 @@ export async function undo(session: Session): Promise<void> {
     try {
       if (target.patch) await patchObject(session, info, target.patch, query);
       else
-        await patchObject(session, info, restoring(object, target), query, {
+        await patchObject(session, info, await restoring(session, object, target), query, {
           contentType: 'application/json-patch+json',
         });
     } catch (error) {
@@ -190,7 +202,7 @@ const HASH = 'pod-template-hash';
 
 function withoutHash({ metadata = {}, ...template }: PodTemplateSpec): PodTemplateSpec {
   const { [HASH]: _, ...labels } = metadata.labels ?? {};
-  return { ...template, metadata: { ...metadata, labels } };
+  return { metadata: { ...metadata, labels }, ...template };
 }
 
 /** Annotations that stay the Deployment's own. */
@@ -203,12 +215,17 @@ const kept = [
   'deprecated.deployment.rollback.to',
 ];
 
-function restoring({ metadata }: KubeObject, { object, template }: Revision): unknown[] {
+async function restoring(
+  { environment: { sim } }: Session,
+  { metadata }: KubeObject,
+  { object }: Revision,
+): Promise<unknown[]> {
+  const { spec } = (await sim.complete(() => asGoPrints('apps', { ...object }))) as unknown as WithTemplate;
   const pick = (from: KubeObject['metadata'], isOwn: boolean) =>
     Object.entries(from.annotations ?? {}).filter(([key]) => kept.includes(key) === isOwn);
   const annotations = Object.fromEntries([...pick(metadata, true), ...pick(object.metadata, false)]);
   return [
-    { op: 'replace', path: '/spec/template', value: withoutHash(template) },
-    { op: 'replace', path: '/metadata/annotations', value: annotations },
+    { op: 'replace', path: '/spec/template', value: withoutHash(spec.template) },
+    { op: 'replace', path: '/metadata/annotations', value: sorted(annotations) },
   ];
 }

@@ -95,8 +95,8 @@ export const setResourcesFlags: FlagSpecs = {
 
 export async function setResources(session: Session): Promise<void> {
   const { flags } = session;
-  const [limits, requests] = ['limits', 'requests'].map((name) => resourceList(flags.get(name)));
   const found = await infosOf(session, flags.args);
+  const [limits, requests] = ['limits', 'requests'].map((name) => resourceList(flags.get(name)));
   if (!flags.get('limits') && !flags.get('requests'))
     throw new CommandError(
       'you must specify an update to requests or limits (in the form of --requests/--limits)',

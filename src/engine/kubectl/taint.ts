@@ -5,6 +5,7 @@ import { labelValueFaults, qualifiedNameFaults } from '../api/name-faults.ts';
 import type { KubeObject } from '../api/object.ts';
 import { type Info, infosOf } from './builder.ts';
 import { differences, patchObject } from './changes.ts';
+import { withoutPrefix, withTypes } from './discovery.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { forEach } from './for-each.ts';
@@ -38,7 +39,8 @@ export async function taint(session: Session): Promise<void> {
     throw new CommandError('one or more resources must be specified as <resource> <name>');
   if (words.length === 0) throw new CommandError('at least one taint update is required');
   const { added, removed } = taintsOf(words, command);
-  if (findType(kind).kind !== 'Node')
+  const type = await withTypes(session, (types) => findType(kind, types)).catch(withoutPrefix);
+  if (type.kind !== 'Node')
     throw new CommandError(`invalid resource type ${kind}, only node types are supported`);
   const both = removed.filter(({ key, effect }) =>
     added.some((one) => one.key === key && (effect === '' || one.effect === effect)),

@@ -73,7 +73,13 @@ export async function errorOf(request: KubectlRequest, response: ApiResponse): P
   const { status, headers, body } = response;
   const { kind, code = status, reason = '', message = '', details } = (body ?? {}) as Partial<ApiStatus>;
   const [type = ''] = String(headers['content-type'] ?? '').split(';');
-  if (kind === 'Status' && !type.startsWith('text/') && request.client !== 'discovery')
+  const isFailed = (body as ApiStatus | undefined)?.status === 'Failure';
+  if (
+    kind === 'Status' &&
+    (isFailed || status < 300) &&
+    !type.startsWith('text/') &&
+    request.client !== 'discovery'
+  )
     return new StatusError(code, reason, message, details);
   if (status >= 300)
     return genericError(

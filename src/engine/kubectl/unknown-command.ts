@@ -9,17 +9,24 @@ import { notHere } from './not-here.ts';
 import { PrintedError } from './printed-error.ts';
 import type { Verb } from './verb.ts';
 
+/** A hidden group of commands, which is empty. */
+const ALPHA = 'alpha';
+
 /** kubectl itself, or a group of commands such as `rollout`. It prints its help. */
 export function group(name: string, rest: readonly string[]): Verb {
   const word = rest[verbIndex(rest, globalFlags)];
   // Here, kubectl takes the value of a flag for the command.
   const asksForHelp = rest.find((each) => !each.startsWith('-')) === 'help';
-  const isKnown = word === undefined || (word === 'help' ? asksForHelp : isCommand(word));
+  const isKnown = word === undefined || word === ALPHA || (word === 'help' ? asksForHelp : isCommand(word));
   if (!name && !isKnown) throw unknownCommand(word, rest);
   return {
     flags: {},
     async body(session) {
       const { command, flags } = session;
+      if (!name && word === ALPHA) {
+        session.stderr += 'No alpha commands are available in this version of kubectl\n';
+        return;
+      }
       const lacking = notHere(name || (word ?? ''));
       if (lacking) throw new CommandError(lacking);
       if (name && word) throw usageError(command, `unknown command ${quote(flags.args.join(' '))}`);

@@ -116,7 +116,7 @@ test.each([
   ['null', "Object 'Kind' is missing in '"],
   ['5', 'json: cannot unmarshal number into Go value of type resource.metadataOnlyObject'],
 ])('an item of a list that is %s is refused, and the others count', async (item, why) => {
-  const file = `{"apiVersion": "v1", "kind": "List", "items": [${item}, {"kind": "ConfigMap", "metadata": {"name": "one"}}]}`;
+  const file = `{"apiVersion": "v1", "kind": "List", "items": [${item}, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one"}}]}`;
   const text = await said(file);
   expect(text).toContain('configmap/one created\n');
   expect(text).toContain(`error: unable to decode "a.yaml": ${why}`);

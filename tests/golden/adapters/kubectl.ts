@@ -18,7 +18,7 @@ import type { Adapter, Comparison } from '../adapter.ts';
 import { filesOf, machineOf } from './kubectl/machine.ts';
 import { RecordedServer, seen } from './kubectl/recorded-server.ts';
 import type { KubectlCase } from './kubectl/recording.ts';
-import { steadyFile, steadyStderr, steadyStdout } from './kubectl/steady.ts';
+import { inSteadyOrder, steadyFile, steadyStderr, steadyStdout } from './kubectl/steady.ts';
 
 interface KubectlFile {
   readonly group: string;
@@ -73,17 +73,17 @@ async function compareCase(recorded: KubectlCase, folder: string): Promise<Compa
     );
   return {
     expected: {
-      stdout: steadyStdout(recorded.stdout),
+      stdout: steadyStdout(recorded.stdout, recorded),
       stderr: steadyStderr(recorded.stderr, recorded),
       exitCode: recorded.exitCode,
-      requests: recorded.requests.map(seen),
+      requests: inSteadyOrder(recorded.requests.map(seen), 'requests', recorded),
       files: recorded.filesAfter && changed(recorded.filesAfter),
     },
     actual: {
-      stdout: steadyStdout(stdout),
+      stdout: steadyStdout(stdout, recorded),
       stderr: steadyStderr(stderr, recorded),
       exitCode,
-      requests: server.requests,
+      requests: inSteadyOrder(server.requests, 'requests', recorded),
       files: recorded.filesAfter && changed(files),
     },
     confirms: recorded.requests.some(({ method }) => method === 'POST')

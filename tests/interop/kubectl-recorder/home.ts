@@ -120,5 +120,5 @@ export class Home {
 /** kubectl logs its feature gates in a random order. */
 const sortedGates = (stderr: string): string =>
   stderr
-    .replace(/^([IWE])\d{4} [\d:.]{15}\s+\d+ /gm, '$10102 15:04:05.000000    4242 ')
+    .replace(/^([IWEF])\d{4} [\d:.]{15}\s+\d+ /gm, '$10102 15:04:05.000000    4242 ')
     .replace(/(^.*"Feature gate default state".*\n)+/gm, (lines) => lines.split(/^/m).sort().join(''));

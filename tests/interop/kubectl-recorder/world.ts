@@ -19,6 +19,8 @@ export class World {
   /** The paths of the objects that `reset` removes. */
   readonly created = new Set<string>();
   readonly #client: Client;
+  /** Of the last object of each kind. In world.yaml, `uid of Deployment` stands for it. */
+  readonly #uids = new Map<string, string>();
 
   private constructor(server: RunningApiServer, client: Client) {
     this.server = server;
@@ -61,7 +63,11 @@ export class World {
   }
 
   async #write(template: Manifest): Promise<void> {
-    const object: Manifest = JSON.parse(JSON.stringify(template).replace(/(\d+) min ago(, exactly)?/g, ago));
+    const object: Manifest = JSON.parse(
+      JSON.stringify(template)
+        .replace(/(\d+) min ago(, exactly)?/g, ago)
+        .replace(/uid of (\w+)/g, (_, kind) => this.#uids.get(kind) ?? ''),
+    );
     const { metadata, spec, status } = object;
     const path = `${collectionOf(object)}/${metadata.name}`;
     const created = await this.#client.send('POST', collectionOf(object), object);
@@ -69,6 +75,7 @@ export class World {
     if (created.status === 409 && spec?.nodeName)
       await this.#client.send('POST', `${path}/binding`, { metadata, target: { name: spec.nodeName } });
     this.created.add(path);
+    this.#uids.set(object.kind, JSON.parse(String(created.bytes)).metadata.uid);
     const patched = status && (await this.#client.send('PATCH', `${path}/status`, { status }));
     if (patched && patched.status !== 200) throw new Error(String(patched.bytes));
   }
@@ -81,7 +88,8 @@ const ago = (_: string, minutes: string, exactly?: string): string =>
     .replace(/\.\d+/, exactly ? '.000000' : '');
 
 function collectionOf({ apiVersion, kind, metadata }: Manifest): string {
-  const isGlobal = /^(Namespace|Node|Cluster.*)$/.test(kind);
+  const isGlobal = /^(Namespace|Node|PersistentVolume|.*Class|Cluster.*|Certificate.*)$/.test(kind);
   const namespace = isGlobal ? '' : `/namespaces/${metadata.namespace ?? 'default'}`;
-  return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace}/${kind.toLowerCase()}s`;
+  const plural = `${kind.toLowerCase().replace(/y$/, 'ie').replace(/s$/, 'se')}s`;
+  return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace}/${plural}`;
 }

@@ -9,7 +9,7 @@ import type { Session } from '../session.ts';
 import { type Config, emptyConfig } from './config-file.ts';
 import { configObject } from './config-object.ts';
 import { absolute, Files, shownPath } from './loader.ts';
-import { startingConfig } from './missing-files.ts';
+import { logLoaded, startingConfig } from './missing-files.ts';
 import { pathFields } from './overrides.ts';
 
 const kinds = ['clusters', 'users', 'contexts'] as const;
@@ -32,9 +32,12 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
     config,
     path: shownPath(target),
     write(changed) {
+      // kubectl reads all files again to see what has changed, and then each file that it writes.
+      logLoaded(session, names);
       const written = new Map<string, Config>();
       const change = (name: string, edit: (old: Config) => Partial<Config>): void => {
         const old = written.get(name) ?? configs[names.indexOf(name)] ?? emptyConfig;
+        if (names.includes(name)) logLoaded(session, [name]);
         written.set(name, { ...old, ...edit(old) });
       };
       const fileWith = (has: (each: Config) => unknown): string => names[configs.findIndex(has)] ?? target;

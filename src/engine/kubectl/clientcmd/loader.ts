@@ -62,7 +62,7 @@ export interface Loaded {
 export async function loadConfig({ environment, flags }: Session, files: Files): Promise<Loaded> {
   // region: precedence
   const explicit = flags.get('kubeconfig');
-  if (explicit && !files.has(explicit) && !isAtHome(explicit))
+  if (explicit && !files.has(explicit) && !(isAtHome(explicit) && environment.kubeconfig.context))
     throw new CommandError(`stat ${explicit}: no such file or directory`);
   const listed = environment.env?.KUBECONFIG ?? '';
   const named = explicit ? [explicit] : listed ? [...new Set(listed.split(':'))] : ['~/.kube/config'];

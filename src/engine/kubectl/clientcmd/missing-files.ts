@@ -1,6 +1,7 @@
 /** Names of kubeconfigs that aren't files. Source: k8s.io/client-go/tools/clientcmd, loader.go and config.go. */
 
 import { CommandError } from '../errors.ts';
+import { verbose } from '../klog.ts';
 import type { Session } from '../session.ts';
 import { emptyConfig } from './config-file.ts';
 import { absolute, type Files, type Loaded, loadConfig, shownPath } from './loader.ts';
@@ -24,5 +25,14 @@ export async function startingConfig(session: Session, files: Files): Promise<Lo
   refuseFolders(session);
   const explicit = session.flags.get('kubeconfig');
   const isMissing = explicit && !files.has(explicit) && absolute(explicit) !== absolute('~/.kube/config');
-  return isMissing ? { names: [], configs: [], config: emptyConfig } : loadConfig(session, files);
+  const loaded = isMissing
+    ? { names: [], configs: [], config: emptyConfig }
+    : await loadConfig(session, files);
+  logLoaded(session, loaded.names);
+  return loaded;
+}
+
+export function logLoaded(session: Session, names: readonly string[]): void {
+  for (const name of names)
+    verbose(session, 6, 'loader.go:407', `Config loaded from file:  ${shownPath(name)}`);
 }

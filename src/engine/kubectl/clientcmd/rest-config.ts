@@ -9,8 +9,8 @@ import type { Session } from '../session.ts';
 import type { Config } from './config-file.ts';
 import { identityOf } from './identity.ts';
 import { inCluster, logInCluster } from './in-cluster.ts';
-import { type Files, type Loaded, shownPath } from './loader.ts';
-import { refuseFolders } from './missing-files.ts';
+import type { Files, Loaded } from './loader.ts';
+import { logLoaded, refuseFolders } from './missing-files.ts';
 import { choose, defaultServer, flagOf } from './overrides.ts';
 import { checkUsable } from './validation.ts';
 
@@ -35,8 +35,7 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
   refuseFolders(session);
   if (loaded instanceof Error) throw loaded;
   const { names, config } = loaded;
-  for (const name of names)
-    verbose(session, 6, 'loader.go:407', `Config loaded from file:  ${shownPath(name)}`);
+  logLoaded(session, names);
   const chosen = choose(session, loaded);
   const missing = missingByName(session, config);
   // Most verbs ask for the namespace first. If a flag names it, other faults are found first.

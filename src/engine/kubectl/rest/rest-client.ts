@@ -61,12 +61,14 @@ export class RestClient implements Client {
   async watch(request: KubectlRequest): Promise<Watch> {
     const session = this.#session;
     const sent = await this.#prepared(request);
-    const done = (await this.#log())?.logRequest(session, sent);
+    const log = await this.#log();
+    log?.logRequestBody(session, request, sent);
+    const done = log?.logRequest(session, sent);
     try {
       const transport = await this.#connected();
       if ('status' in transport) throw new TransportError(String(transport.body).trim());
       const watch = await this.#stoppable(transport, this.#authorized(sent));
-      done?.({ status: 200, headers: {}, body: undefined });
+      done?.({ status: 200, headers: watch.headers ?? { 'content-type': accept.json }, body: undefined });
       const { timeout } = session.config;
       if (timeout && timeout > 0) this.#sim.after(timeout, () => watch.stop());
       return watch;
@@ -111,6 +113,7 @@ export class RestClient implements Client {
       headers.authorization = `Basic ${base64(userInfo.includes(':') ? userInfo : `${userInfo}:`)}`;
     if (uncompressed || headers.upgrade) delete headers['accept-encoding'];
     if (headers.upgrade) delete headers.accept;
+    if (!headers['content-type']) delete headers['content-type'];
     const isTyped = headers.accept === accept.protobuf && headers['content-type'] === accept.json;
     const bodyBytes = isTyped && (await this.#protobuf()).encodeObject(request.body as KubeObject);
     if (bodyBytes) headers['content-type'] = PROTOBUF;
@@ -157,6 +160,8 @@ export class RestClient implements Client {
   async #cached(request: ApiRequest): Promise<ApiResponse> {
     const { responses } = cacheOf(this.#session);
     const before = responses.get(request.path);
+    // A URL with a hash never changes.
+    if (before && request.query?.hash) return before;
     const { etag, 'last-modified': modified } = before?.headers ?? {};
     const conditions = {
       ...(etag && { 'if-none-match': String(etag) }),

@@ -37,8 +37,8 @@ export class RecordedServer implements Transport {
   readonly #sim: Simulation;
   readonly #folder: string;
   readonly #left: RecordedRequest[];
-  /** Events that wait for a later request. */
-  readonly #waiting: { readonly requests: number; readonly send: () => void }[] = [];
+  /** For each watch, the events that wait for a later request. */
+  readonly #waiting: { readonly requests: number; readonly send: () => void }[][] = [];
   /** Why an upgraded connection failed. The recordings have only what kubectl printed of it. */
   readonly #streamError: string | undefined;
   /** All headers of each response. The recordings have them only where `-v=8` printed them. */
@@ -96,33 +96,41 @@ export class RecordedServer implements Transport {
     const { chunks = [], closedBy } = responseBody ? whole : recorded;
     if (status >= 400) throw statusError(json(String(responseBody ?? responseBodyDecoded)));
     const events = new Channel<WatchEvent<T>>(this.#sim, 'recorded watch');
-    for (const { data, decoded = '', afterRequest = 0 } of chunks)
-      for (const line of (data ?? decoded).split('\n').filter(Boolean))
-        this.#waiting.push({ requests: afterRequest, send: () => events.send(JSON.parse(line)) });
-    if (closedBy === 'server') this.#waiting.push({ requests: 0, send: () => events.close() });
+    const waiting = chunks.flatMap(({ data, decoded = '', afterRequest = 0 }) =>
+      // The decoded form of a protobuf frame is one event, on any number of lines.
+      (data?.split('\n') ?? [decoded])
+        .filter(Boolean)
+        .map((line) => ({ requests: afterRequest, send: (): void => void events.send(JSON.parse(line)) })),
+    );
+    if (closedBy === 'server') waiting.push({ requests: 0, send: () => events.close() });
+    this.#waiting.push(waiting);
     this.#release();
-    return { events, stop: () => events.close() };
+    const stop = (): void => {
+      waiting.length = 0;
+      events.close();
+    };
+    return { events, stop, headers: this.#headersOf(recorded) };
   }
 
   /** In their order: what has to wait keeps back what comes after it. */
   #release(): void {
-    while (this.#waiting[0] && this.#waiting[0].requests <= this.requests.length)
-      this.#waiting.shift()?.send();
+    for (const waiting of this.#waiting)
+      while (waiting[0] && waiting[0].requests <= this.requests.length) waiting.shift()?.send();
   }
 
-  /** The first recorded request with this method and path. Its other parts are compared at the end. */
+  /** The first recorded request with this method and path, and if possible this query. Its other parts are compared at the end. */
   #take(request: ApiRequest): RecordedRequest {
     const { method, path, headers, repeatedHeaders, bodyBytes } = request;
+    const line = `${method} ${steadyTarget(requestTarget(request))}`;
     this.requests.push({
-      line: `${method} ${steadyTarget(requestTarget(request))}`,
+      line,
       headers: steadyHeaders({ ...headers, ...repeatedHeaders }),
       body: bodyBytes ? Buffer.from(bodyBytes).toString('base64') : (requestBody(request) ?? ''),
     });
     this.#release();
-    const at = this.#left.findIndex(
-      (recorded) => recorded.method === method && recorded.path.split('?')[0] === path,
-    );
-    const [found] = at < 0 ? [] : this.#left.splice(at, 1);
+    const alike = this.#left.filter((each) => each.method === method && each.path.split('?')[0] === path);
+    const found = alike.find((each) => seen(each).line === line) ?? alike[0];
+    if (found) this.#left.splice(this.#left.indexOf(found), 1);
     return found ?? { n: 0, method, path, headers: {}, status: 599 };
   }
 }

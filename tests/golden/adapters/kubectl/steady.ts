@@ -18,8 +18,22 @@ export function steadyHeaders(headers: Readonly<Record<string, string | readonly
 }
 
 /** The temporary files of `diff`. */
-export const steadyStdout = (stdout: string): string =>
-  stdout.replace(/\S*\/(LIVE|MERGED)-[^/]+(\S+)(\t.*)?/g, '$1$2');
+export const steadyStdout = (stdout: string, recorded: KubectlCase): string =>
+  inSteadyOrder(
+    stdout.replace(/\S*\/(LIVE|MERGED)-[^/]+(\S+)(\t.*)?/g, '$1$2').split(/^/m),
+    'stdout',
+    recorded,
+  ).join('');
+
+/** Where kubectl walks a Go map, as for `label --list`, a case's `unstable` says that this part has no fixed order. */
+export function inSteadyOrder<T>(
+  items: readonly T[],
+  part: 'stdout' | 'stderr' | 'requests',
+  { unstable = '' }: KubectlCase,
+): readonly T[] {
+  const isShuffled = /\border\b/.test(unstable) && unstable.includes(part);
+  return isShuffled ? items.toSorted((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) : items;
+}
 
 /** The recorder's authority isn't part of the recordings. */
 export const steadyFile = (text: string): string =>
@@ -40,9 +54,10 @@ const unstableParts: readonly (readonly [mention: string, part: RegExp, steady: 
   ],
 ];
 
-export function steadyStderr(stderr: string, { unstable = '' }: KubectlCase): string {
+export function steadyStderr(stderr: string, recorded: KubectlCase): string {
+  const { unstable = '' } = recorded;
   const steady = stderr
-    .replace(/^([IWE])\d{4} [\d:.]{15}\s+\d+ /gm, '$1')
+    .replace(/^([IWEF])\d{4} [\d:.]{15}\s+\d+ /gm, '$1')
     .replace(/(?<=illiseconds=)\d+/g, '0')
     .replace(/current time \S+ is after/g, 'current time <now> is after')
     .replace(/url="[^"]*"/g, steadyTarget)
@@ -53,9 +68,12 @@ export function steadyStderr(stderr: string, { unstable = '' }: KubectlCase): st
         .sort()
         .join(''),
     );
-  return unstableParts.reduce(
-    (text, [mention, part, replacement]) =>
-      unstable.includes(mention) ? text.replace(part, replacement) : text,
-    steady,
-  );
+  const lines = unstableParts
+    .reduce(
+      (text, [mention, part, replacement]) =>
+        unstable.includes(mention) ? text.replace(part, replacement) : text,
+      steady,
+    )
+    .split(/^/m);
+  return inSteadyOrder(lines, 'stderr', recorded).join('');
 }
