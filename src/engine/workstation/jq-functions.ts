@@ -1,6 +1,8 @@
 /** jq's functions, each of what stands before it and its arguments' values. Source: the manual of jq 1.7. */
 import { base64 } from '../api/base64.ts';
-import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
+import { fromBase64, textOrBytes } from '../api/base64-text.ts';
+import { EPOCH_SECONDS, parseRfc3339, rfc3339, seconds } from '../sim/time.ts';
+import { valueAt, withoutPaths, withValueAt } from './jq-paths.ts';
 import { compare, type Json, textOf, typeOf } from './jq-values.ts';
 
 type Entries = Readonly<Record<string, Json>>;
@@ -17,13 +19,43 @@ const list = (value: Json): readonly Json[] => {
   throw new Error(`Cannot iterate over ${value === null ? 'null (null)' : shown(value)}`);
 };
 
+export function keysOf(value: Json): (string | number)[] {
+  if (typeof value !== 'object' || value === null) throw new Error(`${shown(value)} has no keys`);
+  return Array.isArray(value) ? [...value.keys()] : Object.keys(value);
+}
+
 const entriesOf = (value: Json): Json[] =>
-  Object.entries(value as Entries).map(([key, each]) => ({ key, value: each }));
+  keysOf(value).map((key) => ({ key, value: valueAt(value, [key]) }));
+
+/** Throws if the function needs a string and its input isn't one. */
+export function checked(name: string, input: Json): Json {
+  if (typeof input === 'string') return input;
+  if (/^(test|g?sub)$/.test(name))
+    throw new Error(`${shown(input)} cannot be matched, as it is not a string`);
+  if (/^(starts|ends)with$/.test(name)) throw new Error(`${name}() requires string inputs`);
+  if (name === 'split') throw new Error('split input and separator must be strings');
+  return input;
+}
+
+function regExp(pattern: Json, flags: string): RegExp {
+  try {
+    return new RegExp(String(pattern), flags);
+  } catch {
+    throw new Error(`Regex failure: ${pattern} isn't a regular expression`);
+  }
+}
+
+function fromDate(input: Json): number {
+  const time = parseRfc3339(String(input));
+  if (time === undefined)
+    throw new Error(`date ${JSON.stringify(input)} does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+  return time;
+}
 
 const fromEntries = (value: Json): Json =>
   Object.fromEntries(
     list(value).map((entry) => {
-      const { key, k, name, value: own, v = null } = entry as Entries;
+      const { key, k, name, value: own, v = null } = (entry ?? {}) as Entries;
       return [textOf(key ?? k ?? name), own ?? v];
     }),
   );
@@ -63,9 +95,16 @@ export const functions: Readonly<Record<string, Function>> = {
     if (typeof input === 'number') return Math.abs(input);
     return typeof input === 'string' ? Array.from(input).length : input === null ? 0 : list(input).length;
   },
-  keys: (input) => (Array.isArray(input) ? [...input.keys()] : Object.keys(input as Entries).sort()),
-  keys_unsorted: (input) => Object.keys(input as Entries),
-  values: (input) => input,
+  keys: (input) => keysOf(input).sort(compare),
+  keys_unsorted: keysOf,
+  getpath: (input, path) => valueAt(input, list(path)),
+  setpath: (input, path, value) => withValueAt(input, list(path), value),
+  delpaths: (input, paths) => withoutPaths(input, list(paths).map(list)),
+  fromdate: fromDate,
+  fromdateiso8601: fromDate,
+  todate: (input) => rfc3339(seconds(Math.floor(Number(input)) - EPOCH_SECONDS)),
+  round: (input) => Math.round(Number(input)),
+  ceil: (input) => Math.ceil(Number(input)),
   not: (input) => input === false || input === null,
   type: typeOf,
   add: (input) => list(input).reduce(add, null),
@@ -93,11 +132,13 @@ export const functions: Readonly<Record<string, Function>> = {
   ascii_upcase: (input) => String(input).toUpperCase(),
   floor: (input) => Math.floor(Number(input)),
   has: (input, key) =>
-    Array.isArray(input) ? Number(key) < input.length : Object.hasOwn(input as object, String(key)),
+    Array.isArray(input) ? Number(key) < input.length : Object.hasOwn(Object(input), String(key)),
   contains,
   inside: (input, whole) => contains(whole, input),
   index: (input, part) => {
-    const found = String(input).indexOf(String(part));
+    const found = Array.isArray(input)
+      ? input.findIndex((item) => compare(item, part) === 0)
+      : String(input ?? '').indexOf(String(part));
     return found < 0 ? null : found;
   },
   startswith: (input, part) => String(input).startsWith(String(part)),
@@ -111,13 +152,14 @@ export const functions: Readonly<Record<string, Function>> = {
     list(input)
       .map((item) => (item === null ? '' : textOf(item)))
       .join(String(separator)),
-  test: (input, pattern, flags = '') => new RegExp(String(pattern), `u${flags}`).test(String(input)),
-  sub: (input, pattern, text) => String(input).replace(new RegExp(String(pattern), 'u'), String(text)),
-  gsub: (input, pattern, text) => String(input).replace(new RegExp(String(pattern), 'gu'), String(text)),
+  test: (input, pattern, flags = '') => regExp(pattern, String(flags ?? '')).test(String(input)),
+  sub: (input, pattern, text) => String(input).replace(regExp(pattern, ''), String(text)),
+  gsub: (input, pattern, text) => String(input).replace(regExp(pattern, 'g'), String(text)),
   '@text': textOf,
+  '@uri': (input) => encodeURIComponent(textOf(input)),
   '@json': (input) => JSON.stringify(input),
   '@base64': (input) => base64(textOf(input)),
-  '@base64d': (input) => fromUtf8(fromBase64(textOf(input))),
+  '@base64d': (input) => textOrBytes(fromBase64(textOf(input))),
   '@csv': (input) =>
     row(
       input,

@@ -6,7 +6,15 @@ export type Filter =
   | { readonly kind: 'text'; readonly parts: readonly (string | Filter)[]; readonly format?: string }
   | { readonly kind: 'field'; readonly of: Filter; readonly key: Filter }
   | { readonly kind: 'slice'; readonly of: Filter; readonly from?: Filter; readonly to?: Filter }
-  | { readonly kind: 'each' | 'try' | 'list' | 'negate'; readonly of: Filter }
+  | { readonly kind: 'each' | 'list' | 'negate'; readonly of: Filter }
+  | { readonly kind: 'try'; readonly of: Filter; readonly handler?: Filter }
+  | {
+      readonly kind: 'reduce';
+      readonly source: Filter;
+      readonly name: string;
+      readonly start: Filter;
+      readonly step: Filter;
+    }
   | { readonly kind: 'object'; readonly entries: readonly (readonly [key: Filter, value: Filter])[] }
   | { readonly kind: 'call'; readonly name: string; readonly args: readonly Filter[] }
   | { readonly kind: 'binary'; readonly operator: string; readonly left: Filter; readonly right: Filter }
@@ -14,13 +22,16 @@ export type Filter =
   | { readonly kind: 'bind'; readonly value: Filter; readonly name: string; readonly body: Filter };
 
 const token =
-  /\s*(?:#[^\n]*\s*)*("(?:\\\((?:[^()"]|"(?:[^"\\]|\\.)*"|\([^()]*\))*\)|\\.|[^"\\])*"|\d+(?:\.\d+)?(?:e[+-]?\d+)?|\.\.|\.[A-Za-z_]\w*|\$\w+|@\w+|[A-Za-z_]\w*|\/\/|[=!<>]=|[.[\]{}(),:;|?+*/%<>-])/iy;
+  /\s*(?:#[^\n]*\s*)*("(?:\\\((?:[^()"]|"(?:[^"\\]|\\.)*"|\([^()]*\))*\)|\\.|[^"\\])*"|\d+(?:\.\d+)?(?:e[+-]?\d+)?|\.\.|\.[A-Za-z_]\w*|\$\w+|@\w+|[A-Za-z_]\w*|\/\/=?|[=!<>|+*/%-]=|[.[\]{}(),:;|?+*/%<>=-])/iy;
+
+export const assignments: readonly string[] = ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='];
 
 /** Loosest first. */
 const operators = [
   ['|'],
   [','],
   ['//'],
+  assignments,
   ['or'],
   ['and'],
   ['==', '!=', '<', '<=', '>', '>='],
@@ -150,6 +161,11 @@ class Parser {
       return { kind: 'list', of };
     }
     if (word === '{') return this.#object();
+    if (word === 'reduce') return this.#reduction();
+    if (word === 'try') {
+      const of = this.#postfix();
+      return { kind: 'try', of, ...(this.#takes('catch') && { handler: this.#postfix() }) };
+    }
     if (word === 'if') return this.#condition();
     if (word === 'true' || word === 'false') return { kind: 'literal', value: word === 'true' };
     if (word === 'null') return { kind: 'literal', value: null };
@@ -161,6 +177,24 @@ class Parser {
       this.#expect(')');
     }
     return { kind: 'call', name: word, args };
+  }
+
+  #reduction(): Filter {
+    const source = this.#postfix();
+    this.#expect('as');
+    const name = this.#words.shift() ?? '';
+    this.#expect('(');
+    const start = this.filter();
+    this.#expect(';');
+    const step = this.filter();
+    this.#expect(')');
+    return { kind: 'reduce', source, name, start, step };
+  }
+
+  /** The value of an object's key ends at a comma, but not at a pipe. */
+  #entry(): Filter {
+    const left = this.filter(IN_OBJECT);
+    return this.#takes('|') ? { kind: 'binary', operator: '|', left, right: this.#entry() } : left;
   }
 
   #condition(): Filter {
@@ -182,8 +216,7 @@ class Parser {
       else if (word.startsWith('$')) key = { kind: 'literal', value: (this.#words[0] as string).slice(1) };
       else key = this.#term();
       if (word.startsWith('$')) entries.push([key, this.#term()]);
-      else
-        entries.push([key, this.#takes(':') ? this.filter(IN_OBJECT) : { kind: 'field', of: identity, key }]);
+      else entries.push([key, this.#takes(':') ? this.#entry() : { kind: 'field', of: identity, key }]);
       if (!this.#takes(',') && this.#words[0] !== '}') this.#expect('}');
     }
     return { kind: 'object', entries };

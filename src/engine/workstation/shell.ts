@@ -18,6 +18,7 @@ import { SIGINT } from '../linux/signals.ts';
 import { Collected, TextInput } from '../linux/streams.ts';
 import { execute } from '../userland/execute.ts';
 import { Shell } from '../userland/shell/shell.ts';
+import { column } from './column.ts';
 import { diff } from './diff.ts';
 import { filesAtHome, HOME, machineWith, WORK } from './home.ts';
 import { jq } from './jq.ts';
@@ -27,9 +28,17 @@ import { workstationNetwork } from './network.ts';
 import { ssh } from './ssh.ts';
 
 const programs =
-  'awk base64 basename cat chmod cp curl cut date diff dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printf pwd rev rm sed seq sh sleep sort ssh stat tac tail tar tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
+  'awk base64 basename cat chmod column cp curl cut date diff dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printf pwd rev rm sed seq sh sleep sort ssh stat tac tail tar tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
     ' ',
   );
+
+const LAST_LINE = 'workstation/last-line';
+
+interface LastLine {
+  readonly exitCode: number;
+  /** The event of the last kubectl command that had finished by then. */
+  readonly commandId: number | undefined;
+}
 
 /** The word `kubectl` can be left out. Where a program has the same name as a verb, the arguments decide. */
 function isVerb([name = '', ...args]: readonly string[]): boolean {
@@ -73,7 +82,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       const isKubectl = words !== argv || isVerb(argv);
       const hasTerminal = terminal !== undefined && environment.stdin === undefined;
       const runs = (args: readonly string[]): Promise<number> => {
-        const isTyped = hasTerminal && process.input === shell.input;
+        const isTyped = hasTerminal && process.input === keyboard;
         const env = Object.fromEntries(process.environment);
         const inner = { sim, ...others, files: filesAtHome(root), env };
         const editing = { ...inner, shell: (script: string) => runInShell(script, inner) };
@@ -85,6 +94,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       if (name === 'ssh') return ssh(process);
       if (name === 'minikube') return minikube(process, runs);
       if (name === 'diff') return diff(process);
+      if (name === 'column') return column(process);
       return name === 'jq' ? jq(process) : execute(process);
     },
     pids,
@@ -99,6 +109,8 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     output,
     errors,
   });
+  // A redirection replaces `shell.input` for as long as its command runs.
+  const keyboard: LinuxProcess['input'] = shell.input;
   const stop = (): void => shell.signal(SIGINT);
   const paced = {
     environment,
@@ -120,6 +132,10 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
           stop();
         });
   const runner = new Shell(shell, 'sh');
+  // `$?` is from the last shell line, unless a kubectl command has run on its own since.
+  const lastCommand = () => environment.trace.ofKind('command.finished').at(-1);
+  const [command, before] = [lastCommand(), sim.shared.get(LAST_LINE) as LastLine | undefined];
+  runner.status = (before?.commandId === command?.id ? before?.exitCode : command?.data.exitCode) ?? 0;
   const exitCode = await shell.run(async () => {
     const status = await runner.runScript(isVerb(line.split(/\s/)) ? `kubectl ${line}` : line);
     // What's in the background has started when a person types the next line.
@@ -127,6 +143,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     return status;
   });
   over();
+  sim.shared.set(LAST_LINE, { exitCode, commandId: lastCommand()?.id } satisfies LastLine);
   const written = Object.entries(filesAtHome(root)).filter(([name, text]) => files[name] !== text);
   // To kubectl, an empty variable is the same as one that `unset` has removed.
   for (const name of Object.keys(env))

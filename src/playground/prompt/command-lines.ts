@@ -1,7 +1,7 @@
 /**
  * What somebody typed or pasted at the prompt, as what is to be done: kubectl commands, shell lines around them, and the
  * few words that are about the prompt itself. Lines are joined and cut as a shell does it: at line breaks outside
- * quotes, behind a backslash they go on, and `<<EOF` takes the lines below it.
+ * quotes. A line goes on after a backslash, a pipe or `&&`, and inside a loop. `<<EOF` takes the lines below it.
  */
 export type Typed =
   | {
@@ -29,21 +29,22 @@ export function readTyped(text: string): Typed[] | undefined {
   const typed: Typed[] = [];
   const lines = text.replaceAll('\r\n', '\n').split('\n');
   while (lines.length > 0) {
-    let line = (lines.shift() ?? '').replace(/^\s*\$\s+/, '').trim();
-    while (isOpen(line)) {
+    let line = withoutComments((lines.shift() ?? '').replace(/^\s*\$\s+/, '').trim());
+    while (isOpen(line) || isUnfinished(line)) {
       const next = lines.shift();
       if (next === undefined) return undefined;
       line =
         line.endsWith('\\') && !/\\\\$/.test(line)
           ? `${line.slice(0, -1)}${next.trim()}`
           : `${line}\n${next}`;
+      line = withoutComments(line);
     }
-    const heredoc = /\s*<<(-?)\s*(['"]?)([A-Za-z_]\w*)\2/.exec(line);
+    const heredoc = outsideQuotes(line).includes('<<') && HEREDOC.exec(line);
     if (!heredoc) {
       if (line !== '' && !line.startsWith('#')) typed.push(command(line, undefined));
       continue;
     }
-    const [whole, dash, , end] = heredoc;
+    const [whole, dash, quoted, end] = heredoc;
     const body: string[] = [];
     for (;;) {
       const next = lines.shift();
@@ -52,9 +53,32 @@ export function readTyped(text: string): Typed[] | undefined {
       if (stripped.trim() === end) break;
       body.push(stripped);
     }
-    typed.push(command(line.replace(whole, ''), `${body.join('\n')}\n`));
+    const input = `${body.join('\n')}\n`;
+    // Without quotes around EOF, the shell fills in variables.
+    typed.push(
+      !quoted && /\$[\w{(]/.test(input)
+        ? kubectl(`${line}\n${input}${end}`, undefined)
+        : command(line.replace(whole, ''), input),
+    );
   }
   return typed;
+}
+
+const HEREDOC = /\s*(?<!<)<<(-?)\s*(['"]?)([A-Za-z_]\w*)\2/;
+
+/** A comment may have an apostrophe, which doesn't start a quotation. */
+const withoutComments = (line: string): string =>
+  line.replace(/\\.|'[^']*'?|"(?:\\.|[^"\\])*"?|(^|\s+)#[^\n]*/gs, (text, before) =>
+    before === undefined ? text : '',
+  );
+
+/** The line ends with an operator, or its `for`, `while` or `if` isn't closed yet. */
+function isUnfinished(line: string): boolean {
+  const bare = outsideQuotes(line);
+  const count = (words: string): number =>
+    bare.match(new RegExp(`(?<=(?:^|[;&|(\\n]|\\b(?:do|then|else))\\s*)(?:${words})(?=[\\s;)|]|$)`, 'g'))
+      ?.length ?? 0;
+  return !HEREDOC.test(line) && (/(\||&&)\s*$/.test(bare) || count('for|while|until|if') > count('done|fi'));
 }
 
 /** A quotation mark or a backslash at the end that calls for another line. */
@@ -83,7 +107,7 @@ const elsewhere = new Set(
 
 /** Programs that can begin a shell line. */
 const programs = new Set(
-  'awk base64 cat chmod curl date echo egrep env exit export for grep head if jq ls minikube mkdir more printf pwd sed seq sh sleep sort ssh tail test time timeout touch uniq unset until watch wc which while xargs'.split(
+  'awk base64 cat chmod column curl date echo egrep env exit export for grep head if jq ls minikube mkdir more printf pwd sed seq sh sleep sort ssh tail test time timeout touch uniq unset until watch wc which while xargs'.split(
     ' ',
   ),
 );
@@ -136,7 +160,7 @@ function kubectl(text: string, stdin: string | undefined): Typed {
     /^(\w+=|[^\w-])/.test(line) ||
     /^(cp|diff)( -[ru])?( [^\s:-][^\s:]*){2}$/.test(text);
   // A semicolon tells the engine that the line isn't one for kubectl alone.
-  const end = isScript && !/[|;&<>`$]/.test(outsideQuotes(line)) ? ';' : '';
+  const end = isScript && !/[|;&<>`$\n]/.test(outsideQuotes(line)) ? ';' : '';
   return {
     kind: 'kubectl',
     line: line + end,

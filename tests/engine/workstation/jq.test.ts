@@ -21,6 +21,17 @@ test('filters of JSON', async () => {
     [`-r '.items[0] | to_entries[] | select(.key | test("^n")) | .value'`, 'web\n'],
     [`-r '.items[] | [.name, .size] | @csv'`, '"web",3\n"db",1\n'],
     [`'.items[0] | if .size >= 3 then "big" else "small" end'`, '"big"\n'],
+    [`-c 'del(.items[].labels, .items[0])'`, '{"items":[{"name":"db","size":1}]}\n'],
+    [`-c '.items[1] | .labels.app = .name | .size += 1'`, '{"name":"db","size":2,"labels":{"app":"db"}}\n'],
+    [`-c '.items[] |= .name'`, '{"items":["web","db"]}\n'],
+    [`'reduce .items[] as $item (0; . + $item.size)'`, '4\n'],
+    [
+      `-c '.items[0] | [paths(strings)], walk(if type == "number" then 0 end).size'`,
+      '[["name"],["labels","app"]]\n0\n',
+    ],
+    [`-c '[.items[].labels | values]'`, '[{"app":"web"}]\n'],
+    [`'.items[1].labels | keys'`, 'jq: error (at <stdin>:0): null (null) has no keys\n'],
+    [`-r '.items[] | [.name, .size] | @tsv' | column -t`, 'web  3\ndb   1\n'],
     [`.items.name`, 'jq: error (at <stdin>:0): Cannot index array with "name"\n'],
   ]) {
     const options = { files: { 'input.json': input } };

@@ -13,9 +13,38 @@ test.each([
     `echo '{"kind":"Namespace","apiVersion":"v1","metadata":{"name":"c"}}' | kubectl apply -f -`,
     'namespace/c created\n',
   ],
+  ['kubectl get ns nope |& grep -c NotFound', '1\n'],
+  ['echo /w== | base64 -d > /dev/null && echo binary', 'binary\n'],
   [`kubectl get ns -o jsonpath='{.items[0].metadata.name}|$HOME'`, 'default|$HOME'],
 ])('%s', async (line, stdout) => {
   expect((await new Cluster({ nodes: 1 }).kubectl(line)).stdout).toBe(stdout);
+});
+
+test('at a terminal, kubectl reads what is redirected to it', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  const terminal = { pace: async () => 'go on' as const };
+  const manifest = '{apiVersion: v1, kind: Namespace, metadata: {name: $NAME}}';
+  for (const [name, line] of Object.entries({
+    a: `kubectl apply -f - <<EOF\n${manifest}\nEOF`,
+    b: `kubectl apply -f - <<< "${manifest}"`,
+    c: `echo "${manifest}" > c.yaml; kubectl apply -f - < c.yaml`,
+  }))
+    expect((await cluster.kubectl(`NAME=${name}; ${line}`, { terminal })).stdout).toBe(
+      `namespace/${name} created\n`,
+    );
+});
+
+test('$? is the exit code of the line before', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  for (const [line, status] of [
+    ['get pod nope', 1],
+    ['true;', 0],
+    ['get ns; exit 3', 3],
+    ['get ns', 0],
+  ] as const) {
+    await cluster.kubectl(line);
+    expect((await cluster.kubectl('echo $?')).stdout, line).toBe(`${status}\n`);
+  }
 });
 
 test('what a line writes to a file can be read by the next one', async () => {

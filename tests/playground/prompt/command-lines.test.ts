@@ -65,6 +65,27 @@ test.each(['apply -f - <<EOF', 'apply -f - <<EOF\nkind: Pod', "get pods -l 'app"
   },
 );
 
+test.each(['get pods |\n  grep web', 'get pods &&\nkubectl get svc', 'for i in 1 2; do\n  echo $i\ndone'])(
+  '%j is one command',
+  (text) => {
+    expect(readTyped(text.replace(/\n.*$/, ''))).toBeUndefined();
+    expect(readTyped(text)).toMatchObject([{ kind: 'kubectl', line: text }]);
+  },
+);
+
+test('a comment can have an apostrophe, and a quotation can have a #', () => {
+  expect(readTyped("# what's there\nget pods -l 'a #b' # it's empty")).toEqual([
+    { kind: 'kubectl', line: "get pods -l 'a #b'" },
+  ]);
+});
+
+test.each(['apply -f - <<EOF\nname: $NAME\nEOF', "apply -f - <<< 'kind: Pod'", 'apply -f - <<< text'])(
+  '%j is left to the shell',
+  (line) => {
+    expect(readTyped(line)).toEqual([{ kind: 'kubectl', line }]);
+  },
+);
+
 test('a quotation mark takes lines, too', () => {
   expect(readTyped("patch pod a -p '{\n}'")).toEqual([{ kind: 'kubectl', line: "patch pod a -p '{\n}'" }]);
 });

@@ -1,7 +1,7 @@
 /** Programs that read text and write what they make of it. Source: POSIX.1-2024, busybox 1.37. */
 
 import { base64 as toBase64 } from '../../api/base64.ts';
-import { fromBase64, fromUtf8 } from '../../api/base64-text.ts';
+import { fromBase64, textOrBytes } from '../../api/base64-text.ts';
 import { utf8 } from '../../api/utf8.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
@@ -331,7 +331,7 @@ const base64: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'dDw:');
   const { text, status } = await readAll(process, operands);
   if (flags.has('d') || flags.has('D') || flags.has('decode'))
-    await process.print(fromUtf8(fromBase64(text.replaceAll(/\s/g, ''))));
+    await process.print(textOrBytes(fromBase64(text.replaceAll(/\s/g, ''))));
   else {
     const encoded = toBase64(text);
     await process.print(`${flags.get('w') === '0' ? encoded : encoded.replaceAll(/.{76}(?=.)/g, '$&\n')}\n`);

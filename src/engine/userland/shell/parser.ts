@@ -10,6 +10,13 @@ const BLANK = /(?:[ \t]|\\\n)+/y;
 const COMMENT = /#[^\n]*/y;
 const FUNCTION_NAME = /[A-Za-z_]\w*(?=[ \t]*\([ \t]*\))/y;
 
+/** `2>&1`, which `|&` is short for. */
+const errorsToOutput: Redirect = {
+  descriptor: 2,
+  operator: '>&',
+  target: [{ kind: 'text', text: '1', quoted: false }],
+};
+
 interface HereDocument {
   readonly end: string;
   readonly tabs: boolean;
@@ -84,6 +91,8 @@ class Parser {
       this.#blank();
       if (this.#reader.next !== '|' || this.#reader.startsWith('||')) break;
       this.#reader.at++;
+      if (this.#reader.match(/&/y))
+        stages.push({ kind: 'redirected', body: stages.pop() as Command, redirects: [errorsToOutput] });
       this.#newlines();
       stages.push(this.#command());
     }

@@ -1,0 +1,291 @@
+/** Runs jq's filters. Source: the manual of jq 1.7. */
+import { definitions } from './jq-definitions.ts';
+import { add, checked, functions, keysOf, list, shown } from './jq-functions.ts';
+import { assignments, type Filter, identity, parseFilter } from './jq-parser.ts';
+import { field, LENGTH_MAX, type Path, valueAt, withoutPaths, withValueAt } from './jq-paths.ts';
+import { compare, type Json, textOf, typeOf } from './jq-values.ts';
+
+/** By name: each `$variable`, and the arguments of a definition. */
+type Variables = Readonly<Record<string, Json | Bound>>;
+
+/** A filter with the variables that it sees. */
+interface Bound {
+  readonly filter: Filter;
+  readonly variables: Variables;
+}
+
+type Call = Extract<Filter, { kind: 'call' }>;
+
+export const isTrue = (value: Json): boolean => value !== false && value !== null && value !== undefined;
+
+/** All values that a filter gives for one. */
+export function run(filter: Filter, input: Json, variables: Variables): Json[] {
+  const of = (inner: Filter, value = input): Json[] => run(inner, value, variables);
+  switch (filter.kind) {
+    case 'identity':
+    case 'iterate':
+      return [input];
+    case 'recurse':
+      return recursed(input);
+    case 'literal':
+      return [filter.value];
+    case 'variable':
+      if (!(filter.name in variables)) throw new Error(`${filter.name} is not defined`);
+      return [variables[filter.name]];
+    case 'negate':
+      return of(filter.of).map((value) => -(value as number));
+    case 'list':
+      return [of(filter.of)];
+    case 'each':
+      return of(filter.of).flatMap(list);
+    case 'try':
+      try {
+        return of(filter.of);
+      } catch (error) {
+        return filter.handler ? of(filter.handler, (error as Error).message) : [];
+      }
+    case 'reduce':
+      return of(filter.start).map((start) =>
+        of(filter.source).reduce(
+          (sum, item) => run(filter.step, sum, { ...variables, [filter.name]: item }).at(-1) ?? null,
+          start,
+        ),
+      );
+    case 'text': {
+      const format = functions[filter.format ?? '@text'] ?? textOf;
+      return filter.parts.reduce<Json[]>(
+        (texts, part) =>
+          texts.flatMap((text) =>
+            typeof part === 'string' ? `${text}${part}` : of(part).map((value) => `${text}${format(value)}`),
+          ),
+        [''],
+      );
+    }
+    case 'field':
+      return of(filter.of).flatMap((value) => of(filter.key).map((key) => field(value, key)));
+    case 'slice': {
+      const [from] = filter.from ? of(filter.from) : [0];
+      const [to] = filter.to ? of(filter.to) : [undefined];
+      return of(filter.of).map((value) =>
+        Array.isArray(value) || typeof value === 'string'
+          ? value.slice(Number(from), to === undefined ? undefined : Number(to))
+          : field(value, {}),
+      );
+    }
+    case 'object':
+      return filter.entries.reduce<Json[]>(
+        (objects, [key, value]) =>
+          objects.flatMap((object) =>
+            of(key).flatMap((name) =>
+              of(value).map((each) => ({ ...(object as object), [String(name)]: each ?? null })),
+            ),
+          ),
+        [{}],
+      );
+    case 'if':
+      return of(filter.condition).flatMap((value) => of(isTrue(value) ? filter.then : filter.otherwise));
+    case 'bind':
+      return of(filter.value).flatMap((value) =>
+        run(filter.body, input, { ...variables, [filter.name]: value }),
+      );
+    case 'binary':
+      return assignments.includes(filter.operator)
+        ? assigned(filter, input, variables)
+        : binary(filter, input, of);
+    case 'call': {
+      if (filter.name === 'path' && filter.args[0]) return pathsOf(filter.args[0], input, variables);
+      const bound = boundTo(filter, variables);
+      return bound ? run(bound.filter, input, bound.variables) : call(filter.name, filter.args, input, of);
+    }
+  }
+}
+
+/** What a call stands for, if it names a definition or one of its arguments. */
+function boundTo({ name, args }: Call, variables: Variables): Bound | undefined {
+  if (Object.hasOwn(variables, name)) return variables[name] as Bound;
+  const text = definitions.get(`${name}/${args.length}`);
+  if (text === undefined) return undefined;
+  const [f, g] = args.map((filter) => ({ filter, variables }));
+  return { filter: parseFilter(text), variables: { $ENV: variables.$ENV, f, g } };
+}
+
+/** Where the values are that a filter finds. */
+function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
+  const own = (inner: Filter): Path[] => pathsOf(inner, input, variables);
+  const below = (paths: readonly Path[], more: (value: Json) => readonly Path[]): Path[] =>
+    paths.flatMap((path) => more(valueAt(input, path)).map((rest) => [...path, ...rest]));
+  const children = (value: Json): Path[] => (list(value).length > 0 ? keysOf(value).map((key) => [key]) : []);
+  switch (filter.kind) {
+    case 'identity':
+      return [[]];
+    case 'recurse': {
+      const inner = typeof input === 'object' && input !== null ? children(input) : [];
+      return [[], ...below(inner, (value) => pathsOf(filter, value, variables))];
+    }
+    case 'field': {
+      const keys = run(filter.key, input, variables);
+      return below(own(filter.of), (value) =>
+        keys.filter((key) => field(value, key) !== undefined).map((key) => [key]),
+      );
+    }
+    case 'each':
+      return below(own(filter.of), children);
+    case 'try':
+      try {
+        return own(filter.of);
+      } catch {
+        return [];
+      }
+    case 'if':
+      return run(filter.condition, input, variables).flatMap((value) =>
+        own(isTrue(value) ? filter.then : filter.otherwise),
+      );
+    case 'binary':
+      if (filter.operator === ',') return [...own(filter.left), ...own(filter.right)];
+      if (filter.operator === '|')
+        return below(own(filter.left), (value) => pathsOf(filter.right, value, variables));
+      break;
+    case 'call': {
+      const bound = boundTo(filter, variables);
+      if (bound) return pathsOf(bound.filter, input, bound.variables);
+      if (/^(select|empty)$/.test(filter.name)) return run(filter, input, variables).map(() => []);
+    }
+  }
+  const [result = null] = run(filter, input, variables);
+  throw new Error(`Invalid path expression with result ${JSON.stringify(result)}`);
+}
+
+/** `|=` gives its right side each old value. The other operators give it the whole input. */
+function assigned(
+  { operator, left, right }: Extract<Filter, { kind: 'binary' }>,
+  input: Json,
+  variables: Variables,
+): Json[] {
+  const paths = pathsOf(left, input, variables);
+  const changed = (change: (old: Json) => Json): Json => {
+    const removed: Path[] = [];
+    const whole = paths.reduce((value, path) => {
+      const next = change(valueAt(value, path));
+      if (next === undefined) removed.push(path);
+      return withValueAt(value, path, next ?? null);
+    }, input);
+    return withoutPaths(whole, removed);
+  };
+  if (operator === '|=') return [changed((old) => run(right, old, variables)[0])];
+  return run(right, input, variables).map((value) =>
+    changed((old) => {
+      if (operator === '//=') return isTrue(old) ? old : value;
+      return operator === '=' ? value : calculated(operator.slice(0, -1), old, value);
+    }),
+  );
+}
+
+const recursed = (value: Json): Json[] =>
+  typeof value === 'object' && value !== null ? [value, ...list(value).flatMap(recursed)] : [value];
+
+type Of = (filter: Filter, value?: Json) => Json[];
+
+function binary({ operator, left, right }: Extract<Filter, { kind: 'binary' }>, input: Json, of: Of): Json[] {
+  if (operator === '|') return of(left, input).flatMap((value) => of(right, value));
+  if (operator === ',') return [...of(left, input), ...of(right, input)];
+  if (operator === '//') {
+    const found = of({ kind: 'try', of: left }, input).filter(isTrue);
+    return found.length > 0 ? found : of(right, input);
+  }
+  return of(left, input).flatMap((a) => {
+    if (operator === 'and' && !isTrue(a)) return [false];
+    if (operator === 'or' && isTrue(a)) return [true];
+    return of(right, input).map((b) => calculated(operator, a, b));
+  });
+}
+
+function calculated(operator: string, a: Json, b: Json): Json {
+  const [first, second] = [a as number, b as number];
+  switch (operator) {
+    case 'and':
+    case 'or':
+      return isTrue(b);
+    case '==':
+      return compare(a, b) === 0;
+    case '!=':
+      return compare(a, b) !== 0;
+    case '<':
+      return compare(a, b) < 0;
+    case '<=':
+      return compare(a, b) <= 0;
+    case '>':
+      return compare(a, b) > 0;
+    case '>=':
+      return compare(a, b) >= 0;
+    case '+':
+      return add(a, b);
+    case '-':
+      if (Array.isArray(a) && Array.isArray(b))
+        return a.filter((item) => b.every((other) => compare(item, other) !== 0));
+      break;
+    case '*':
+      if (typeOf(a) === 'object' && typeOf(b) === 'object') return merged(a, b);
+      break;
+    case '/':
+      if (typeof a === 'string' && typeof b === 'string') return a.split(b);
+  }
+  if (typeof a !== 'number' || typeof b !== 'number')
+    throw new Error(`${shown(a)} and ${shown(b)} cannot be calculated with ${operator}`);
+  if (operator === '-') return first - second;
+  if (operator === '*') return first * second;
+  return operator === '/' ? first / second : first % second;
+}
+
+const merged = (a: Json, b: Json): Json =>
+  typeOf(a) === 'object' && typeOf(b) === 'object'
+    ? keysOf(b).reduce((sum, key) => withValueAt(sum, [key], merged(field(a, key), field(b, key))), a)
+    : b;
+
+/** Functions whose arguments are filters, and then those that take values. */
+function call(name: string, args: readonly Filter[], input: Json, of: Of): Json[] {
+  const [filter = identity] = args;
+  const keyed = (): { readonly item: Json; readonly key: Json }[] =>
+    list(input)
+      .map((item) => ({ item, key: of(filter, item) }))
+      .sort((a, b) => compare(a.key, b.key));
+  switch (`${name}/${args.length}`) {
+    case 'empty/0':
+      return [];
+    case 'error/1':
+      throw new Error(textOf(of(filter, input)[0]));
+    case 'select/1':
+      return of(filter, input)
+        .filter(isTrue)
+        .map(() => input);
+    case 'range/2': {
+      const [from = 0, to = 0] = args.map((arg) => Number(of(arg, input)[0]));
+      if (to - from > LENGTH_MAX) throw new Error(`a range can have at most ${LENGTH_MAX} numbers here`);
+      return Array.from({ length: Math.ceil(to - from) }, (_, index) => from + index);
+    }
+    case 'sort_by/1':
+      return [keyed().map(({ item }) => item)];
+    case 'group_by/1': {
+      const groups: { key: Json; items: Json[] }[] = [];
+      for (const { item, key } of keyed()) {
+        const last = groups.at(-1);
+        if (last && compare(last.key, key) === 0) last.items.push(item);
+        else groups.push({ key, items: [item] });
+      }
+      return [groups.map(({ items }) => items)];
+    }
+    case 'min_by/1':
+      return [keyed()[0]?.item ?? null];
+    case 'max_by/1':
+      return [keyed().at(-1)?.item ?? null];
+  }
+  const own = Object.hasOwn(functions, name) ? functions[name] : undefined;
+  const [least, most] = [(own?.length ?? 1) - 1, (own?.length ?? 1) - (name === 'test' ? 0 : 1)];
+  if (!own || args.length < least || args.length > most)
+    throw new Error(`${name}/${args.length} is not defined`);
+  return args
+    .reduce<Json[][]>(
+      (lists, arg) => lists.flatMap((values) => of(arg, input).map((value) => [...values, value])),
+      [[]],
+    )
+    .map((values) => own(checked(name, input), ...values));
+}
