@@ -3,11 +3,11 @@
 import type { KubeObject } from '../api/object.ts';
 import { isQuantity } from '../api/quantities.ts';
 import { StatusError } from '../api/status.ts';
-import { asWritten, fileFlags, infosOf, namesFiles } from './builder.ts';
+import { fileFlags, writtenOrNamed } from './builder.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { forEach } from './for-each.ts';
-import { asGoPrints, whole } from './generator.ts';
+import { asGoPrints, whole, withEmptyFields } from './generator.ts';
 import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { apiVersionOf, findType, resourcePath } from './resources.ts';
 import { accept } from './rest/media-types.ts';
@@ -47,7 +47,7 @@ export async function autoscale(session: Session): Promise<void> {
     ...(flags.get('memory') ? [metric('memory', flags.get('memory'))] : []),
   ];
   const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await (namesFiles(session) ? asWritten(session) : infosOf(session, flags.args));
+  const { infos, errors } = await writtenOrNamed(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to autoscale');
   const type = findType('horizontalpodautoscalers');
   await forEach(infos, errors, async ({ type: target, name }) => {
@@ -78,7 +78,7 @@ export async function autoscale(session: Session): Promise<void> {
         query: writeQuery(session, dryRun),
         body,
       });
-      report((await inGo(created)) as unknown as KubeObject, 'autoscaled');
+      report(await sim.complete(() => withEmptyFields(type.group, created)), 'autoscaled');
     };
     try {
       await create('v2', metrics.length > 0 ? { metrics } : {});
@@ -98,7 +98,7 @@ export async function autoscale(session: Session): Promise<void> {
 /** `70%` of what the Pods request, or an amount for each Pod. A bare number is in millicores or mebibytes. */
 function metric(name: 'cpu' | 'memory', text: string): object {
   const percent = /^(\d+)%$/.exec(text.trim())?.[1];
-  const amount = /^\d+$/.test(text.trim()) ? `${text.trim()}${name === 'cpu' ? 'm' : 'Mi'}` : text.trim();
+  const amount = /^[\d.]+$/.test(text.trim()) ? `${text.trim()}${name === 'cpu' ? 'm' : 'Mi'}` : text.trim();
   if (percent === undefined && !isQuantity(amount))
     throw new CommandError(`invalid resource ${name} value: ${text.trim()}`);
   const target = percent

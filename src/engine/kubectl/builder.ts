@@ -108,8 +108,14 @@ async function localInfos(session: Session, words: readonly string[]): Promise<I
   return asWritten(session);
 }
 
-/** The objects as the files have them, for verbs that don't read them from the server. */
-export async function asWritten(session: Session): Promise<Infos> {
+/** Like `infosOf`, for verbs that take the objects of files as they're written, without asking the server. */
+export async function writtenOrNamed(session: Session, words: readonly string[]): Promise<Infos> {
+  return namesFiles(session) && words.length === 0 && !session.flags.on('local')
+    ? asWritten(session)
+    : infosOf(session, words);
+}
+
+async function asWritten(session: Session): Promise<Infos> {
   const { manifests, errors } = await manifestsOf(session, session.command.replace('kubectl ', ''));
   const infos = manifests.map(({ type, object }) => infoOf(type, object));
   return { infos, errors: [...errors], single: infos.length === 1 };

@@ -8,6 +8,7 @@ import { type FlagSpecs, quote } from './flags.ts';
 import { forEach } from './for-each.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
+import { ofType } from './resources.ts';
 import type { Session } from './session.ts';
 
 export const certificateFlags: FlagSpecs = { ...outputFlags, ...fileFlags, force: { kind: 'bool' } };
@@ -27,8 +28,7 @@ async function decide(
   if (flags.args.length === 0 && !namesFiles(session))
     throw new CommandError('one or more CSRs must be specified as <name> or -f <filename>');
   const printer = await printerFor(session, { sorted: true });
-  const words = flags.args.length > 0 ? [RESOURCE, ...flags.args] : [];
-  const { infos, errors } = await infosOf(session, words);
+  const { infos, errors } = await infosOf(session, ofType(RESOURCE, flags.args));
   await forEach(infos, errors, async ({ name, object }) => {
     if (object.kind !== 'CertificateSigningRequest') {
       const [group = ''] = object.apiVersion.split('/');

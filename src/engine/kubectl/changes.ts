@@ -34,11 +34,11 @@ export async function changeEach(
 ): Promise<void> {
   const { dryRun, report } = await reportingOf(session, true);
   await forEach(infos, errors, async (found) => {
-    const info = session.flags.on('local') ? { ...found, object: await typed(session, found) } : found;
-    const wanted = recorded(session, change(info));
+    const info = { ...found, object: await typed(session, found) };
+    const wanted = await typed(session, { ...info, object: recorded(session, change(info)) });
     const patch = await differences(session, info, wanted);
     if (Object.keys(patch).length === 0) return;
-    if (dryRun === 'client') return report(await typed(session, { ...info, object: wanted }), operation);
+    if (dryRun === 'client') return report(wanted, operation);
     try {
       report(await patchObject(session, info, patch, writeQuery(session, dryRun)), operation);
     } catch (error) {
@@ -104,7 +104,7 @@ export function withPodSpec({ type, name, object }: Info, change: (spec: Json) =
   const path = podSpecPaths[type.kind];
   if (!path)
     throw new CommandError(
-      `error: ${type.plural}/${name} the object is not a pod or does not have a pod template: ${type.kind}`,
+      `error: ${type.plural}/${name} the object is not a pod or does not have a pod template: *${type.version}.${type.kind}`,
     );
   return changedAt(object as unknown as Json, path, change) as unknown as KubeObject;
 }

@@ -4,9 +4,10 @@ import type { Node } from '../api/core-v1.ts';
 import { StatusError } from '../api/status.ts';
 import { type Info, infosOf } from './builder.ts';
 import { patchObject } from './changes.ts';
-import { aggregate, usageError } from './errors.ts';
+import { aggregate, CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { type Reporting, reportingOf } from './reporting.ts';
+import { ofType } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
@@ -28,10 +29,15 @@ export async function nodesOf(session: Session): Promise<readonly Info[]> {
     throw usageError(command, `USAGE: ${command.replace('kubectl ', '')} NODE [flags]`);
   if (flags.args.length > 0 && flags.get('selector'))
     throw usageError(command, 'error: cannot specify both a node name and a --selector option');
-  const names = flags.args.map((name) => name.replace(/^(?:nodes?|no)\//, ''));
-  const { infos, errors } = await infosOf(session, ['nodes', ...names]);
+  const words = flags.args.length > 0 ? ofType('nodes', flags.args) : ['nodes'];
+  const { infos, errors } = await infosOf(session, words);
   const failure = aggregate(errors);
   if (failure) throw failure;
+  const { type } = infos.find(({ type }) => type.kind !== 'Node') ?? {};
+  if (type)
+    throw new CommandError(
+      `expected resource of type node, got "${type.group}/${type.version}, Resource=${type.plural}"`,
+    );
   session.accept = accept.protobuf;
   return infos;
 }

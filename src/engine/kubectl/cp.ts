@@ -52,7 +52,8 @@ function filesAt({ environment }: Session, path: string): [rest: string, text: s
 async function upload(session: Session, path: string, to: Place): Promise<void> {
   const files = filesAt(session, path);
   if (files.length === 0) throw new CommandError(`${path} doesn't exist in local filesystem`);
-  const isFolder = (await runAt(session, to, ['test', '-d', to.path])).exitCode === 0;
+  const tested = await runAt(session, to, ['test', '-d', to.path]);
+  const isFolder = tested.exitCode === 0 && !tested.error;
   const target = isFolder ? `${to.path}/${path.split('/').at(-1)}` : to.path;
   const slash = target.lastIndexOf('/');
   const archive = packTar(

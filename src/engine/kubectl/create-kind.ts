@@ -7,7 +7,7 @@ import { StatusError } from '../api/status.ts';
 import type { Creatable } from './creatable.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
-import { asGoPrints, type Generator, whole } from './generator.ts';
+import { asGoPrints, type Generator, whole, withEmptyFields } from './generator.ts';
 import { fieldValidation } from './manifests.ts';
 import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
 import { findType, resourcePath } from './resources.ts';
@@ -87,9 +87,7 @@ async function create(session: Session, generator: Generator, kind: Creatable): 
       query: { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) },
       body: object,
     });
-    // Protobuf leaves out the empty fields that JSON has.
-    const printed = await session.environment.sim.complete(() => asGoPrints(type.group, { ...created }));
-    report(printed as unknown as KubeObject, 'created');
+    report(await session.environment.sim.complete(() => withEmptyFields(type.group, created)), 'created');
   } catch (error) {
     if (!(error instanceof StatusError) || generator.failure === undefined) throw error;
     throw new CommandError(generator.failure + error.message);

@@ -1,6 +1,6 @@
 /** `kubectl create role`, `clusterrole` and their bindings. Source: k8s.io/kubectl/pkg/cmd/create/create_{role,clusterrole,rolebinding,clusterrolebinding}.go. */
 import type { Subject } from '../api/rbac-v1.ts';
-import { withoutPrefix, withTypes } from './discovery.ts';
+import { typesNow, withoutPrefix, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs, Flags } from './flags.ts';
 import type { Generator } from './generator.ts';
@@ -16,7 +16,7 @@ const roleFlags: FlagSpecs = {
 export const role: Generator = {
   flags: roleFlags,
   build: async (session) => ({
-    rules: await withTypes(session, (types) => rulesOf(session, 'role', types)).catch(withoutPrefix),
+    rules: await rulesOf(session, 'role'),
   }),
 };
 
@@ -29,11 +29,15 @@ export const clusterRole: Generator = {
   async build(session) {
     const labels = session.flags.get('aggregation-rule');
     if (labels) {
+      if (['non-resource-url', ...Object.keys(roleFlags)].some((name) => session.flags.changed(name)))
+        throw new CommandError(
+          'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
+        );
       const matchLabels = Object.fromEntries(labels.split(',').map((pair) => pair.split('=')));
       return { rules: null, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] } };
     }
     return {
-      rules: await withTypes(session, (types) => rulesOf(session, 'clusterrole', types)).catch(withoutPrefix),
+      rules: await rulesOf(session, 'clusterrole'),
     };
   },
 };
@@ -41,13 +45,12 @@ export const clusterRole: Generator = {
 const bindingFlags: FlagSpecs = {
   clusterrole: { kind: 'string' },
   group: { kind: 'strings' },
-  role: { kind: 'string' },
   serviceaccount: { kind: 'strings' },
   user: { kind: 'strings' },
 };
 
 export const roleBinding: Generator = {
-  flags: bindingFlags,
+  flags: { ...bindingFlags, role: { kind: 'string' } },
   failure: 'failed to create rolebinding: ',
   build: ({ flags }) => bindingOf(flags, 'rolebinding'),
 };
@@ -92,7 +95,9 @@ const slice = (values: readonly string[]): string[] => [
   ...new Set(values.flatMap((value) => value.split(','))),
 ];
 
-function rulesOf(session: Session, kind: string, types: readonly ResourceType[]): unknown[] {
+const urlVerbs = '* get post put delete patch head options'.split(' ');
+
+async function rulesOf(session: Session, kind: string): Promise<unknown[]> {
   const { flags } = session;
   const all = slice(flags.all('verb'));
   const verbs = all.includes('*') ? ['*'] : all;
@@ -100,17 +105,32 @@ function rulesOf(session: Session, kind: string, types: readonly ResourceType[])
   const resources = slice(flags.all('resource'));
   if (verbs.length === 0) throw new CommandError('at least one verb must be specified');
   for (const verb of verbs) {
-    if (!standardVerbs.includes(verb))
+    if (!standardVerbs.includes(verb) && (kind === 'role' || resources.length > 0))
       session.stderr += `Warning: '${verb}' is not a standard resource verb\n`;
   }
   if (resources.length === 0 && (kind === 'role' || urls.length === 0))
-    throw new CommandError('at least one resource must be specified');
+    throw new CommandError(
+      `${kind === 'role' ? 'at least one resource' : 'one of resource or nonResourceURL'} must be specified`,
+    );
   const byGroup = new Map<string, string[]>();
   for (const text of resources) {
     const [word = '', subresource] = text.split('/', 2);
     if (word === '') throw new CommandError('resource must be specified if apiGroup/subresource specified');
-    const { group, plural } = resourceOf(word, verbs, types);
-    byGroup.set(group, [...(byGroup.get(group) ?? []), subresource ? `${plural}/${subresource}` : plural]);
+    // kubectl doesn't find a type called `*`, so it asks the server.
+    if (word.startsWith('*')) await typesNow(session);
+    const { group, plural } = await withTypes(session, (types) => resourceOf(word, verbs, types)).catch(
+      withoutPrefix,
+    );
+    byGroup.set(group, [
+      ...new Set(byGroup.get(group)).add(subresource ? `${plural}/${subresource}` : plural),
+    ]);
+  }
+  for (const url of urls) {
+    const wrong = verbs.find((verb) => !urlVerbs.includes(verb));
+    if (wrong) throw new CommandError(`invalid verb: '${wrong}' for nonResourceURL`);
+    if (url !== '*' && !url.startsWith('/')) throw new CommandError('nonResourceURL should start with /');
+    if (url.slice(0, -1).includes('*'))
+      throw new CommandError("nonResourceURL only supports wildcard matches when '*' is at the end");
   }
   const resourceNames = [...new Set(flags.all('resource-name'))];
   const rules = [...byGroup.keys()].sort().map((group) => ({
@@ -135,9 +155,9 @@ function resourceOf(
   verbs: readonly string[],
   types: readonly ResourceType[],
 ): { group: string; plural: string } {
-  if (word === '*') return { group: '', plural: '*' };
   const isSpecial = verbs.some((verb) => specialVerbs[verb]?.includes(word));
   const [plural = '', group = ''] = word.split(/\.(.*)/s);
+  if (plural === '*') return { group, plural };
   const found = isSpecial ? { group, plural } : findType(word, types);
   const full = found.group ? `${found.plural}.${found.group}` : found.plural;
   const wrong = verbs.find((verb) => specialVerbs[verb]?.includes(full) === false);

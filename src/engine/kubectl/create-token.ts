@@ -4,6 +4,7 @@ import { StatusError } from '../api/status.ts';
 import { CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { outputFlags, printerFor } from './output.ts';
+import { escaped } from './path-segment.ts';
 import type { Session } from './session.ts';
 
 export const createTokenFlags: FlagSpecs = {
@@ -42,7 +43,7 @@ export async function createToken(session: Session): Promise<void> {
   const answer = await session
     .request<KubeObject & { status: { token: string } }>({
       method: 'POST',
-      path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/serviceaccounts/${encodeURIComponent(name)}/token`,
+      path: `/api/v1/namespaces/${escaped(namespace)}/serviceaccounts/${escaped(name)}/token`,
       body: {
         kind: 'TokenRequest',
         apiVersion: 'authentication.k8s.io/v1',
@@ -60,5 +61,6 @@ export async function createToken(session: Session): Promise<void> {
         ? new CommandError(`failed to create token: ${error.message}`)
         : error;
     });
-  session.stdout += printer ? printer(answer as never) : `${answer.status.token}\n`;
+  const end = session.environment.terminal ? '\n' : '';
+  session.stdout += printer ? printer(answer as never) : answer.status.token + end;
 }

@@ -13,6 +13,7 @@ import { CommandError } from './errors.ts';
 import { attachTo } from './exec.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { textOf } from './manifests.ts';
+import { escaped } from './path-segment.ts';
 import { objectNamed } from './pod-targets.ts';
 import { accept } from './rest/media-types.ts';
 import { parseEnv } from './run-values.ts';
@@ -109,7 +110,7 @@ interface Debugged {
 }
 
 const pathOf = ({ namespace }: Session, name = ''): string =>
-  `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods${name && `/${name}`}`;
+  `/api/v1/namespaces/${escaped(namespace)}/pods${name && `/${name}`}`;
 
 const suffix = ({ environment }: Session): string => environment.sim.random('kubectl debug').suffix(5);
 
@@ -273,7 +274,13 @@ async function onCopy(
     },
     copy,
   );
-  if (flags.on('replace')) await session.request({ method: 'DELETE', path: pathOf(session, metadata.name) });
+  if (flags.on('replace'))
+    await session.request({
+      method: 'DELETE',
+      accept: accept.protobuf,
+      path: pathOf(session, metadata.name),
+      body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 },
+    });
   return { pod, container };
 }
 

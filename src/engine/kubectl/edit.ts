@@ -18,7 +18,7 @@ import { type FlagSpecs, quote } from './flags.ts';
 import { withLastApplied } from './last-applied.ts';
 import { checkKind, checkMetadata } from './manifest-checks.ts';
 import { fieldValidation, manifestFlags } from './manifests.ts';
-import { cacheOpenApi } from './open-api-client.ts';
+import { cacheOldOpenApi, cacheOpenApi } from './open-api-client.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { nameOf, type Printable, type Printer } from './printable.ts';
 import { apiVersionOf } from './resources.ts';
@@ -67,8 +67,12 @@ export async function edit(session: Session): Promise<void> {
   for (;;) {
     const whole = (output === 'json' ? '' : headerOf(reasons)) + text;
     const edited = await opened(session, whole, last);
+    // Several objects are edited as a List, which only the old document describes.
+    const [only] = infos;
     if (fieldValidation(session) !== 'Ignore')
-      for (const { type } of infos) await cacheOpenApi(session, apiVersionOf(type));
+      await (only && infos.length === 1
+        ? cacheOpenApi(session, apiVersionOf(only.type))
+        : cacheOldOpenApi(session));
     if (last && meaningOf(edited.text) === meaningOf(last.text))
       throw preserved(session, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
     if (meaningOf(edited.text) === meaningOf(original)) {

@@ -5,7 +5,7 @@
 
 import type { Container } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
-import { fileFlags, type Info, infosOf } from './builder.ts';
+import { fileFlags, type Info, writtenOrNamed } from './builder.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { forEach } from './for-each.ts';
@@ -49,7 +49,7 @@ interface Port {
 export async function expose(session: Session): Promise<void> {
   const { flags } = session;
   const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await infosOf(session, flags.args);
+  const { infos, errors } = await writtenOrNamed(session, flags.args);
   await forEach(infos, errors, async (info) => {
     const built = serviceFor(session, info);
     const service = flags.get('overrides')

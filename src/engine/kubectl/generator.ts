@@ -42,6 +42,15 @@ export function asGoPrints(
   }
 }
 
+/** A response as Go prints it. Protobuf leaves out the empty fields that JSON has. */
+export function withEmptyFields(group: string, object: KubeObject): KubeObject {
+  const { kind, apiVersion } = object;
+  const struct = kindType(group, kind, apiVersion.split('/').at(-1));
+  return struct
+    ? ({ kind, apiVersion, ...(printedAs(struct, object, 'whole') as object) } as KubeObject)
+    : object;
+}
+
 /** What `--save-config` adds to a new object. Then it's ready to be sent. */
 export function whole(
   session: Session,

@@ -70,7 +70,7 @@ export async function get(session: Session): Promise<void> {
       session,
       targets,
       flags.on('server-print') ? accept.table : accept.json,
-      flags.get('sort-by') ? { includeObject: 'Object' } : {},
+      flags.get('sort-by') && flags.on('server-print') ? { includeObject: 'Object' } : {},
     ),
     sort,
   );
@@ -231,8 +231,8 @@ function printTables(
   const { flags } = session;
   const responses = answers.flatMap(({ pages }) => pages);
   // With several tables, kubectl looks for the field in the tables themselves, and not in their rows.
-  if (responses.length > 1 && responses.every(({ kind }) => kind === 'Table'))
-    sort('objects', responses, (table) => table);
+  const objects = responses.flatMap((page) => itemsOf(page as unknown as KubeObject));
+  if (objects.length > 1) sort('objects', objects, (object) => object);
   const groups: { type: ResourceType; rows: TableRow[]; table: Table }[] = [];
   for (const { type, pages } of answers) {
     for (const table of pages.map((page) => asTable(page, session.environment.sim.now))) {

@@ -3,7 +3,7 @@
  * pipelines and the functions that kubectl has.
  * Source: text/template; k8s.io/cli-runtime/pkg/printers/template.go.
  */
-import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
+import { fromBase64, textOrBytes } from '../api/base64-text.ts';
 import { goText, goType } from '../api/go-values.ts';
 import { escapeQuery } from '../api/request-text.ts';
 import {
@@ -118,7 +118,7 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   printf,
   slice: (value, from, to) =>
     (Array.isArray(value) ? value : text(value)).slice(Number(from ?? 0), to as number | undefined),
-  base64decode: (value) => fromUtf8(fromBase64(String(value))),
+  base64decode: (value) => textOrBytes(fromBase64(String(value))),
 };
 
 function* countTo(end: number): Generator<[number, number]> {

@@ -6,7 +6,7 @@ import { StatusError } from '../api/status.ts';
 import { formatDuration, type Micros, millis, seconds } from '../sim/time.ts';
 import { ExitError } from './errors.ts';
 import { quote } from './flags.ts';
-import { klog } from './klog.ts';
+import { klog, verbose } from './klog.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 
@@ -27,6 +27,9 @@ interface Place {
 const REFLECTOR = 'k8s.io/client-go/tools/watch/informerwatcher.go:162';
 const named = ({ goType }: Informed): string => `reflector="${REFLECTOR}" type="${goType}"`;
 
+const LIST_COMPLETE =
+  '"Exiting watch because received the bookmark that marks the end of initial events stream"';
+
 const BACKOFF_MICROS = { first: millis(1_200), longest: seconds(45) };
 
 /**
@@ -38,6 +41,17 @@ export async function* eventsOf(
   informed: Informed,
   until: Micros,
 ): AsyncGenerator<WatchEvent> {
+  const reflector = `type="${informed.goType}" resyncPeriod="0s" reflector="${REFLECTOR}"`;
+  verbose(session, 3, 'reflector.go:425', `"Starting reflector" ${reflector}`);
+  try {
+    yield* reflected(session, informed, until);
+  } finally {
+    verbose(session, 3, 'reflector.go:434', `"Stopping reflector" ${reflector}`);
+  }
+}
+
+async function* reflected(session: Session, informed: Informed, until: Micros): AsyncGenerator<WatchEvent> {
+  const reflector = `type="${informed.goType}" reflector="${REFLECTOR}"`;
   const { sim } = session.environment;
   let pause: number = BACKOFF_MICROS.first;
   const backOff = async (): Promise<void> => {
@@ -47,6 +61,8 @@ export async function* eventsOf(
   const goesOn = (): boolean => sim.now < until && !session.interrupted;
   const place: Place = { resourceVersion: '', hasListed: false };
   while (goesOn()) {
+    if (!place.hasListed) verbose(session, 3, 'reflector.go:472', `"Listing and watching" ${reflector}`);
+    const askedAt = sim.now;
     const watch = await tryWatch(session, informed, place);
     if (!watch) {
       const list = place.hasListed ? undefined : await tryList(session, informed);
@@ -70,9 +86,14 @@ export async function* eventsOf(
         }
         if (place.hasListed) changes++;
         place.resourceVersion = event.object.metadata.resourceVersion ?? '';
-        place.hasListed ||= event.type === 'BOOKMARK';
         // Nothing counts until the list is complete.
         held.push(event);
+        if (!place.hasListed && event.type === 'BOOKMARK') {
+          place.hasListed = true;
+          const figures = `totalItems=${held.length} duration="${formatDuration((sim.now - askedAt) as Micros)}"`;
+          verbose(session, 4, 'reflector.go:1080', `${LIST_COMPLETE} reflector="${REFLECTOR}" ${figures}`);
+          verbose(session, 2, 'reflector.go:507', `"Caches populated" ${reflector}`);
+        }
         if (place.hasListed) yield* held.splice(0);
       }
     } finally {

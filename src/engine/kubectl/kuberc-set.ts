@@ -41,11 +41,31 @@ function current({ flags, environment }: Session): { path: string; exists: boole
 
 export async function kubercView(session: Session): Promise<void> {
   const { path, exists, preference } = current(session);
-  if (!exists) throw new CommandError(`kuberc file not found at ${shownPath(path)}`);
+  if (!exists) return offerFile(session, path);
   session.stdout += outputPrinter(
     session,
     {},
   )({ ...preference, defaults: preference.defaults ?? [], aliases: preference.aliases ?? [] });
+}
+
+/** What kubectl recommends: each of these flags is on by default. */
+const recommended = Object.entries({ apply: 'server-side', delete: 'interactive' }).map(
+  ([command, name]) => ({
+    command,
+    options: [{ name, default: 'true' }],
+  }),
+);
+
+function offerFile(session: Session, path: string): void {
+  const { flags, environment } = session;
+  const missing = `kuberc file not found at ${shownPath(path)}`;
+  if (flags.get('kuberc') || environment.env?.KUBERC) throw new CommandError(missing);
+  session.stdout += `${missing}\nWould you like to generate a default kuberc file with recommended options? (y/N): `;
+  if (!/^y$/i.test(environment.stdin?.trim() ?? '')) return;
+  session.files = {
+    [path]: toYaml({ ...current(session).preference, aliases: null, defaults: recommended }),
+  };
+  session.stdout += `Updated ${shownPath(path)}\n`;
 }
 
 export async function kubercSet(session: Session): Promise<void> {

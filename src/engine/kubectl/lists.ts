@@ -5,13 +5,16 @@ import { quote } from './flags.ts';
 import type { ResourceType } from './resources.ts';
 import type { Session } from './session.ts';
 
+/** `cordon` shares its code with `drain`, but not the flag. */
+const CHUNK_SIZE = 500;
+
 export async function listed(
   session: Session,
   path: string,
   query: Readonly<Record<string, string>>,
   accept: string = session.accept,
 ): Promise<KubeList> {
-  const limit = session.flags.int('chunk-size');
+  const limit = /cordon$/.test(session.command) ? CHUNK_SIZE : session.flags.int('chunk-size');
   const items: KubeList['items'][number][] = [];
   for (let next = ''; ; ) {
     const list = await session.request<KubeList>({

@@ -192,7 +192,7 @@ async function manifest(
   const apiVersion = value.apiVersion ?? '';
   const metadata = value.metadata ?? {};
   const find = (types: readonly ResourceType[]) => typeOf(source, { apiVersion, kind, metadata }, types);
-  if (session.flags.on('local'))
+  if (session.flags.on('local') || session.command === 'kubectl auth reconcile')
     return {
       source,
       object: sorted({ ...value, metadata }) as KubeObject,

@@ -1,6 +1,7 @@
 /** Objects that a command names. Source: k8s.io/cli-runtime/pkg/resource, `Builder.visitByName` and `Info.Get`. */
 
 import { CommandError } from './errors.ts';
+import { escaped } from './path-segment.ts';
 import { isNotFound } from './printed-error.ts';
 import type { Target } from './resources.ts';
 import type { KubectlRequest, Session } from './session.ts';
@@ -25,7 +26,7 @@ export async function getNamed<T>(session: Session, request: KubectlRequest, nam
     return await session.request<T>(request);
   } catch (error) {
     if (!isNotFound(error) || namespace === '' || namespace === 'default') throw error;
-    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
+    const path = `/api/v1/namespaces/${escaped(namespace)}`;
     const second = await session.request({ ...request, path }).catch((reason: unknown) => reason);
     throw isNotFound(second) ? second : error;
   }

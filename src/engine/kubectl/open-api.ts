@@ -55,7 +55,10 @@ export function* explained(
     )
     .map((operation) => operation?.['x-kubernetes-group-version-kind'])
     .find(Boolean);
-  if (!kind) throw new CommandError(`GVR (${path.slice(1)}, Resource=${plural}) not found in OpenAPI schema`);
+  if (!kind)
+    throw new CommandError(
+      `GVR (${path.replace(/^\/api(s\/)?/, '')}, Resource=${plural}) not found in OpenAPI schema`,
+    );
   const schema = Object.values(document.components?.schemas ?? {}).find((each) =>
     each['x-kubernetes-group-version-kind']?.some(
       (one) => one.group === kind.group && one.version === kind.version && one.kind === kind.kind,

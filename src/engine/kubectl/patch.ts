@@ -5,7 +5,7 @@ import { applyMergePatch } from '../api/json-patch.ts';
 import { deepEqual, type KubeObject } from '../api/object.ts';
 import { PatchError } from '../api/patch-error.ts';
 import { applyStrategicMergePatch } from '../api/strategic-merge.ts';
-import { fileFlags, type Info, infosOf } from './builder.ts';
+import { fileFlags, type Info, writtenOrNamed } from './builder.ts';
 import { recorded } from './change-cause.ts';
 import { patchObject } from './changes.ts';
 import { valuesOf } from './documents.ts';
@@ -50,7 +50,7 @@ export async function patch(session: Session): Promise<void> {
   const bodyText = /^\s*\{/.test(given) ? given : undefined;
   const body = bodyText === undefined ? sorted(parsed(given)) : jsonIfValid(given);
   const { dryRun, report } = await reportingOf(session, false, false);
-  const { infos, errors } = await infosOf(session, flags.args);
+  const { infos, errors } = await writtenOrNamed(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to patch');
   await forEach(infos, errors, async (info) => {
     const after =

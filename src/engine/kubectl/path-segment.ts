@@ -8,3 +8,7 @@ export function checkSegment(what: 'namespace' | 'resource name', name: string):
     : ['/', '%'].filter((char) => name.includes(char)).map((char) => `may not contain '${char}'`);
   if (faults.length > 0) throw new CommandError(`invalid ${what} ${quote(name)}: [${faults.join(' ')}]`);
 }
+
+/** As Go escapes the parts of a path. */
+export const escaped = (segment: string): string =>
+  encodeURI(segment).replace(/[!'()*?#]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);

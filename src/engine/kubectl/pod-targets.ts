@@ -22,13 +22,24 @@ export async function objectNamed(session: Session, word: string | undefined): P
     const why = '--pod-running-timeout must be higher than zero';
     throw command === 'kubectl logs' ? new CommandError(why) : usageError(command, why);
   }
-  const [target] =
-    word === undefined
-      ? await (await session.environment.sim.load(() => import('./builder.ts'))).inFiles(session, [], [])
-      : await targetsOf(session, [word.includes('/') ? word : `pods/${word}`]);
+  if (word === undefined) return objectInFile(session);
+  const [target] = await targetsOf(session, [word.includes('/') ? word : `pods/${word}`]);
   if (!target) throw new CommandError('expected a resource');
-  const { namespace = session.namespace } = target as { readonly namespace?: string };
-  return getNamed(session, { method: 'GET', path: resourcePath(target, namespace) }, namespace);
+  const { namespace } = session;
+  const path = resourcePath(target, namespace);
+  return getNamed(session, { method: 'GET', path }, target.type.namespaced ? namespace : '');
+}
+
+/** As it's written there. kubectl doesn't ask the server for it. */
+async function objectInFile(session: Session): Promise<KubeObject> {
+  const { sim } = session.environment;
+  const [{ writtenOrNamed }, { asGoPrints }] = await sim.load(() =>
+    Promise.all([import('./builder.ts'), import('./generator.ts')]),
+  );
+  const { infos, errors } = await writtenOrNamed(session, []);
+  const [info] = infos;
+  if (!info) throw errors[0] ?? new CommandError('expected a resource');
+  return (await sim.complete(() => asGoPrints(info.type.group, { ...info.object }))) as unknown as KubeObject;
 }
 
 /** The object itself if it's a Pod, else the Pods that it selects, the best one to look at first. */

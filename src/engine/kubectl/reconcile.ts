@@ -92,6 +92,7 @@ async function create(
   body: KubeObject,
 ): Promise<RoleOrBinding> {
   const path = '/api/v1/namespaces';
+  if (type.namespaced && !namespace) throw new CommandError('resource name may not be empty');
   if (namespace && !(await ifFound(session.request({ method: 'GET', path: `${path}/${namespace}` }))))
     await session.request({
       method: 'POST',

@@ -5,7 +5,7 @@
  */
 
 import { CommandError } from './errors.ts';
-import { checkSegment } from './path-segment.ts';
+import { checkSegment, escaped } from './path-segment.ts';
 
 export interface ResourceType {
   readonly plural: string;
@@ -135,6 +135,10 @@ export function parseTargets(args: readonly string[], types: Types = resourceTyp
   );
 }
 
+/** For verbs that are about one type: `node-1` is short for `nodes/node-1`. */
+export const ofType = (plural: string, words: readonly string[]): string[] =>
+  words.map((word) => (word.includes('/') ? word : `${plural}/${word}`));
+
 /** If one word is `TYPE/NAME`, all have to be. */
 export function refuseMixedForms(args: readonly string[]): void {
   if (new Set(args.map((arg) => arg.includes('/'))).size > 1)
@@ -153,10 +157,6 @@ function split(arg: string): [resource: string, name: string] {
   }
   return [resource, name];
 }
-
-/** As Go escapes the parts of a path. */
-const escaped = (segment: string): string =>
-  encodeURI(segment).replace(/[!'()*?#]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 
 /** The path of a collection, or of an object in it. `namespace` is ignored for what has none; '' means all of them. */
 export function resourcePath({ type, name }: Target, namespace: string): string {

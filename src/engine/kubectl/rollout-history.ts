@@ -12,7 +12,7 @@ import { podTemplateLines } from './describe-containers.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { forEach } from './for-each.ts';
-import { asGoPrints } from './generator.ts';
+import { withEmptyFields } from './generator.ts';
 import { LAST_APPLIED } from './last-applied.ts';
 import { printerFor } from './output.ts';
 import { nameOf, type Printable } from './printable.ts';
@@ -62,7 +62,7 @@ type WithTemplate = KubeObject & {
 async function revisionsOf(session: Session, { type, namespace, object }: Info): Promise<Revision[]> {
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(type.kind))
     throw new CommandError(
-      `no history viewer has been implemented for "${type.kind}${type.group && `.${type.group}`}"`,
+      `no ${session.command.endsWith('undo') ? 'rollbacker' : 'history viewer'} has been implemented for "${type.kind}${type.group && `.${type.group}`}"`,
     );
   const isDeployment = type.kind === 'Deployment';
   const { spec, metadata } = object as WithTemplate;
@@ -117,13 +117,18 @@ export async function history(session: Session): Promise<void> {
   await forEach(infos, errors, async (info) => {
     const revisions = await revisionsOf(session, info);
     const chosen = revisions.find(({ number }) => number === wanted);
-    if (wanted > 0 && !chosen) throw new CommandError('unable to find the specified revision');
+    if (wanted > 0 && !chosen && (printer || revisions.length > 0))
+      throw new CommandError('unable to find the specified revision');
     if (printer) {
       for (const { object } of chosen ? [chosen] : revisions)
-        session.stdout += printer(object as unknown as Printable);
+        session.stdout += printer(
+          (await session.environment.sim.complete(() =>
+            withEmptyFields('apps', object),
+          )) as unknown as Printable,
+        );
       return;
     }
-    const title = `${nameOf(info.object as unknown as Printable)} ${chosen ? `with revision #${wanted}` : ''}`;
+    const title = `${nameOf(info.object as unknown as Printable)} ${wanted > 0 ? `with revision #${wanted}` : ''}`;
     session.stdout += `${title}\n${chosen ? templateText(withCause(chosen)) : listText(revisions)}\n`;
   });
 }
@@ -220,7 +225,7 @@ async function restoring(
   { metadata }: KubeObject,
   { object }: Revision,
 ): Promise<unknown[]> {
-  const { spec } = (await sim.complete(() => asGoPrints('apps', { ...object }))) as unknown as WithTemplate;
+  const { spec } = (await sim.complete(() => withEmptyFields('apps', object))) as WithTemplate;
   const pick = (from: KubeObject['metadata'], isOwn: boolean) =>
     Object.entries(from.annotations ?? {}).filter(([key]) => kept.includes(key) === isOwn);
   const annotations = Object.fromEntries([...pick(metadata, true), ...pick(object.metadata, false)]);

@@ -13,6 +13,7 @@ import { dryRunNote } from './dry-run.ts';
 import { CommandError, ExitError } from './errors.ts';
 import { attachTo } from './exec.ts';
 import { typedWithLastApplied } from './last-applied.ts';
+import { escaped } from './path-segment.ts';
 import { containerOf } from './pod-targets.ts';
 import { nameOf, type Printable, type Printer } from './printable.ts';
 import { isFailure } from './printed-error.ts';
@@ -80,7 +81,7 @@ async function expose(session: Session, dryRun: DryRun): Promise<KubeObject> {
   const fieldManager = flags.get('field-manager');
   return session.request<KubeObject>({
     method: 'POST',
-    path: `/api/v1/namespaces/${encodeURIComponent(session.namespace)}/services`,
+    path: `/api/v1/namespaces/${escaped(session.namespace)}/services`,
     query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...(fieldManager && { fieldManager }) },
     body: flags.on('save-config') ? typedWithLastApplied(service) : service,
   });

@@ -12,6 +12,8 @@ import { checkSegment } from './path-segment.ts';
 import type { Printer } from './printable.ts';
 import type { Session } from './session.ts';
 
+export { escaped } from './path-segment.ts';
+
 const attaches = (flags: Flags): boolean => flags.on(flags.changed('attach') ? 'attach' : 'stdin');
 
 /** Throws a UsageError or CommandError for what cannot be run. */

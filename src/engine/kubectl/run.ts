@@ -66,7 +66,7 @@ export async function run(session: Session): Promise<void> {
       ? pod
       : await session.request<KubeObject>({
           method: 'POST',
-          path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods`,
+          path: `/api/v1/namespaces/${more?.escaped(namespace) ?? namespace}/pods`,
           query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...(manager && { fieldManager: manager }) },
           body: pod,
         });

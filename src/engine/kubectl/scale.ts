@@ -2,7 +2,7 @@
 
 import type { KubeObject } from '../api/object.ts';
 import { millis, seconds } from '../sim/time.ts';
-import { asWritten, fileFlags, type Info, infosOf, namesFiles } from './builder.ts';
+import { fileFlags, type Info, writtenOrNamed } from './builder.ts';
 import { recorded } from './change-cause.ts';
 import { changedAt, patchObject } from './changes.ts';
 import { CommandError } from './errors.ts';
@@ -37,7 +37,7 @@ export async function scale(session: Session): Promise<void> {
       'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
     );
   const { dryRun, report } = await reportingOf(session);
-  const { infos, errors } = await (namesFiles(session) ? asWritten(session) : infosOf(session, flags.args));
+  const { infos, errors } = await writtenOrNamed(session, flags.args);
   if (flags.get('resource-version') && infos.length > 1)
     throw new CommandError('cannot use --resource-version with multiple resources');
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to scale');

@@ -1,9 +1,9 @@
 /** `kubectl set env`: variables of the containers in a Pod template. Source: k8s.io/kubectl/pkg/cmd/set/set_env.go. */
 
-import { fromBase64, fromUtf8 } from '../api/base64-text.ts';
+import { fromBase64, textOrBytes } from '../api/base64-text.ts';
 import type { ConfigMap, EnvVar } from '../api/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
-import { infosOf } from './builder.ts';
+import { type Info, infosOf } from './builder.ts';
 import { changeEach, withPodSpec } from './changes.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
@@ -56,7 +56,7 @@ export async function setEnv(session: Session): Promise<void> {
         (spec) =>
           withContainers(spec, matchesContainer(flags.get('containers')), (container) => {
             const before = (container['env'] ?? []) as readonly EnvVar[];
-            if (!flags.on('overwrite')) refuseOverwrites(before, all);
+            if (!flags.on('overwrite')) refuseOverwrites(info, before, all);
             const env = updated(before, { set: all, removed });
             if (flags.on('list')) listings.push([info.object, container.name, env]);
             return env.length === 0 && !container['env'] ? container : { ...container, env };
@@ -126,11 +126,13 @@ function updated(before: readonly EnvVar[], { set, removed }: Variables): EnvVar
   return [...kept, ...added.filter(({ name }) => !removed.includes(name))];
 }
 
-function refuseOverwrites(before: readonly EnvVar[], set: readonly EnvVar[]): void {
+function refuseOverwrites(info: Info, before: readonly EnvVar[], set: readonly EnvVar[]): void {
   for (const { name, value } of set) {
     const current = before.find((one) => one.name === name);
     if (current && current.value !== value)
-      throw new CommandError(`'${name}' already has a value (${current.value}), and --overwrite is false`);
+      throw new CommandError(
+        `${info.type.plural}/${info.name} '${name}' already has a value (${current.value}), and --overwrite is false`,
+      );
   }
 }
 
@@ -166,7 +168,7 @@ async function resolve(
   const value = (await session.request<ConfigMap>({ method: 'GET', path, accept: accept.protobuf })).data?.[
     reference.key
   ];
-  return value && secretKeyRef ? fromUtf8(fromBase64(value)) : value;
+  return value && secretKeyRef ? textOrBytes(fromBase64(value)) : value;
 }
 
 function sourceText(from: NonNullable<EnvVar['valueFrom']>): string {

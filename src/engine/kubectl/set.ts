@@ -4,7 +4,7 @@
  */
 import { compareQuantities, isQuantity } from '../api/quantities.ts';
 import type { Subject } from '../api/rbac-v1.ts';
-import { fileFlags, infosOf, namesFiles } from './builder.ts';
+import { fileFlags, infosOf, MISSING, namesFiles } from './builder.ts';
 import { changedAt, changeEach, withPodSpec } from './changes.ts';
 import { CommandError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
@@ -60,7 +60,8 @@ export async function setImage(session: Session): Promise<void> {
   const images = Object.entries(changes);
   if (session.flags.on('all') && session.flags.get('selector'))
     throw new CommandError('cannot set --all and --selector at the same time');
-  requireResources(session, resources);
+  if (resources.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
+  refuseMixedForms(resources);
   if (images.length === 0) throw new CommandError('at least one image update is required');
   if (images.length > 1 && '*' in changes)
     throw new CommandError(
@@ -160,12 +161,17 @@ export async function setSelector(session: Session): Promise<void> {
   const words = session.flags.args;
   const text = words.at(-1);
   if (text === undefined) throw new CommandError('one selector is required');
-  const { changes } = parsePairs(text.split(','), 'selector', false);
+  const [, key, operator = '', values = ''] = /([^\s,]+) +(in|notin) *\((.*?)\)/.exec(text) ?? [];
+  const { changes } = parsePairs(key ? [] : text.split(','), 'selector', false);
   await changeEach(session, await infosOf(session, words.slice(0, -1)), {
     operation: 'selector updated',
     change: ({ type, object }) => {
       if (type.kind !== 'Service')
         throw new CommandError('setting a selector is only supported for Services');
+      if (key)
+        throw new CommandError(
+          `match expression [{${key} ${operator === 'in' ? 'In' : 'NotIn'} [${values.split(/, */).sort().join(' ')}]}] not supported on this object`,
+        );
       return changedAt(object as unknown as Json, ['spec', 'selector'], () => changes) as never;
     },
   });

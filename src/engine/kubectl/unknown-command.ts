@@ -30,11 +30,11 @@ export function group(name: string, rest: readonly string[]): Verb {
       const lacking = notHere(name || (word ?? ''));
       if (lacking) throw new CommandError(lacking);
       if (name && word) throw usageError(command, `unknown command ${quote(flags.args.join(' '))}`);
-      if (name) {
+      if (name && name !== 'certificate') {
         session[name === 'rollout' ? 'stdout' : 'stderr'] += helpOf(name.split(' '));
         throw new ExitError(1);
       }
-      const topic = word === 'help' ? flags.args.slice(1) : flags.args;
+      const topic = name ? [name] : word === 'help' ? flags.args.slice(1) : flags.args;
       const found = findCommand(topic).name;
       if (topic[0] && !isCommand(topic[0]))
         session.stderr += `Unknown help topic [${topic.map((each) => `\`${each}\``).join(' ')}]\n${helpOf([]).replace(/^.*?(?=\n\nBasic)/s, '')}`;

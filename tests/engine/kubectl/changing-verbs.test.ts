@@ -23,7 +23,7 @@ const cases: readonly Case[] = [
   ['set env deploy/web A=b C=d', 'deployment.apps/web env updated\n', '{..env[*].name}', 'A C'],
   [
     'set env deploy/web C- --overwrite=false A=x',
-    "error: 'A' already has a value (b), and --overwrite is false\n",
+    "error: deployments/web 'A' already has a value (b), and --overwrite is false\n",
   ],
   ['set env deploy/web A-', 'deployment.apps/web env updated\n', '{..env[*].name}', 'C'],
   ['set env deploy/web --list', '# Deployment web, container nginx\nC=d\n'],
@@ -139,7 +139,11 @@ test('sort-by orders by value, and says so if no object has the field', async ()
       .trim()
       .split('\n')
       .map((row) => row.split(' ')[0]);
-  expect(await names('get cm a b c --no-headers --sort-by=.data.memory')).toEqual(['b', 'a', 'c']);
+  expect(
+    await names(
+      'get cm --field-selector metadata.name!=kube-root-ca.crt --no-headers --sort-by=.data.memory',
+    ),
+  ).toEqual(['b', 'a', 'c']);
   expect((await cluster.kubectl('get cm -o name --sort-by=.data.memroy')).stderr).toBe(
     `error: couldn't find any field with path "{.data.memroy}" in the list of objects\n`,
   );

@@ -68,7 +68,7 @@ test.each([
 test('auth reconcile adds rules, and only removes others if asked to', async () => {
   await said('create role r --verb list --resource pods');
   const r =
-    'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: r}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]';
+    'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: r, namespace: default}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]';
   const verbs = () => said('get role r -o jsonpath={.rules[*].verbs[*]}');
   await said('auth reconcile -f r', { r });
   expect(await verbs()).toBe('list get');

@@ -1,7 +1,7 @@
 /** Who kubectl says it is, and whom it trusts. Source: k8s.io/client-go/transport, `TLSConfigFor` and `HTTPWrappersForConfig`. */
 
 import { base64 } from '../../api/base64.ts';
-import { fromBase64, fromUtf8 } from '../../api/base64-text.ts';
+import { fromBase64, textOrBytes } from '../../api/base64-text.ts';
 import { TransportError } from '../../api/transport-error.ts';
 import { CommandError } from '../errors.ts';
 import { quote } from '../flags.ts';
@@ -21,6 +21,11 @@ export function identityOf(session: Session, server: string, chosen: Chosen, fil
   const impersonated = impersonation(user);
   if (!server.startsWith('https://')) return impersonated;
   const authorization = authorizationOf(user, files);
+  // A kubectl that has no kubeconfig is who its environment says.
+  const { context, certificate } = session.environment.kubeconfig;
+  const isKnown =
+    user['client-certificate'] || user['client-certificate-data'] || user.exec || (!context && certificate);
+  if (!authorization && !isKnown) askForPassword(session);
   const tls = tlsOf(cluster, files);
   if (session.environment.env?.DISABLE_HTTP2)
     klog(session, 'I', 'http.go:136', 'HTTP2 has been explicitly disabled');
@@ -35,13 +40,10 @@ export function identityOf(session: Session, server: string, chosen: Chosen, fil
         return pluginCredentials(session, exec, cluster, tls);
       };
   }
-  // A kubectl that has no kubeconfig is who its environment says.
-  const { context, certificate } = session.environment.kubeconfig;
   if (!context && certificate) credentials ??= async () => ({ certificate });
-  const header = authorization || (credentials ? '' : prompted(session));
   return {
     ...impersonated,
-    headers: { ...(header && { authorization: header }), ...impersonated.headers },
+    headers: { ...(authorization && { authorization }), ...impersonated.headers },
     tls,
     ...(credentials && { credentials }),
   };
@@ -76,7 +78,7 @@ function authorizationOf(user: AuthInfo, files: Files): string {
 }
 
 /** Without any credentials, kubectl asks for some. */
-function prompted(session: Session): string {
+function askForPassword(session: Session): never {
   const typed = (session.environment.stdin ?? '').trim();
   session.stdout += 'Please enter Username: ';
   if (!typed) throw new CommandError('EOF');
@@ -120,7 +122,7 @@ function providedToken({ name = '', config }: NonNullable<AuthInfo['auth-provide
 
 /** What a kubeconfig has itself, or else the file that it names. */
 function contentOf(data: string | undefined, path: string | undefined, files: Files): string {
-  if (data) return fromUtf8(fromBase64(data));
+  if (data) return textOrBytes(fromBase64(data));
   return path ? files.read(path) : '';
 }
 

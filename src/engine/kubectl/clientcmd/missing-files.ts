@@ -33,6 +33,9 @@ export async function startingConfig(session: Session, files: Files): Promise<Lo
 }
 
 export function logLoaded(session: Session, names: readonly string[]): void {
+  const listed = session.environment.env?.KUBECONFIG;
+  if (listed && names.length === 0 && !session.flags.get('kubeconfig'))
+    verbose(session, 1, 'loader.go:141', `Config not found: ${listed.split(':').filter(Boolean).join(', ')}`);
   for (const name of names)
     verbose(session, 6, 'loader.go:407', `Config loaded from file:  ${shownPath(name)}`);
 }

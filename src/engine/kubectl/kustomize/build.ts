@@ -8,6 +8,7 @@ import { patchSchema } from '../../api/patch-schema.ts';
 import { applyStrategicMergePatch } from '../../api/strategic-merge.ts';
 import { toYaml } from '../../api/yaml.ts';
 import { absolute, Files } from '../clientcmd/loader.ts';
+import { isFolder } from '../clientcmd/missing-files.ts';
 import { inEnvironmentFile, inLiteral } from '../data-sources.ts';
 import { valuesOf } from '../documents.ts';
 import { CommandError } from '../errors.ts';
@@ -43,7 +44,12 @@ export async function kustomize(session: Session): Promise<void> {
   else session.stdout += text;
 }
 
-export async function kustomized({ environment }: Session, folder: string): Promise<string> {
+export async function kustomized(session: Session, folder: string): Promise<string> {
+  const { environment } = session;
+  if (!isFolder(session, folder) && !new Files(environment.files).has(folder))
+    throw new CommandError(
+      `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${absolute(folder)}: no such file or directory`,
+    );
   const objects = renamed(
     await environment.sim.complete(() => build(new Files(environment.files), absolute(folder), [])),
   );

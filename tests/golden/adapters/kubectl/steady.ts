@@ -59,6 +59,7 @@ export function steadyStderr(stderr: string, recorded: KubectlCase): string {
   const steady = stderr
     .replace(/^([IWEF])\d{4} [\d:.]{15}\s+\d+ /gm, '$1')
     .replace(/(?<=illiseconds=)\d+/g, '0')
+    .replace(/(?<=totalItems=\d+ duration=")[^"]*/g, '0s')
     .replace(/current time \S+ is after/g, 'current time <now> is after')
     .replace(/url="[^"]*"/g, steadyTarget)
     // Go prints the headers of a curl command in the random order of a map.
