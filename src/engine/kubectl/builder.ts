@@ -150,14 +150,23 @@ export async function inFiles(
   words: readonly string[],
   errors: Error[],
 ): Promise<FileTarget[]> {
+  const targets: FileTarget[] = [];
+  for await (const target of visitFiles(session, words, errors)) targets.push(target);
+  return targets;
+}
+
+/** The same, one at a time. */
+export async function* visitFiles(
+  session: Session,
+  words: readonly string[],
+  errors: Error[],
+): AsyncGenerator<FileTarget> {
   if (words.length > 0)
     throw new CommandError(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
     );
-  const targets: FileTarget[] = [];
   for await (const { type, namespace, object, source } of visitManifests(session, errors, false))
-    targets.push({ source, type, namespace, name: object.metadata.name ?? '' });
-  return targets;
+    yield { source, type, namespace, name: object.metadata.name ?? '' };
 }
 
 /** One object, or those that `-l`, `--field-selector` or `--all` select. */

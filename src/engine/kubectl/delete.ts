@@ -2,7 +2,7 @@
 
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { fileFlags, inFiles, MISSING, namesFiles, selectionFlags, visitTargets } from './builder.ts';
+import { fileFlags, MISSING, namesFiles, selectionFlags, visitFiles, visitTargets } from './builder.ts';
 import { deleteOptions } from './delete-options.ts';
 import { targetsOf } from './discovery.ts';
 import type { DryRun } from './dry-run.ts';
@@ -59,16 +59,19 @@ export async function deleteResources(session: Session): Promise<void> {
     : selector || flags.on('all');
   const errors: Error[] = [];
   const targets = namesFiles(session)
-    ? await inFiles(session, flags.args, errors)
+    ? visitFiles(session, flags.args, errors)
     : await targetsOf(session, flags.args);
   if (flags.on('force')) session.stderr += immediately;
   const found = select(session, targets, errors);
   const subjects = flags.on('interactive') ? await confirmed(session, found) : found;
   if (!subjects) return;
-  if (flags.get('namespace') && !flags.on('all-namespaces') && targets.some(({ type }) => !type.namespaced))
-    session.stderr += 'Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n';
+  let warns = flags.get('namespace') !== '' && !flags.on('all-namespaces');
   const deleted: Subject[] = [];
-  await forEach(subjects, errors, async (subject) => {
+  const remove = async (subject: Doomed): Promise<void> => {
+    if (warns && !subject.type.namespaced) {
+      session.stderr += 'Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n';
+      warns = false;
+    }
     try {
       const path = resourcePath(subject, subject.namespace);
       const answer =
@@ -80,7 +83,8 @@ export async function deleteResources(session: Session): Promise<void> {
       if (!isNotFound(error) || !ignoresMissing) throw withSource(error, 'deleting', subject.source ?? '');
       deleted.push(subject);
     }
-  });
+  };
+  await forEach(subjects, errors, remove);
   if (deleted.length === 0) session.stdout += 'No resources found\n';
   if (dryRun !== 'none' || !flags.on('wait')) return;
   if (flags.micros('timeout') < 0)
@@ -123,10 +127,10 @@ type Deleted = KubeObject & { readonly details?: { readonly uid?: string } };
 /** What to delete: names as they are given, selectors by what they select now. */
 async function* select(
   session: Session,
-  targets: readonly Target[],
+  targets: Iterable<Target> | AsyncIterable<Target>,
   errors: Error[],
 ): AsyncGenerator<Doomed> {
-  for (const target of targets) {
+  for await (const target of targets) {
     const { type, name } = target;
     if (name === undefined) yield* visitTargets(session, [target], errors);
     else {

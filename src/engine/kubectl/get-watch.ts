@@ -109,6 +109,9 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
         [status, reason, message],
       ]);
     } else if (!skips) print(event.type, event.object);
+    // Only the first Table of a watch names its columns. With `--output-watch-events`, kubectl loses them.
+    else if (event.object.kind === 'Table' && !flags.on('output-watch-events'))
+      print(event.type, { ...event.object, rows: [] });
     skips = false;
   }
   if (session.interrupted) throw new ExitError(1);

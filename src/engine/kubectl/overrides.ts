@@ -6,6 +6,7 @@
 import { DecodeFault, decodeAs, jsonKind } from '../api/go-json/go-decoder.ts';
 import { printedAs } from '../api/go-json/go-printer.ts';
 import { kindType } from '../api/go-types/every-type.ts';
+import type { GoType } from '../api/go-types/go-types.ts';
 import { goJson } from '../api/go-values.ts';
 import { applyMergePatch } from '../api/json-patch.ts';
 import type { KubeObject } from '../api/object.ts';
@@ -32,7 +33,7 @@ export function overridden(built: Json, flags: Flags): Json {
     const struct = structOf(patched);
     const printed = printedAs(struct, decodeAs(struct, patched).value, 'whole') as Json;
     return {
-      ...(withEmptyLists(printed, patched) as Json),
+      ...(withEmptyValues(struct, printed, patched) as Json),
       kind: patched.kind,
       apiVersion: patched.apiVersion,
     };
@@ -42,18 +43,26 @@ export function overridden(built: Json, flags: Flags): Json {
   }
 }
 
-/** The decoder makes no difference between an empty list and none, but Go prints one as `[]` and the other as null. */
-function withEmptyLists(printed: unknown, given: unknown): unknown {
+/** What the decoder can't tell apart: Go prints an empty list as `[]`, and a missing list or pointer as null. */
+function withEmptyValues(type: GoType, printed: unknown, given: unknown): unknown {
   if (printed === null) return Array.isArray(given) ? [] : null;
-  if (typeof printed !== 'object') return printed;
-  const entries = Object.entries(printed).map(([key, each]) => [
-    key,
-    withEmptyLists(each, (given as Json | undefined)?.[key]),
-  ]);
-  return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
+  if (type.kind === 'list')
+    return (printed as unknown[]).map((item, at) =>
+      withEmptyValues(type.item, item, (given as unknown[])[at]),
+    );
+  if (type.kind !== 'struct') return printed;
+  const fields = [...type.fields.values()].filter(
+    ({ name, pointer, always }) => name in (printed as Json) || (pointer && always),
+  );
+  return Object.fromEntries(
+    fields.map(({ name, type }) => [
+      name,
+      withEmptyValues(type, (printed as Json)[name] ?? null, (given as Json | undefined)?.[name]),
+    ]),
+  );
 }
 
-function structOf(object: Partial<KubeObject>): NonNullable<ReturnType<typeof kindType>> {
+function structOf(object: Partial<KubeObject>): GoType {
   if (jsonKind(object) !== 'object') throw new CommandError(noKindIn(object));
   const { kind, apiVersion } = object;
   if (!kind || !apiVersion)

@@ -64,7 +64,7 @@ function templateOf({ environment }: Session, format: string, template: string):
   const files = new Files(environment.files);
   if (!files.has(template))
     throw new CommandError(
-      `error reading --template ${template}, open ${template}: no such file or directory`,
+      `error reading ${format === 'file' ? '' : '--'}template ${template}, open ${template}: no such file or directory`,
     );
   return files.read(template).replace(/^\ufeff/, '');
 }

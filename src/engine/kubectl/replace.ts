@@ -16,6 +16,7 @@ import {
   manifestFlags,
   manifestsOf,
   pathOf,
+  visitManifests,
   withoutVersion,
   withSource,
 } from './manifests.ts';
@@ -52,16 +53,10 @@ export async function replace(session: Session): Promise<void> {
   const { dryRun, report } = await reportingOf(session);
   if (forces && dryRun !== 'none') throw new CommandError('--dry-run can not be used when --force is set');
   const validates = fieldValidation(session) !== 'Ignore';
-  const { manifests, errors } = await manifestsOf(session, 'replace', validates && !forces);
-  if (forces) {
-    for (const manifest of manifests) await remove(session, manifest);
-    const patience = patienceUntil(session, flags.micros('timeout'));
-    if (flags.on('wait') || flags.int('grace-period') === 0)
-      for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), patience);
-    for (const manifest of manifests) await untilFree(session, manifest);
-  }
+  const errors: Error[] = [];
+  const manifests = forces ? await removed(session, errors) : visitManifests(session, errors, validates);
   const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
-  await forEach(manifests, [...errors], async (manifest) => {
+  const write = async (manifest: Manifest): Promise<void> => {
     const { type, namespace, source } = manifest;
     const object = recorded(
       session,
@@ -84,7 +79,21 @@ export async function replace(session: Session): Promise<void> {
     } catch (error) {
       throw forces ? error : withSource(error, 'replacing', source);
     }
-  });
+  };
+  await forEach(manifests, errors, write);
+}
+
+/** `--force` first deletes all objects, and waits until they're gone. What's wrong with the files is added to `errors`. */
+async function removed(session: Session, errors: Error[]): Promise<readonly Manifest[]> {
+  const { flags } = session;
+  const { manifests, errors: faults } = await manifestsOf(session, 'replace', false);
+  errors.push(...faults);
+  for (const manifest of manifests) await remove(session, manifest);
+  const patience = patienceUntil(session, flags.micros('timeout'));
+  if (flags.on('wait') || flags.int('grace-period') === 0)
+    for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), patience);
+  for (const manifest of manifests) await untilFree(session, manifest);
+  return manifests;
 }
 
 /** A file without a resource version replaces what's there now. */

@@ -64,7 +64,15 @@ function linesOf(command: string): fc.Arbitrary<string> {
   const word = fc.oneof({ arbitrary: own, weight: 6 }, { arbitrary: value, weight: 2 }, flagOf('options'));
   const end = fc.oneof(
     { arbitrary: fc.constant(''), weight: 12 },
-    fc.constantFrom('-- ls', '| wc -l', '| jq .', '&& echo $A', '"'),
+    fc.constantFrom(
+      '-- ls',
+      '| wc -l',
+      '| jq .',
+      "| jq -n 'del(.a) | .b[1] += 1 | keys'",
+      '| column -t',
+      '&& echo $A',
+      '"',
+    ),
     fc.string({ maxLength: 4 }),
   );
   const image = flagsOf(command).some(({ long }) => long === '--image') ? '--image nginx' : '';

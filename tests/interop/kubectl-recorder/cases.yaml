@@ -39,6 +39,7 @@ shared:
     data: {color: red}
   - &late "stderr: when the deadline hits, a line 'reflector.go ...' may or may not come first"
   - &slow "stderr: one of 'context deadline exceeded', with or without '(Client.Timeout exceeded while awaiting headers)'"
+  - &order "stdout, requests: the order is random"
 
 groups:
   - group: run
@@ -2019,3 +2020,934 @@ groups:
       - drain nope
       - top pods -A
       - {run: edit deploy web, env: {KUBE_EDITOR: 'sed -i s/replicas:.2/replicas:\ 3/'}}
+  - group: get
+    with: [running, others, service, settings, rolledOut, workloads, misc]
+    cases:
+      - get deploy,rs,po -o wide
+      - get all -A
+      - get all -l app=shop --show-labels
+      - get all -o name
+      - get deploy shop -o yaml
+      - get deploy/shop svc/nginx
+      - get deployments.apps
+      - get deploy shop --subresource=scale
+      - get deploy shop --subresource=status -o json
+      - get sts,ds,job,cj
+      - get pv,pvc,sc
+      - get ing,netpol,pdb,hpa
+      - get ep
+      - get endpointslices -o wide
+      - get cs
+      - get secret login -o jsonpath={.data.user}
+      - get secret login -o go-template='{{.data.user | base64decode}}'
+      - get secret login -o go-template='{{range $k,$v := .data}}{{printf "%s=%s\n" $k ($v|base64decode)}}{{end}}'
+      - get cm settings -o yaml
+      - get ns --show-labels
+      - get no -L kubernetes.io/hostname
+      - get nodes -o jsonpath='{.items[*].status.addresses[?(@.type=="InternalIP")].address}'
+      - get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].effect,CPU:.status.capacity.cpu'
+      - get nodes -o custom-columns=NAME:.metadata.name,T:.spec.taints --no-headers
+      - get pods -A -o jsonpath='{..image}'
+      - get pods --sort-by='.status.containerStatuses[0].restartCount'
+      - get pods -A --sort-by=.metadata.namespace
+      - get all --sort-by=.metadata.name
+      - get clusterroles --sort-by=.metadata.creationTimestamp
+      - get clusterroles --sort-by=.metadata.name -o name
+      - get clusterroles --sort-by=.kind -o custom-columns=N:.metadata.name
+      - get pv --sort-by=.spec.capacity.storage
+      - get pods --sort-by=name
+      - get pods --sort-by=.metadata.labels
+      - get pods --sort-by=.spec.containers -o name
+      - get pods --sort-by=.status.containerStatuses[0].ready -o wide
+      - get pods -o=custom-columns='DATA:spec.containers[*].image'
+      - get pods -o custom-columns='DATA:metadata.labels'
+      - get pods -o wide --field-selector spec.nodeName=node-1,status.phase!=Failed
+      - get pods -l '!app'
+      - get pods -l 'app notin (web)' -o name
+      - get pod nginx -l app=web
+      - get pod nginx -A
+      - get pods svc
+      - get pods, svc
+      - get Pods
+      - get pod nginx -o yml
+      - get pods -owide -ndefault
+      - get pods --all
+      - get pods -a
+      - get pods --wide
+      - get pods --export
+      - get logs nginx
+      - get containers
+      - get nginx
+      - get pod/nginx web
+      - get pods -o jsonpath
+      - get pods -o jsonpath=.items[*].metadata.name
+      - get pod nginx -o jsonpath='{.metadata.labels.app\.kubernetes\.io/name}'
+      - get pod nginx -o jsonpath="{.spec.containers[*]['name','image']}"
+      - get pods -o kyaml -l app=web
+      - get crd
+      - get apiservices
+      - get --raw /healthz
+      - get --raw '/readyz?verbose'
+      - get --raw /version
+      - get roles,rolebindings -A
+      - get quota,limits -A
+      - get sa default -o yaml
+      - get pods -v=7
+      - get pods -v=9 -l app=web
+      - get pod nope -v=8
+      - get pods -o json -l app=web -v=8
+      - get pods -v=5
+      - {run: get pods -v=6, cache: cold}
+      - {run: get pods -v=7, cache: cold}
+      - {run: get pods -w -v=6, endsWatch: true}
+      - {run: get pods -w -v=8 -l app=web, endsWatch: true}
+      - {run: get deploy -w, endsWatch: true}
+      - {run: 'get pods,svc -w'}
+      - {run: get pods -A -w --show-labels, endsWatch: true, later: ['~running']}
+      - {run: "get pod nginx -w -o jsonpath='{.status.phase}{\"\\n\"}'", endsWatch: true, later: [completed]}
+      - {run: 'get pods -w -o custom-columns=N:.metadata.name,P:.status.phase', endsWatch: true, later: [completed]}
+      - {run: get pod nginx -w -o yaml, endsWatch: true, later: [completed]}
+  - group: describe
+    prefix: describe
+    with: [running, service, settings, rolledOut, workloads, misc, events]
+    cases: [deploy shop, deploy, rs, rs/shop-new, sts db, ds agent, job once, cronjob nightly, svc nginx, svc, cm settings, secret login, pvc data, pv disk, sc fast, ing shop, netpol shop, pdb shop, hpa shop, endpointslice nginx-1, ep kubernetes, ns default, ns quota, quota -n quota, sa default, role read -n team-a, rolebinding -n team-a, clusterrole view, clusterrole admin, clusterrolebinding cluster-admin, priorityclass, nodes, all, pod shop, pods -A, po nginx shop-new-1, nginx, '', pod nginx -o yaml, pod nginx -n nope, event nginx.2, servicecidr, apiservice v1.apps, flowschema exempt, lease -n kube-system, pod/nginx svc/nginx, 'pod,svc nginx', pod nginx -v=6, pod nginx -v=7, pod nginx -v=8, deploy shop --show-events=false, node node-1 -v=6, pods --chunk-size=1, ipaddress 10.96.0.1, prioritylevelconfiguration system]
+  - group: run
+    cases:
+      - run busybox --image=busybox --restart=Never -- /bin/sh -c 'while true; do date; sleep 1; done'
+      - run hazelcast --image=hazelcast/hazelcast --env="DNS_DOMAIN=cluster" --env="POD_NAMESPACE=default" --port=5701
+      - run nginx --image=nginx --requests=cpu=100m
+      - run nginx --image=nginx --serviceaccount=x
+      - run nginx -image nginx
+      - run nginx image=nginx
+      - run nginx --image = nginx
+      - run nginx –image nginx
+      - run nginx --image nginx --port 80:80
+      - run nginx --image nginx --port 80 --port 443
+      - run nginx --image nginx --port 80/TCP
+      - run nginx --image nginx --label app=web
+      - run nginx --image nginx --dry-run client -o yaml
+      - run nginx --image nginx --dry-run=true -o yaml
+      - run nginx --image nginx --dry-run=Client
+      - run nginx --image nginx --restart Never --command sleep 3600
+      - run nginx --image nginx --command=sleep
+      - run nginx --image nginx --dry-run=client -o yaml -n team-a --expose --port 80 --env A=1
+      - run nginx --image nginx --dry-run=server -o json --expose --port 80
+      - run nginx --image nginx --expose --port 80 -o name
+      - run nginx.a --image nginx --expose --port 80
+      - run 1nginx --image nginx --expose --port 80
+      - run nginx --image nginx --expose --port 80 -v=6
+      - run nginx --image nginx --expose --port 80 -v=9
+      - run nginx --image nginx -v=7 -n nope
+      - run Nginx --image nginx -v=8
+      - run nginx --image nginx -v=4
+      - run nginx --image nginx -v=5
+      - run nginx --image nginx --v 2 -n warned
+      - run nginx --image nginx --dry-run=client -v=8
+      - {run: run nginx --image nginx -v=6, cache: cold}
+      - {run: run nginx --image nginx -v=8, cache: cold}
+      - {run: run nginx --image nginx -v=9, cache: cold}
+      - {run: run nginx --image nginx -v=9, kubeconfig: *admin}
+      - {run: run nginx --image nginx -v=7 --token abcdef.0123456789abcdef, kubeconfig: *admin}
+      - {run: run nginx --image nginx -v=6, kubeconfig: *admin, cache: cold}
+      - {run: run nginx --image nginx -v=6, with: [running]}
+      - run nginx --image nginx -v=6 -s http://127.0.0.1:9
+      - run nginx --image nginx --overrides='{"spec":{"nodeName":"node-1","hostNetwork":true,"hostPID":true}}' -o yaml
+      - run nginx --image nginx --overrides='{"spec":{"imagePullSecrets":[{"name":"reg"}]},"metadata":{"namespace":"team-a"}}'
+      - run nginx --image nginx --overrides='{"spec":{"containers":[{"name":"nginx","resources":{"limits":{"cpu":0.5,"memory":"1024Mi"}}}]}}' --override-type=strategic --dry-run=client -o yaml
+      - run nginx --image nginx --overrides='{"spec":{"containers":[{"name":"nginx","resources":{"limits":{"memory":"1GB"}}}]}}' --override-type=strategic
+      - run nginx --image nginx --overrides='{"spec":{"hostNetwork":"true"}}'
+      - run nginx --image nginx --overrides='{"spec":{"nodeSelector":{"a":1}}}'
+      - run nginx --image nginx --overrides='{"spec":{"containers":{"name":"a"}}}'
+      - run nginx --image nginx --overrides='{"spec":{"template":{"spec":{"nodeName":"a"}}}}'
+      - run nginx --image nginx --overrides="{'spec':{}}"
+      - run nginx --image nginx --overrides='{"spec":{"nodeName":"a",}}'
+      - run nginx --image nginx --overrides='{"apiVersion":"extensions/v1beta1"}'
+      - run nginx --image nginx --overrides='{"metadata":{"name":"other"}}' --expose --port 80
+      - run nginx --image nginx --override-type=json --overrides='[{"op":"replace","path":"/spec/containers/0/image","value":"b"},{"op":"add","path":"/spec/containers/-","value":{"name":"c","image":"c"}}]'
+      - run nginx --image nginx --override-type=json --overrides='{"spec":{}}'
+      - run nginx --image nginx --overrides='[{"op":"add"}]'
+  - group: run-attach
+    prefix: run nginx --image nginx
+    log: "hello\n"
+    cases:
+      - {run: --rm -i --restart=Never -- echo hello, later: [completed]}
+      - {run: --rm -it --restart=Never -- sh, later: [creating, failed]}
+      - {run: --rm -it -- sh, later: [creating, running]}
+      - {run: -i --restart=OnFailure, later: [completed], stdin: "ls\n"}
+      - {run: --attach --rm -q --restart=Never, later: [failed]}
+      - {run: --attach --rm --expose --port 80 --restart=Never, later: [completed]}
+      - {run: --attach --restart=Never -o yaml, later: [completed]}
+      - {run: --attach --restart=Never, later: [evicted]}
+      - {run: --attach --restart=Never, later: ['-pending']}
+      - {run: --attach --restart=Never -v=6, later: [completed]}
+      - {run: -it --leave-stdin-open, later: [running]}
+      - {run: -it --attach=false}
+      - {run: -it --rm, with: [running]}
+      - {run: -it --rm --dry-run=server}
+      - {run: --attach, interruptAfter: 1.2}
+      - {run: --attach --pod-running-timeout=1500ms, later: [crashing], unstable: *late}
+  - group: apply
+    files: &manifests
+      pod.yaml: *pod
+      cm.yaml: *map
+      app/deploy.yaml: &deploy |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: shop
+          labels: {app: shop}
+        spec:
+          replicas: 3
+          selector:
+            matchLabels: {app: shop}
+          template:
+            metadata:
+              labels: {app: shop}
+            spec:
+              containers:
+              - name: app
+                image: nginx:1.30
+                ports:
+                - containerPort: 8080
+                env:
+                - {name: B, value: "2"}
+                resources:
+                  requests: {cpu: 0.1, memory: 64Mi}
+      app/svc.yml: |
+        # The service
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata: {name: shop}
+        spec: {selector: {app: shop}, ports: [{port: 80, targetPort: 8080}]}
+        ---
+      app/README.md: hi
+      ns.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: team-a}\n"
+      old.yaml: "apiVersion: extensions/v1beta1\nkind: Deployment\nmetadata: {name: a}\n"
+      lower.yaml: "apiVersion: v1\nkind: pod\nmetadata: {name: a}\n"
+      tabs.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n\tname: a\n"
+      indent.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n   labels: {}\n"
+      dash.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n  image: b\n"
+      dash2.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n    - name: a\n    image: b\n"
+      nospace.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name:a\n"
+      quote.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: \"a\nspec: {}\n"
+      helm.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ .Values.name }}\n"
+      number.yaml: "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: a, env: [{name: A, value: 1}]}]}\n"
+      label.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, labels: {version: 1.0, on: yes}}\n"
+      secret.yaml: "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData: {user: joe}\n"
+      empty.yaml: ''
+    cases:
+      - apply -f app
+      - {run: apply -f app/, with: [rolledOut]}
+      - {run: apply -f app/deploy.yaml --dry-run=server -o yaml, with: [rolledOut]}
+      - {run: apply -f app/deploy.yaml --dry-run=client -o yaml, with: [rolledOut]}
+      - {run: apply -f app/deploy.yaml --server-side, with: [rolledOut]}
+      - {run: diff -f app, with: [rolledOut]}
+      - {run: diff -f secret.yaml, with: [settings]}
+      - {run: diff -f pod.yaml, with: [applied]}
+      - {run: replace -f app/deploy.yaml, with: [rolledOut]}
+      - {run: delete -f app, with: [rolledOut]}
+      - {run: get -f app, with: [rolledOut]}
+      - {run: describe -f app, with: [rolledOut]}
+      - {run: apply -f pod.yaml -v=6, with: [applied]}
+      - {run: apply -f cm.yaml -v=7}
+      - {run: apply -f cm.yaml -v=8, cache: openapi}
+      - {run: create -f cm.yaml -v=6}
+      - {run: apply -f pod.yaml --overwrite=false, with: [applied]}
+      - {run: apply -f pod.yaml -f cm.yaml -o name}
+      - {run: 'apply -f pod.yaml,cm.yaml -o yaml'}
+      - apply pod.yaml
+      - apply -f pod.yaml cm.yaml
+      - apply -f ns.yaml -n default
+      - apply -f pod.yaml -n nope
+      - apply -f pod.yaml --as jane
+      - apply -f pod.yaml -n warned
+      - apply -f pod.yaml -l app=other
+      - apply -f app --prune -l app=shop --dry-run=client
+      - apply -k app
+      - apply -f old.yaml
+      - apply -f lower.yaml
+      - apply -f tabs.yaml
+      - apply -f indent.yaml
+      - apply -f dash.yaml
+      - apply -f dash2.yaml
+      - apply -f nospace.yaml
+      - apply -f quote.yaml
+      - apply -f helm.yaml
+      - apply -f number.yaml
+      - apply -f label.yaml
+      - apply -f empty.yaml
+      - apply -f app/README.md
+      - apply -f '*.nope'
+      - apply -f 'app/*.yaml'
+      - apply -f pod.yaml -s http://127.0.0.1:9
+      - {run: apply -f pod.yaml, direct: true}
+      - create -f tabs.yaml
+      - create -f dash2.yaml
+      - create -f number.yaml
+      - create -f label.yaml
+      - create -f old.yaml
+      - create -f app --save-config
+      - create pod nginx --image nginx
+      - create pod.yaml
+      - delete -f indent.yaml
+      - {run: apply view-last-applied pod/nginx, with: [applied]}
+      - {run: apply set-last-applied -f pod.yaml, with: [applied]}
+  - group: delete
+    with: [pending, service, settings, rolledOut, workloads, misc]
+    cases: [delete deploy shop, 'delete deploy,rs -l app=shop', delete all -l app=nope, delete sts db --cascade=orphan --wait=false, delete job once --cascade=false --wait=false, delete svc/nginx cm/settings, delete nginx, delete pods --all -A --dry-run=client, delete ns empty --dry-run=server, delete sc fast -n default, delete pod nginx -v=6, delete pod nginx -v=8, delete pods --field-selector status.phase=Pending, delete pod nginx -f, delete pod nginx --now --grace-period=3, delete pod nginx --all, delete pod 'ngi*', delete pod nginx -o yaml, {run: delete pod nginx -i, stdin: "y\n"}, {run: delete pod nginx -i, stdin: "n\n"}, delete --raw /api/v1/namespaces/default/configmaps/settings, delete all --all --dry-run=client]
+  - group: label
+    with: [running, others, rolledOut]
+    cases: [label node node-1 disk=ssd --dry-run=server, label deploy shop tier=web app-, label pods -l app=web a=b, label pod nginx web a=b, label nginx a=b, label pod nginx a:b, "label pod nginx a=b,c=d", label pod nginx a=b -o yaml, label pod nginx a=b -v=8, label ns empty pod-security.kubernetes.io/enforce=nope, label pod nginx a=, label pod nginx a=b --resource-version=1, label pods -A --all a=b, annotate deploy/shop kubernetes.io/change-cause='image 1.30', "annotate pod nginx 'a={\"b\": 1}' --overwrite", annotate pod nginx, annotate pods --all a-, annotate pod nginx a=b --as jane]
+  - group: logs
+    with: [two, rolledOut, workloads, service]
+    log: "line 1\nline 2\n"
+    cases: [logs deploy/shop, logs deployment/shop --all-pods, logs sts/db, logs -l app=shop, logs -l app=shop -f --prefix, logs nginx helper, logs nginx -c setup --previous, logs pod nginx, logs nginx --since=5, logs nginx --since-time=2026-01-01, logs nginx --since-time=2026-01-01T10:00:00Z, logs nginx --tail 0, logs nginx -n 10, logs nginx -t, logs svc/nginx, logs node/node-1, logs cj/nightly, logs job/once --pod-running-timeout=1s, logs nginx -v=6, logs nginx -v=8, logs -l app=nope, logs nginx --limit-bytes=5, log nginx, logs nginx -A, exec -it nginx -- sh, exec deploy/shop -- env, exec nginx -c nope -- ls, exec nginx -c helper -i -- cat, attach nginx, attach nginx -it -c helper, cp nginx:/etc/hosts hosts, cp nope nginx:/tmp, cp a b, port-forward nginx, port-forward svc/nginx 8080:81, port-forward nope 80, port-forward nginx http]
+  - group: wait
+    with: [running, rolledOut, workloads, service]
+    unstable: *late
+    cases: [wait --for=condition=available deploy/shop, wait --for condition=ready pod --all, wait --for=condition=complete job/once --timeout=1s, "wait --for=jsonpath='{.status.readyReplicas}'=1 deploy shop", "wait --for='jsonpath={.status.conditions[?(@.type==\"Ready\")].status}=True' pod/nginx", "wait --for=jsonpath={.status.loadBalancer.ingress} svc/nginx --timeout=1s", wait --for=condition=Ready nodes --all --timeout=1s, wait --for=Ready pod/nginx, wait --for=condition=Ready nginx, wait --for=condition=Ready pod, wait --for=condition=Ready pod/nginx --timeout=60, wait --for=condition=Ready pod/nginx -o name, wait --for=condition=Ready pod/nginx -v=6, wait --for=create --for=condition=Ready pod/nginx, wait --for=create secret/nope --timeout=1200ms, {run: wait --for=delete pod -l run=nginx, later: ['-running']}, wait --for=condition=Ready pods -A --all]
+  - group: events
+    with: [running, events]
+    cases: [events -A --for node/node-1, events --for pod/nginx --types=Normal, events --for nginx, events --for pod/nginx -o yaml, events pod/nginx, events --types=Error, events -n empty, get events --sort-by=.lastTimestamp, get events -o wide, get ev -A --field-selector involvedObject.name=nginx, get events --sort-by=lastTimestamp -o name, events --for deploy/nope -v=6]
+  - group: auth
+    prefix: auth
+    cases: ["can-i '*' '*'", can-i create deployments.apps, can-i list secrets --as system:serviceaccount:default:default, can-i get pods/log, can-i create pods/exec --as jane, can-i delete nodes, can-i list ns --as jane -A, can-i --list, can-i --list --no-headers --as ci -n team-a, can-i run pods, can-i get pods nginx, can-i, whoami, whoami -o yaml, whoami -o json --as jane, can-i get pods -v=8, can-i use podsecuritypolicies, can-i get po --as-group dev --as x, '', can-I get pods]
+  - group: config
+    kubeconfig: *b
+    prefix: config
+    cases: ['', get-contexts b, get-contexts --no-headers, get-clusters, get-users, use b, use-context, set-context dev --cluster=both --user=bob --namespace=dev, set-context --namespace=x, set-context b --current, set-credentials jane --client-certificate=../.kube/pki/jane.crt --client-key=../.kube/pki/jane.key, set-credentials ci --token=abc, set-credentials e --exec-command=aws --exec-api-version=client.authentication.k8s.io/v1 --exec-arg=eks --exec-arg=get-token --exec-env=A=b, set-cluster tls --certificate-authority=../.kube/pki/ca.crt, set-cluster tls --proxy-url=http://127.0.0.1:9, rename-context b prod, delete-context b, delete-cluster nope, delete-user bob, unset current-context, unset users.bob, set current-context x, set clusters.tls.server https://a, set contexts.b.nope x, view -o json, "view --minify -o 'jsonpath={..namespace}'", view --minify --context nope, view --flatten, get-context, set-namespace x, list, view -v=6, use-context b -v=6]
+  - group: misc
+    with: [running, service, settings, rolledOut, workloads, misc]
+    files: *manifests
+    cases:
+      - create deployment web --image=nginx --replicas=3 --port=80
+      - create deploy web --image=nginx:1.29 --image=busybox --dry-run=client -o yaml
+      - create deployment web --image=busybox -- sleep 3600
+      - create deployment web
+      - create deployment shop --image nginx
+      - create deployment Web --image nginx
+      - create deployment web --image nginx -v=8
+      - create ns dev --dry-run=server -o yaml
+      - create namespace
+      - create cm a --from-literal=a=1 --from-literal=b=2 --from-file=pod.yaml -o yaml
+      - create cm a --from-file=app
+      - create cm a --from-file=nope
+      - create cm a --from-literal=a
+      - create cm a --from-env-file=pod.yaml
+      - create secret generic a --from-literal=password='S!B\*d$zDsb=' --dry-run=client -o yaml
+      - create secret a --from-literal=a=b
+      - create secret docker-registry r --docker-server=r.example --docker-username=u --docker-password=p --docker-email=e@example.com -o yaml
+      - create secret tls t --cert=nope --key=nope
+      - create secret tls t --cert=pod.yaml --key=cm.yaml
+      - create sa ci
+      - create token nope
+      - create token default --duration=1m
+      - create job j --image=busybox -- date
+      - create job j --from=cronjob/nightly -o yaml
+      - create cronjob c --image=busybox --schedule='*/1 * * * *' -- date
+      - create cronjob c --image=busybox --schedule='* *'
+      - create cronjob c --image=busybox
+      - create role r --verb=get,list --resource=pods,deployments.apps,pods/log
+      - create role r --verb=read --resource=pods
+      - create role r --verb=get --resource=podz
+      - create clusterrole r --verb='*' --resource=nodes --dry-run=client -o yaml
+      - create rolebinding b --role=r --serviceaccount=default:ci --user=jane --group=dev
+      - create rolebinding b --role=r --serviceaccount=ci
+      - create rolebinding b --user=jane
+      - create clusterrolebinding b --clusterrole=view --user=jane
+      - create service clusterip s --tcp=80:8080
+      - create service nodeport s --tcp=80:8080 --node-port=30080 --dry-run=client -o yaml
+      - create service loadbalancer s --tcp=80 --dry-run=client -o json
+      - create service externalname s --external-name=a.example
+      - create service clusterip s
+      - create ingress i --class=nginx --rule='a.example/api*=api:80,tls=cert' --annotation a=b -o yaml
+      - create ingress i --rule=a
+      - create quota q --hard=cpu=1,memory=1G,pods=2 --dry-run=server -o yaml
+      - create pdb p --selector=app=shop --min-available=50%
+      - create priorityclass high --value=1000 --description=high
+      - create pvc data
+      - create
+      - expose deploy shop
+      - expose deployment shop --port=80 --target-port=8080 --type=NodePort --name=front --dry-run=client -o yaml
+      - expose deploy shop --type=nodeport
+      - expose pod nginx
+      - expose pod nginx --port 80
+      - expose svc nginx --name=second --port=443
+      - expose sts db
+      - expose shop --port 80
+      - expose deploy shop --cluster-ip=None --protocol=UDP
+      - scale deploy shop --replicas=3
+      - scale deploy/shop sts/db --replicas=0
+      - scale deploy shop
+      - scale deploy shop --replicas=-1
+      - scale deploy shop --current-replicas=2 --replicas=3
+      - scale deploy shop --current-replicas=1 --replicas=3
+      - scale ds agent --replicas=2
+      - scale deploy --all --replicas=2 --dry-run=server
+      - scale deploy nope --replicas=2
+      - scale deploy shop --replicas=2 -o yaml
+      - scale -f app/deploy.yaml --replicas 2
+      - autoscale deploy shop --min=2 --max=5 --cpu=80% --name=h
+      - autoscale deploy shop --max=5 --cpu-percent=80 --name=h -o yaml
+      - autoscale deploy shop --max=5 --memory=200Mi --dry-run=client -o yaml
+      - autoscale deploy shop
+      - autoscale deploy shop --max=3
+      - autoscale pod nginx --max=3
+      - rollout status deploy/shop
+      - rollout status sts db
+      - rollout status ds/agent --timeout=5s
+      - rollout status deploy/shop --watch=false
+      - rollout status deploy/shop --revision=1
+      - rollout status pod/nginx
+      - rollout status deploy
+      - rollout status shop
+      - rollout history deploy/shop
+      - rollout history deploy/shop --revision=1
+      - rollout history deploy/shop --revision=2 -o yaml
+      - rollout history deploy/shop --revision=7
+      - rollout history sts/db
+      - rollout undo deploy/shop
+      - rollout undo deploy/shop --to-revision=2
+      - rollout undo deploy/shop --to-revision=9
+      - rollout undo deploy/shop --dry-run=client
+      - rollout undo ds/agent
+      - rollout pause deploy/shop
+      - rollout resume deploy/shop
+      - rollout pause sts/db
+      - rollout restart pod nginx
+      - rollout restart deploy nope
+      - rollout
+      - rollout deploy shop
+      - set image deploy/shop app=nginx:1.30
+      - set image deploy/shop nginx=nginx:1.30
+      - set image deploy shop '*=nginx:1.30' --dry-run=client -o yaml
+      - set image deploy/shop nginx:1.30
+      - set image deploy/shop app=nginx:1.29
+      - set image cronjob/nightly nginx=busybox
+      - set image deploy/shop app=nginx:1.30 --record
+      - set image -f app/deploy.yaml app=b --local -o yaml
+      - set env deploy/shop B=2 A-
+      - set env deploy/shop --list
+      - set env deploy/shop --from=configmap/settings --prefix=X_
+      - set env deploy/shop --from=secret/login --dry-run=client -o yaml
+      - set env pod/nginx A=1
+      - set env pods --all --list
+      - set resources deploy shop --limits=cpu=200m,memory=512Mi --requests=cpu=100m
+      - set resources deploy shop --limits=memory=1GB
+      - set resources deploy shop -c nope --limits=cpu=1
+      - set sa deploy shop ci
+      - set selector svc nginx app=shop
+      - set subject rolebinding jane -n team-a --user=joe --dry-run=server
+      - set replicas deploy shop 2
+      - patch deploy shop -p '{"spec":{"replicas":2}}'
+      - patch svc nginx --type=json -p '[{"op":"replace","path":"/spec/type","value":"LoadBalancer"}]'
+      - "patch deploy shop -p 'spec: {paused: true}' --dry-run=client -o yaml"
+      - patch deploy shop --subresource=scale --type=merge -p '{"spec":{"replicas":2}}'
+      - patch deploy shop -p '{"spec":{"replicas":"2"}}'
+      - patch deploy shop -p '{spec:{replicas:2}}'
+      - patch deploy shop -p '{"spec":'
+      - patch deploy shop --patch-file app/deploy.yaml
+      - patch deploy shop
+      - patch pod nginx -p '{"spec":{"restartPolicy":"Never"}}'
+      - patch cj nightly -p '{"spec":{"suspend":true}}' -o name
+      - {run: edit deploy shop, env: {KUBE_EDITOR: 'true'}}
+      - {run: edit cm settings, env: {KUBE_EDITOR: 'sed -i s/blue/red/'}}
+      - {run: edit pod nope}
+      - cordon node-1 --dry-run=server
+      - cordon node-2
+      - cordon nope
+      - cordon
+      - uncordon node-1
+      - uncordon node/node-2 --dry-run=client
+      - drain node-2
+      - drain node-1 --dry-run=client
+      - drain node-1 --dry-run=client --force --ignore-daemonsets --delete-emptydir-data
+      - drain node-1 --delete-local-data
+      - taint nodes node-1 a=b:NoSchedule --dry-run=server
+      - taint nodes node-1 a=b
+      - taint nodes node-1 a:noschedule
+      - taint nodes node-1 a-
+      - taint node-1 a=b:NoSchedule
+      - certificate approve nope
+      - certificate approve
+      - debug nginx --image=busybox -c d
+      - debug nginx --image=busybox -c d --target=nginx --profile=netadmin
+      - debug nginx --copy-to=copy --set-image='*=busybox'
+      - debug nginx --copy-to=copy --container=nginx -- sh
+      - debug nginx
+      - debug deploy/shop --image=busybox
+      - explain pod
+      - explain pods.spec.containers.resources
+      - explain deploy.spec.strategy --recursive
+      - explain svc.spec.type
+      - explain pod.spec.nope
+      - explain nope
+      - explain hpa --api-version=autoscaling/v1
+      - explain pod spec
+      - explain
+      - api-resources
+      - api-resources --namespaced=false -o name
+      - api-resources --verbs=list --sort-by=kind
+      - api-resources --api-group=apps -o wide
+      - api-resources -o json --api-group=batch
+      - cluster-info -n default
+      - version --short
+      - --version
+      - help get
+      - create deploy -h
+      - rollout undo --help
+      - plugin list
+      - plugin
+      - completion
+      - completion nope
+      - completion --help
+      - alpha
+      - ls
+      - pods
+      - -n default
+      - desribe pod nginx
+      - kubectl get pods
+      - kustomize app
+      - proxy --port=x
+  - group: run
+    cases:
+      - run web --image=nginx --port=8080 --expose --dry-run=server -o name
+      - run web --image nginx --port 8080 --expose -n nope
+      - run web --image nginx --port 0 --expose
+      - run web --image nginx --expose --port 80 --as ci -n team-a
+      - run web --image nginx --expose --port 80 --save-config --dry-run=client -o json
+      - run web --image nginx --expose --port 80 -o jsonpath={.kind}
+      - run web --image nginx --expose --port 80 --annotations a=b --field-manager me
+      - run web --image nginx --grace-period 010 --timeout 1h30
+      - run web --image nginx --pod-running-timeout 5min
+      - run web --image nginx --pod-running-timeout 1.5x2s
+      - run web --image nginx --request-timeout 5
+      - run web --image nginx --stdin=false --tty=false --rm=false
+      - run web --image nginx -i --attach=false -t --dry-run=client -o yaml
+      - run web --image nginx --image busybox
+      - run web --image 'nginx:1.29 '
+      - run web --image https://docker.io/nginx
+      - run web --image localhost:5000/a_b/c__d.e:V1
+      - run --image nginx web -- -- a
+      - run web --image nginx --env 'A=$(B)' --env A=2 --env 1A=3
+      - run web --image nginx --env 'A=<a&b>' -o json --dry-run=client
+      - run web --image nginx --labels a=b, 
+      - run web --image nginx -l a=b -l c=d
+      - run web --image nginx --annotations a=b,c=d
+      - run web --image nginx --annotations 'a b=c'
+      - run web- --image nginx
+      - run .. --image nginx
+      - run 'a%b' --image nginx
+      - run 123 --image nginx --dry-run=client -o yaml
+      - run yes --image null --dry-run=client -o yaml -- 1.0 0x1 '' '~' 2026-01-01 1:20
+      - run web --image nginx -n 'a b'
+      - run web --image nginx -n 'a*'
+      - run web --image nginx -n 'a@b:c'
+      - run web --image nginx -n Team-A
+      - run web --image nginx -n kube-system
+      - run web --image nginx -n restricted --dry-run=server --privileged
+      - run web --image nginx -o template --template '{{.metadata.name}}'
+      - run web --image nginx -o custom-columns=A:.a
+      - run web --image nginx -o go-template-file=nope
+      - run web --image nginx --as system:serviceaccount:default:default
+      - run web --image nginx --as-uid 1
+      - run web --image nginx --as a --as-user-extra x
+      - {run: run web --image nginx, inject: {on: POST, status: 502, body: '<html>Bad Gateway</html>', headers: {Content-Type: text/html}}}
+      - {run: run web --image nginx, inject: {on: POST, status: 503, times: 2, body: 'wait', headers: {Retry-After: '1'}}}
+      - {run: run web --image nginx, inject: {on: POST, status: 429, body: 'Too many requests, please try again later.'}}
+      - {run: run web --image nginx, inject: {on: POST, status: 413, body: '{"kind":"Status","apiVersion":"v1","status":"Failure","message":"Request entity too large: limit is 3145728","reason":"RequestEntityTooLarge","code":413}'}}
+      - {run: run web --image nginx, inject: {on: POST, status: 400, body: '{"kind":"Status","apiVersion":"v1","status":"Failure","message":"admission webhook \"a.b\" denied the request: no","code":400}'}}
+      - {run: run web --image nginx, inject: {on: POST, status: 500, body: '{"kind":"Status","apiVersion":"v1","status":"Failure","message":"etcdserver: request timed out"}'}}
+      - {run: run web --image nginx, inject: {on: POST, status: 401, body: 'Unauthorized'}}
+      - {run: run web --image nginx, inject: {on: POST, status: 201, body: ''}}
+      - {run: run web --image nginx, cache: cold, inject: {on: 'GET /api\?', status: 500, body: 'oops'}}
+      - {run: run web --image nginx, cache: cold, inject: {on: 'GET /apis\?', status: 404, body: '404 page not found'}}
+      - {run: run web --image nginx, cache: cold, inject: {on: 'GET /api\?', status: 429, times: 1, body: 'x', headers: {Retry-After: '1'}}}
+      - {run: run web --image nginx, cache: cold, inject: {on: 'GET /api\?', times: 1}}
+      - {run: run web --image nginx --expose --port 80, inject: {on: 'POST .*services', status: 500, body: 'x'}}
+  - group: run-attach
+    prefix: run nginx --image nginx
+    log: "hello\n"
+    cases:
+      - {run: --rm -it --restart=Never --command -- sh -c 'exit 3', later: [creating, running, failed]}
+      - {run: --rm -i --restart=Never -q, later: [running, completed], stdin: "a\n"}
+      - {run: --rm --attach --restart=OnFailure, later: [completed]}
+      - {run: --rm --attach, later: [completed]}
+      - {run: --rm --attach --restart=Never --wait --grace-period=0 --force, later: [completed]}
+      - {run: --rm --attach --restart=Never -o name, later: [completed]}
+      - {run: --rm --attach --restart=Never --cascade=foreground, later: [failed]}
+      - {run: --rm -it, later: [running], log: null}
+      - {run: --attach --restart=Never, later: [completed], log: null}
+      - {run: --attach --restart=Never --rm, later: [completed], cache: cold}
+      - {run: --attach --restart=Never --rm, later: ['-pending']}
+      - {run: --attach --restart=Never --rm, later: [completed], kubeconfig: *admin}
+      - {run: -i --restart=Never --leave-stdin-open --rm, later: [failed]}
+      - {run: --attach --rm, interruptAfter: 1.2}
+  - group: run-kuberc
+    cases:
+      - {run: run web --image nginx, files: {~/.kube/kuberc: "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults:\n- command: run\n  options:\n  - {name: dry-run, default: client}\n  - {name: output, default: yaml}\n  - {name: env, default: A=1}\n"}}
+      - {run: run web --image nginx --restart Always, files: {~/.kube/kuberc: "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults:\n- command: run\n  options:\n  - {name: restart, default: Never}\n  - {name: grace-period, default: x}\n"}}
+      - {run: sh box, direct: true, kubeconfig: *admin, files: {~/.kube/kuberc: "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\naliases:\n- name: sh\n  command: run\n  options: [{name: image, default: busybox}]\n  appendArgs: [--, sleep, '1']\n"}}
+      - {run: gp -o wide, kubeconfig: *admin, with: [running], files: {~/.kube/kuberc: "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\naliases:\n- {name: gp, command: get, prependArgs: [pods]}\n"}}
+      - {run: delete pod nginx, with: [pending], stdin: "y\n", files: {~/.kube/kuberc: "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults:\n- command: delete\n  options: [{name: interactive, default: 'true'}]\n"}}
+      - {run: run web --image nginx, files: {~/.kube/kuberc: "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults:\n- command: run\n  options: [{name: quiet, default: true}]\n"}}
+      - {run: kuberc view, direct: true}
+      - {run: kuberc set --section defaults --command get --option output=wide, direct: true}
+  - group: get
+    with: [running, others, service, settings, rolledOut]
+    cases: ['get pods,svc --sort-by=.metadata.name', get pod nginx web --sort-by=.metadata.name, get pods --server-print=false --sort-by=.nope, 'get pods,svc --sort-by=.metadata.name -o name', 'get po,svc nginx', 'get po,nope', 'get po,po', 'get all,cm', get all nginx, 'get pods,', get pod nope -w --ignore-not-found, get pod nope -o yaml --ignore-not-found, get pod nginx nope -o json, get pods -o wide -L app --show-labels --show-kind -A --no-headers, get pods --chunk-size 0, get pods -l app=, "get pods -l 'app in web'", get pods -l app:web, get pods --field-selector phase=Running, get pods --field-selector status.phase, get po -o=JSON -l app=web, get pods.v1., get deploy.v1.apps shop, get deployment.extensions, get pod NGINX, get pod ../a, "get pod 'a b'", "get pod 'a?b'", get node node-1 -n nope, get ns default -o yaml, get bindings, get tokenreviews, get pod nginx --subresource=log, get pod nginx --subresource=status, "get pods -o go-template='{{range .items}}{{if eq .status.phase \"Running\"}}{{.metadata.name}} {{len .spec.containers}}{{\"\\n\"}}{{end}}{{end}}'", "get pods -o jsonpath='{.items[0].metadata}'", "get pods -o jsonpath='{.items[9].metadata.name}'", "get pods -o jsonpath='{.items[-1:].metadata.name}'", "get pods -o jsonpath='{.items[?(@.metadata.name=~/web/)]}'", "get pods -o jsonpath='{range .items[*]}{.metadata.name}'", "get pods -o custom-columns=NAME", "get pods -o 'custom-columns=N:.metadata.name,R:.status.containerStatuses[*].ready,X:.nope' --sort-by=.metadata.name", get pods -n '', 'get svc -o wide --sort-by=.spec.ports[0].port']
+  - group: describe
+    prefix: describe pod nginx
+    cases: [{run: '', with: [two, events]}, {run: '', with: [held, '~held']}, {run: -n default --show-events=true, with: [crashing, events]}, {run: nope, with: [running]}, {run: -l a=b, with: [running]}, {run: -A, with: [running]}, {run: --as jane -n team-a}]
+  - group: kubeconfig
+    cases:
+      - {run: get pods, kubeconfig: "apiVersion: v1\nkind: Config\nclusters: [{name: a, cluster: {server: 'http://127.0.0.1:8001'}}, {name: a, cluster: {server: 'http://127.0.0.1:9'}}]\n"}
+      - {run: get pods --kubeconfig ../.kube/config --context b -v=6, kubeconfig: *b}
+      - {run: get pods -v=6, direct: true}
+      - {run: get pods -v=6, direct: true, env: {KUBECONFIG: nope}}
+      - {run: get pods -v=6, direct: true, env: {KUBECONFIG: 'a:b'}, files: {a: *a, b: *b}}
+      - {run: get pods --cluster tls, kubeconfig: *b}
+      - {run: get pods --cluster tls --token abcdef.0123456789abcdef, kubeconfig: *b}
+      - {run: get pods --client-certificate ../.kube/pki/jane.crt --client-key ../.kube/pki/jane.key, kubeconfig: *admin}
+      - {run: get pods --certificate-authority ../.kube/pki/other-ca.crt, kubeconfig: *admin}
+      - {run: get pods -s https://localhost:8443, kubeconfig: *admin}
+      - {run: version, kubeconfig: *admin}
+      - {run: auth whoami, kubeconfig: *admin}
+      - {run: get pods, kubeconfig: "apiVersion: v1\nkind: Config\nclusters:\n  name: a\n"}
+      - {run: get pods, kubeconfig: "apiVersion: v1\nkind: Config\nclusters: [{name: a, cluster: {server: 'https://127.0.0.1:8443', certificate-authority-data: DATA+OMITTED}}]\ncontexts: [{name: a, context: {cluster: a}}]\ncurrent-context: a\n"}
+      - {run: config set-context x --cluster alpha -v=6, direct: true, env: {KUBECONFIG: 'a:b'}, files: {a: *a, b: *b}}
+      - {run: config set-cluster tls --server https://b, kubeconfig: *b}
+      - {run: config set-credentials bob --token t, kubeconfig: *b}
+  - group: apply
+    files: {pod.yaml: *pod, cm.yaml: *map}
+    cases: [{run: apply -f cm.yaml -v=6, cache: openapi}, {run: create -f pod.yaml -v=7, cache: openapi}, {run: apply -f cm.yaml --server-side -v=6}, {run: replace -f cm.yaml -o yaml, with: [settings]}, {run: create -f cm.yaml --dry-run=client -o json}, {run: apply -f cm.yaml --server-side --dry-run=server -o yaml, with: [settings]}, {run: diff -f cm.yaml --server-side, with: [settings]}, {run: diff -f cm.yaml}, {run: label -f cm.yaml a=b, with: [settings]}, {run: "patch -f cm.yaml -p '{\"data\":{\"a\":\"b\"}}'", with: [settings]}, {run: wait -f pod.yaml --for condition=Ready, with: [running]}, {run: expose -f pod.yaml --port 80, with: [running]}, {run: delete -f cm.yaml -f pod.yaml --ignore-not-found}, {run: delete -f cm.yaml}, {run: get -f cm.yaml -o name, with: [settings]}, {run: exec -f pod.yaml -- ls, with: [running]}]
+  - group: misc
+    with: [running, service, settings, rolledOut, workloads, misc]
+    files:
+      env: "A=1\n# note\nB=two words\n"
+      bad.env: "1 A\n"
+      d.yaml: "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec: {selector: {matchLabels: {app: shop}}, template: {metadata: {labels: {app: shop}}, spec: {containers: [{name: app, image: a}]}}}\n"
+      rbac.yaml: "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: r}\nrules: [{apiGroups: [''], resources: [pods], verbs: [get]}]\n"
+      k/kustomization.yaml: "resources: [cm.yaml]\nnamePrefix: dev-\nconfigMapGenerator: [{name: g, literals: [a=b]}]\n"
+      k/cm.yaml: *map
+    cases:
+      - create deploy web --image nginx -o yaml
+      - create deploy web --image nginx --port 80 -o json --dry-run=server
+      - create deploy web --image nginx --save-config -n team-a
+      - create deploy web --image nginx --labels a=b
+      - create deploy web --image nginx -n warned
+      - create deploy web --image nginx --as jane
+      - create ns default
+      - create ns Dev
+      - create cm settings
+      - create cm a --from-env-file env -o json
+      - create cm a --from-env-file bad.env
+      - create cm a --from-file x=env --append-hash
+      - create cm a --from-literal a=1 --from-literal a=2
+      - create cm a --from-literal 'a b=1'
+      - create secret generic login
+      - create secret generic a --from-file env --type x -o yaml
+      - create secret generic a --from-file nope
+      - create secret docker-registry a
+      - create secret tls a
+      - create secret
+      - create service
+      - create sa default
+      - create sa a -o yaml
+      - create token default --audience a --duration 1h
+      - create token default --bound-object-kind Pod
+      - create token
+      - create job j
+      - create job j --image a -o yaml
+      - create job j --from deploy/shop
+      - create job j --from nightly
+      - create job j --from cj/nope
+      - create cj c --image a --schedule @daily --restart Never -o yaml
+      - create cj c --image a --schedule @daily --restart Always
+      - create role r --verb get --resource pods --resource-name a -o yaml
+      - create role r --verb get,list --resource deploy,rs,svc --dry-run=client -o yaml
+      - create role r --verb use --resource pods
+      - create role r --verb get --resource '*' --dry-run=client -o yaml
+      - create role read -n team-a --verb get --resource pods
+      - create clusterrole c --verb get --non-resource-url /logs/* -o yaml
+      - create clusterrole c --verb list --non-resource-url /logs
+      - create clusterrole c --aggregation-rule a=b -o yaml
+      - create clusterrole view --verb get --resource pods
+      - create rolebinding b --clusterrole view --user a --user b -o yaml
+      - create clusterrolebinding b --role r --user a
+      - create svc clusterip nginx --tcp 80
+      - create svc clusterip s --clusterip None -o yaml
+      - create svc nodeport s --tcp 80 --node-port 80
+      - create svc clusterip s --tcp http
+      - create svc clusterip s --tcp 80:http,443 --dry-run=client -o yaml
+      - create svc externalname s
+      - create ing i --rule a.example/=svc:http --default-backend d:80 --dry-run=client -o yaml
+      - create ing i
+      - create ing shop --rule /=a:80
+      - create quota q --hard pods=1 --scopes BestEffort --dry-run=client -o yaml
+      - create quota q --hard pods
+      - create pdb p --selector app=shop --max-unavailable 1 -o yaml
+      - create pdb p --selector app=shop
+      - create pdb p --min-available 1
+      - create pc p --value 10 --preemption-policy Never -o yaml
+      - create pc system-a --value 1
+      - expose deploy shop --port 80 --name a -o yaml
+      - expose deploy shop --type LoadBalancer -l a=b --session-affinity ClientIP --external-ip 192.0.2.1 --dry-run=client -o json
+      - expose deploy shop --port http
+      - expose deploy shop --target-port http --selector a=b --dry-run=client -o yaml
+      - expose rs shop-new
+      - expose job once --port 80
+      - expose deploy nope
+      - expose deploy
+      - expose
+      - expose deploy shop --overrides '{"spec":{"type":"NodePort"}}' --dry-run=client -o yaml
+      - scale rs shop-new --replicas 2
+      - scale job once --replicas 2
+      - scale deploy -l app=shop --replicas 0
+      - scale deploy shop --current-replicas 1 --replicas 0
+      - scale deploy shop nope --replicas 2
+      - scale deploy shop --replicas two
+      - scale deploy shop --replicas 2 --dry-run=client -o json
+      - scale deploy shop --replicas 2 --resource-version 1
+      - scale shop --replicas 2
+      - scale --replicas 2
+      - scale deploy --replicas 2
+      - scale deploy shop --replicas 2 --as jane
+      - autoscale deploy shop --max 3 --cpu 50%
+      - autoscale deploy shop --max 3 --cpu 500m
+      - autoscale sts db --max 3 --cpu 0.5 --memory 70% -o yaml
+      - autoscale sts db --max 3 --cpu lots
+      - autoscale -f d.yaml --max 3 --name h
+      - autoscale ds agent --max 3
+      - rollout status deploy shop -n nope
+      - rollout status -f d.yaml
+      - rollout status deploy -l app=nope
+      - rollout status job/once
+      - rollout status
+      - rollout history deploy
+      - rollout history ds/agent --revision 1
+      - rollout history pod/nginx
+      - rollout history deploy/shop -o json
+      - rollout undo deploy shop --dry-run=server
+      - rollout undo deploy shop -o yaml
+      - rollout undo pod nginx
+      - rollout undo sts db
+      - rollout undo
+      - rollout pause deploy -o name
+      - rollout restart
+      - rollout restart deploy -n empty
+      - rollout restart job/once
+      - set image sts/db app=b
+      - set image ds,deploy app=b --all
+      - set image job/once nginx=b
+      - set image svc/nginx a=b
+      - set image deploy/shop app=b -o yaml
+      - set image deploy/nope a=b
+      - set image deploy shop app= 
+      - set image
+      - set
+      - set env deploy/shop A=2 --overwrite=false
+      - set env deploy/shop -e B=1 -c app -o yaml
+      - set env deploy/shop
+      - set env deploy/shop --from secret/login --keys user
+      - set env deploy/shop --from cm/nope
+      - set env deploy/shop --list --resolve
+      - set env deploy/shop 'a b=1'
+      - set env svc/nginx A=1
+      - set env -f d.yaml A=1 --local -o yaml
+      - {run: set env deploy/shop -e -, stdin: "X=1\n"}
+      - set resources deploy shop --requests cpu=0.5,memory=1024Mi -o yaml
+      - set resources deploy shop --requests cpu=2 --limits cpu=1
+      - set resources deploy shop
+      - set resources pod nginx --limits cpu=1
+      - set serviceaccount deploy/shop
+      - set serviceaccount pod nginx a
+      - set selector deploy shop a=b
+      - set selector svc nginx 'a in (b)'
+      - set subject rolebinding jane -n team-a --serviceaccount a:b --group g --dry-run=client -o yaml
+      - set subject rolebinding jane -n team-a
+      - patch node node-1 -p '{"spec":{"unschedulable":true}}' --dry-run=server
+      - patch deploy shop --type json -p '[{"op":"remove","path":"/spec/nope"}]'
+      - patch deploy shop --type json -p '{"spec":{}}'
+      - patch deploy shop -p '[{"op":"add"}]'
+      - patch deploy shop --type yaml -p '{}'
+      - patch deploy shop -p '{"spec":{"replica":2}}'
+      - patch deploy shop -p '{"spec":{"template":{"spec":{"containers":[{"image":"a"}]}}}}'
+      - patch pvc data -p '{"metadata":{"finalizers":null}}'
+      - {run: edit deploy/shop -o json, env: {EDITOR: 'sed -i s/1.29/1.30/'}}
+      - {run: edit svc/nginx cm/settings, env: {EDITOR: 'sed -i s/blue/red/'}}
+      - {run: edit pods -n empty}
+      - {run: edit}
+      - cordon node-1 node-2 --dry-run=client
+      - cordon -l a=b
+      - cordon pod/nginx
+      - drain node-1 --dry-run=server --force
+      - drain node-1 --dry-run=client --pod-selector app=shop
+      - drain nope
+      - drain
+      - taint node node-1 a:NoExecute --dry-run=client -o yaml
+      - taint nodes --all a=b:PreferNoSchedule --dry-run=server --overwrite
+      - taint node/node-1 a=b:NoSchedule --dry-run=client
+      - taint pod nginx a=b:NoSchedule
+      - taint node nope a=b:NoSchedule
+      - taint node node-1 a:NoSchedule-
+      - debug nginx --copy-to c --image busybox -c d --share-processes --profile sysadmin
+      - debug nginx --copy-to c -c nginx --image busybox --keep-labels --replace
+      - debug nginx --image busybox -c d --profile legacy
+      - debug nginx --image busybox -c d --profile restricted --env A=1 -- sleep 1
+      - debug nginx --image busybox -c nginx
+      - debug nope --image busybox
+      - debug node/nope --image busybox
+      - debug nginx --image Busybox
+      - auth reconcile -f rbac.yaml
+      - auth reconcile -f rbac.yaml --dry-run=client
+      - kustomize k
+      - apply -k k
+      - kustomize nope
+      - cp env nginx:/tmp
+      - cp nope:/a b
+      - attach deploy/shop
+      - attach
+      - exec svc/nginx -- ls
+      - exec nginx -it sh
+      - exec -- ls
+      - port-forward deploy/nope 80
+      - port-forward svc/kubernetes 443
+      - explain deploy.spec.template.spec.containers.image
+      - explain cronjob.spec
+      - explain pods --api-version apps/v1
+      - explain Pod.Spec
+      - explain ing.spec.rules --recursive
+      - api-resources --categories all
+      - api-resources --no-headers --api-group nope
+      - api-resources pods
+      - api-versions x
+      - cluster-info x
+      - version -o name
+      - version x
+      - version --client -o json
+      - certificate deny csr/nope
+      - certificate
+      - annotate --list pod nginx
+  - group: run
+    cases:
+      - run redis --image=redis:7 --port=6379 --labels=app=cache -n limited -o yaml
+      - run test --image=alpine --restart=OnFailure --command -- /bin/sh -c 'ls -l; echo "done"'
+      - run test --image=alpine --restart=
+      - run test --image alpine --image-pull-policy never
+      - run test --image alpine --image-pull-policy Never --privileged --dry-run=client -o json
+      - run test --image alpine --port -1
+      - run test --image alpine --port ' 80'
+      - run test --image alpine --port 65535 --expose --dry-run=client
+      - run test --image alpine --env A=1,B=2
+      - run test --image alpine --env a.b-c=1
+      - run test --image alpine --env 'A B=1'
+      - run test --image alpine --labels a=b=c
+      - run test --image alpine --labels =b
+      - run test --image alpine --labels run=
+      - run test --image alpine --annotations =b
+      - run test --image alpine --annotations a=
+      - run test --image alpine --annotations a-
+      - run test other --image alpine
+      - run test --image alpine -- 
+      - run - --image alpine
+      - run pod/test --image alpine
+      - run test --image alpine -n quota --overrides '{"spec":{"containers":[{"name":"test","image":"alpine","resources":{"requests":{"cpu":"2"}}}]}}'
+      - run test --image alpine --overrides '{"spec":{"securityContext":{"runAsUser":1000,"runAsNonRoot":true},"volumes":[{"name":"v","emptyDir":{}}]}}' --dry-run=client -o json
+      - run test --image alpine --overrides '{"spec":{"containers":[{"name":"test","livenessProbe":{"grpc":{"port":1}}}]}}' --override-type strategic --dry-run=client -o yaml
+      - run test --image alpine --overrides '{"spec":{"containers":[{"name":"test","resources":{"requests":{"cpu":"0.0001"}}}]}}' --override-type strategic --dry-run=client -o yaml
+      - run test --image alpine --overrides '{"spec":{"containers":[{"name":"test","$patch":"delete"}]}}' --override-type strategic
+      - run test --image alpine --overrides '{"Spec":{"NodeName":"a"}}' --dry-run=client -o yaml
+      - run test --image alpine --overrides '{"metadata":{"labels":null,"finalizers":["a/b"]}}' --dry-run=server -o yaml
+      - run test --image alpine --overrides '{"kind":"Service"}'
+      - "run test --image alpine --overrides 'spec: {}'"
+      - run test --image alpine --overrides '' --override-type nope
+      - run test --image alpine --override-type json --overrides '[{"op":"test","path":"/kind","value":"X"}]'
+      - run test --image alpine --override-type json --overrides '[{"op":"copy","from":"/metadata/labels","path":"/spec/nodeSelector"}]' --dry-run=client -o yaml
+      - run test --image alpine --dry-run=false
+      - run test --image alpine --dry-run= 
+      - run test --image alpine --dry-run=server -n nope
+      - run test --image alpine --dry-run=server -o json --save-config
+      - run test --image alpine --dry-run=client --as jane -n nope
+      - run test --image alpine --dry-run=client -o go-template='{{.nope.x}}'
+      - run test --image alpine -o jsonpath='{.status.qosClass} {.spec.tolerations[*].key}'
+      - run test --image alpine -o kyaml
+      - run test --image alpine -f a.yaml
+      - run test --image alpine --cascade nope
+      - run test --image alpine -h
+      - --image alpine run test
+      - -n team-a run test --image alpine
+      - run test --image alpine -v 3 --warnings-as-errors -n warned
+      - run test --image alpine -v=x
+      - run test --image alpine --match-server-version
+      - run test --image alpine --disable-compression --cache-dir /home/user/c
+      - run test --image alpine --username a --password b
+      - {run: run test --image alpine --username a --password b, kubeconfig: *admin}
+      - {run: run test --image alpine --tls-server-name other, kubeconfig: *admin}
+      - {run: run test --image alpine -s https://127.0.0.1:8444, kubeconfig: *admin, cache: cold}
+      - {run: run test --image alpine -s https://127.0.0.1:8445 --tls-server-name kubernetes, kubeconfig: *admin}
+      - {run: run test --image alpine -v=8 --as jane --as-group dev, kubeconfig: *admin}
+      - {run: run test --image alpine -v=9 -n nope}
+      - {run: run test --image alpine -v=7 --dry-run=server --expose --port 80}
+      - {run: run test --image alpine -v=6 -s https://127.0.0.1:8444, kubeconfig: *admin}
+      - {run: run nginx --image nginx --expose --port 80, with: [service]}
+  - group: run-attach
+    prefix: run nginx --image nginx
+    log: "hello\n"
+    cases:
+      - {run: -it --rm --restart=Never -- echo hello, later: [creating, completed]}
+      - {run: -i --rm --restart=Never -- false, later: [creating, failed]}
+      - {run: -i -q --restart=Never, later: [completed]}
+      - {run: --attach -q, later: [running]}
+      - {run: -it -q --rm, later: [running]}
+      - {run: --attach --restart=OnFailure --pod-running-timeout=1500ms, later: [failed], unstable: *late}
+      - {run: -it --rm --expose --port 80, later: [running]}
+      - {run: --attach --as jane}
+      - {run: --attach --rm --as ci -n team-a --pod-running-timeout=500ms, unstable: *late}
+      - {run: --stdin --tty --rm --pod-running-timeout=1s, unstable: *late}
+  - group: get
+    with: [two, others, service, settings, events]
+    cases: [get pods -o wide --no-headers, get pod nginx -o jsonpath=, get pod nginx --show-managed-fields -o yaml, get pod nginx --show-labels -o yaml, 'get pods,nodes -o name', 'get pod/nginx node/node-1 -o wide', 'get pod/nope svc/nope', 'get nodes,pods -A', get svc -A -o wide, get cm -A, get secrets -o wide, get ns -l kubernetes.io/metadata.name=default, get nodes --sort-by=.status.capacity.cpu, get pods --sort-by=.spec.nodeName -o wide, 'get pods --sort-by={.metadata.name}', get pods -L a/b -L app, get pods --field-selector metadata.name=web -o json, get pod nginx -o custom-columns=A:.spec.nodeName --no-headers, get pods -o custom-columns-file=nope, "get pods -o template --template='{{len .items}}'", get node, get po nginx nginx, get pods -n team-a -o yaml, get pods -n nope -o name, get pod nginx -n nope, get nodes --as jane, get all --as jane -n team-a, get pods -A --as jane, get --raw /api, get --raw nope, get --raw /api/v1/namespaces/default/pods?limit=1, get pods --watch=false, get pods --request-timeout 2s, get pod -o yaml -n empty, get events --field-selector reason=Pulled -o json, get ev nginx.1, {run: get pods -w -l app=web --no-headers, endsWatch: true, later: ['-others']}, {run: get nodes -w, endsWatch: true}, {run: get pods -w -o json --output-watch-events -l app=web, endsWatch: true}, {run: get pod nginx --watch-only, endsWatch: true, later: ['~two']}, {run: get events -w, endsWatch: true}]
+  - group: describe
+    with: [two, others, service, settings, events]
+    cases: [describe pods, describe pod -n team-a, describe po/web po/waiting, describe pod w, describe node, describe node nope, describe svc nope, describe secrets, describe cm, describe ns limited, describe namespace nope, describe pods -l env, describe podz, describe -f nope, describe pod/nope, describe node node-1 --as jane, describe pod api -n team-a --as jane, describe events]
+  - group: delete
+    with: [running, others, service, settings]
+    cases: [delete pod waiting -o name, delete pod nginx web --force, delete pod nginx --grace-period=1 --wait=false, delete pod nginx --grace-period=-5 --wait=false, delete pod nginx --force --grace-period=5 --wait=false, 'delete cm,secret --all', delete svc nginx --cascade=nope, delete pods -l app=waiting -A, delete pods --all -n empty, delete pods --all -l a=b, delete node nope, delete ns default, delete pod waiting -n nope, delete, delete podz a, delete pod nope --dry-run=client, delete pod nope --dry-run=server, delete pod waiting --now --force, delete pod waiting --timeout=0, {run: delete pod nginx, later: ['-running']}, {run: delete pod nginx -v=6, later: ['-running']}, {run: delete pod nginx, interruptAfter: 1.2}]
+  - group: label
+    with: [two, others, settings]
+    cases: [{run: label pod web --list, unstable: *order}, {run: label pods --all --list, unstable: *order}, label pod web app=x env=y --overwrite, label pod web app=web env-, label pod web a=b a-, label pod web a=b a=c, label pod web 'a b=c', label pod web a=b --dry-run=server, label pods a=b, label a=b, label cm settings a=b -o name, label pods -l nope a=b, label pod/web cm/settings a=b, label pod web a=b --local, annotate pod web a=b c=d, annotate pod web a=b --dry-run=client -o yaml, annotate pod web 'a b=c', annotate pod web nope-, annotate pod nope a=b, annotate pod web a]
+  - group: logs
+    with: [two, others]
+    log: "line 1\nline 2\n"
+    cases: [{run: logs nginx --all-containers, unstable: *order}, {run: logs nginx --all-containers --prefix --timestamps, unstable: *order}, logs nginx -c helper -f --tail 1, logs -l app=web --prefix, logs web --since 1.5s, logs web --tail=-2, logs waiting -f, logs web -c, logs api -n team-a --as jane, logs web --as jane, logs web a b, logs cm/nope, logs web --limit-bytes=-1, logs web -p --ignore-errors, exec web --as jane -- ls, exec nginx -- ls -l /, exec web -t -- ls, exec web -q -it -- sh, attach waiting, attach web -q]
+  - group: wait
+    with: [running, others]
+    unstable: *late
+    cases: [wait pod nginx web --for condition=Ready, wait pod --all --for condition=Ready --timeout 1s, wait pod nginx --for condition=Nope --timeout 1s, wait pod nginx --for condition= --timeout 1s, wait pod nginx --for condition=ready=TRUE, "wait pod nginx --for 'jsonpath={.status.phase}=Failed' --timeout 0", "wait pod nginx --for 'jsonpath={.spec}=a'", "wait pod nginx --for 'jsonpath=.status.phase=Running'", "wait pod nginx --for 'jsonpath={.status.containerStatuses[0].ready}=true' -o json", wait pod nginx --for delete --timeout 0, wait pod -l a=b --for delete, wait pod nope --for create --timeout 0, wait pod api -n team-a --as jane --for condition=Ready, wait pod nginx --as jane --for condition=Ready, wait --for condition=Ready, {run: wait pod nginx --for condition=Nope --timeout 2s, later: ['-running']}, wait pod nginx --for condition=Ready -v=4]
+  - group: events
+    with: [running, events]
+    cases: [events -A, events --for pods/nope, 'events --types warning,normal', events -o json, events -o name, events --for po/nginx --no-headers, events --as jane, events --for podz/a, events -n nope -o yaml, get events -A --sort-by .count]
+  - group: auth
+    prefix: auth
+    cases: [can-i update deploy/web --as jane, can-i watch pods -n team-a --as jane -q, can-i get pods --subresource exec --as ci -n team-a, can-i post /api --as jane, can-i get /healthz --subresource a, can-i --list -A, can-i --list get pods, can-i impersonate users --as jane, can-i create no -n default, can-i get '*' --as system:anonymous, can-i GET PODS, whoami --as system:serviceaccount:a:b, whoami --as a --as-uid 1 --as-user-extra k=v, whoami x, whoami -o name]
+  - group: config
+    direct: true
+    env: {KUBECONFIG: 'a:b'}
+    files: {a: *a, b: *b}
+    prefix: config
+    cases: [get-contexts, get-contexts a nope, current-context x, use-context b, set-context b --namespace x, set-context new, set-cluster both --server https://x --insecure-skip-tls-verify, set-credentials alice --username u --password p, delete-context b, delete-cluster tls, rename-context b a, unset contexts.a.namespace, set users.alice.token t, view --minify --raw, view --context b --minify -o json, view -o name, "view -o 'jsonpath={.users[*].name}'", get-users]
+  - group: apply
+    files:
+      pod.yaml: *pod
+      cm.yaml: *map
+      two.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\napiVersion: v1\nkind: Pod\nmetadata: {name: B}\nspec: {containers: []}\n---\napiVersion: v1\nkind: Nope\nmetadata: {name: c}\n"
+      list.json: '{"apiVersion":"v1","kind":"List","items":[{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"1"}}]}'
+      typo.yaml: "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {container: [{name: a, image: a}]}\n"
+      port.yaml: "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: a, ports: [{containerPort: '80'}]}]}\n"
+      ver.yaml: "apiversion: v1\nkind: Pod\nmetadata: {name: a}\n"
+      meta.yaml: "apiVersion: v1\nkind: Pod\nname: a\n"
+      dep.yaml: "apiVersion: v1\nkind: Deployment\nmetadata: {name: a}\n"
+      bad.json: '{"apiVersion":"v1","kind":"Pod",}'
+    cases: [apply -f two.yaml, create -f two.yaml, delete -f two.yaml, apply -f two.yaml --server-side, apply -f list.json, create -f list.json -o name, apply -f typo.yaml, create -f typo.yaml --validate=warn, apply -f typo.yaml --server-side, apply -f typo.yaml --dry-run=client, apply -f port.yaml, apply -f port.yaml --server-side, apply -f ver.yaml, apply -f meta.yaml, create -f meta.yaml, apply -f dep.yaml, apply -f bad.json, {run: apply -f pod.yaml -o yaml, with: [applied]}, {run: apply -f pod.yaml --dry-run=client, with: [applied]}, {run: apply -f pod.yaml --force, with: [applied]}, {run: replace -f pod.yaml --dry-run=server, with: [applied]}, {run: replace --force -f cm.yaml, with: [settings]}, {run: apply -f cm.yaml --field-manager me --server-side --force-conflicts -o name, with: [settings]}, create -f cm.yaml -n team-a -o json, create -f cm.yaml --as jane, replace -f two.yaml, {run: create -f -, stdin: ''}, {run: diff -f cm.yaml, with: [settings]}, diff -f typo.yaml, diff]

@@ -374,14 +374,23 @@ objects:
   rolledOut:
     - apiVersion: apps/v1
       kind: Deployment
-      metadata: { name: shop, labels: &shop { app: shop }, annotations: { deployment.kubernetes.io/revision: "2" } }
+      metadata:
+        { name: shop, labels: &shop { app: shop }, annotations: { deployment.kubernetes.io/revision: "2" } }
       spec:
         replicas: 1
         selector: &shops { matchLabels: *shop }
         template: &template
           metadata: { labels: *shop }
           spec: &shopping
-            containers: [{ name: app, image: "nginx:1.29", ports: [{ containerPort: 80 }], env: [{ name: A, value: "1" }] }]
+            containers:
+              [
+                {
+                  name: app,
+                  image: "nginx:1.29",
+                  ports: [{ containerPort: 80 }],
+                  env: [{ name: A, value: "1" }],
+                },
+              ]
       status:
         observedGeneration: 1
         replicas: 1
@@ -395,7 +404,8 @@ objects:
         name: shop-old
         labels: &old { app: shop, pod-template-hash: old }
         annotations: { deployment.kubernetes.io/revision: "1", kubernetes.io/change-cause: first }
-        ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: shop, uid: uid of Deployment, controller: true }]
+        ownerReferences:
+          [{ apiVersion: apps/v1, kind: Deployment, name: shop, uid: uid of Deployment, controller: true }]
       spec:
         replicas: 0
         selector: { matchLabels: *old }
@@ -412,7 +422,16 @@ objects:
       metadata:
         name: shop-new-1
         labels: *new
-        ownerReferences: [{ apiVersion: apps/v1, kind: ReplicaSet, name: shop-new, uid: uid of ReplicaSet, controller: true }]
+        ownerReferences:
+          [
+            {
+              apiVersion: apps/v1,
+              kind: ReplicaSet,
+              name: shop-new,
+              uid: uid of ReplicaSet,
+              controller: true,
+            },
+          ]
   workloads:
     - apiVersion: apps/v1
       kind: StatefulSet
@@ -422,7 +441,10 @@ objects:
         selector: *shops
         template: *template
         volumeClaimTemplates:
-          - { metadata: { name: data }, spec: &claim { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }
+          - {
+              metadata: { name: data },
+              spec: &claim { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } },
+            }
       status: { observedGeneration: 1, replicas: 1, readyReplicas: 1, updatedReplicas: 1 }
     - apiVersion: apps/v1
       kind: DaemonSet
@@ -433,14 +455,24 @@ objects:
       kind: Job
       metadata: { name: once }
       spec: &job { template: { spec: { restartPolicy: Never, containers: [*nginx] } } }
-    - { apiVersion: batch/v1, kind: CronJob, metadata: { name: nightly }, spec: { schedule: "0 3 * * *", jobTemplate: { spec: *job } } }
+    - {
+        apiVersion: batch/v1,
+        kind: CronJob,
+        metadata: { name: nightly },
+        spec: { schedule: "0 3 * * *", jobTemplate: { spec: *job } },
+      }
   misc:
     - { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data }, spec: *claim }
     - apiVersion: v1
       kind: PersistentVolume
       metadata: { name: disk }
       spec: { accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /disk } }
-    - { apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: fast }, provisioner: example.com/fast }
+    - {
+        apiVersion: storage.k8s.io/v1,
+        kind: StorageClass,
+        metadata: { name: fast },
+        provisioner: example.com/fast,
+      }
     - apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: { name: shop }
@@ -448,12 +480,27 @@ objects:
         tls: [{ hosts: [shop.example], secretName: tls }]
         rules:
           - host: shop.example
-            http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: nginx, port: { number: 80 } } } }] }
+            http:
+              {
+                paths:
+                  [
+                    {
+                      path: /,
+                      pathType: Prefix,
+                      backend: { service: { name: nginx, port: { number: 80 } } },
+                    },
+                  ],
+              }
     - apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: { name: shop }
       spec: { podSelector: *shops, ingress: [{ from: [{ podSelector: {} }], ports: [{ port: 80 }] }] }
-    - { apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: { name: shop }, spec: { minAvailable: 1, selector: *shops } }
+    - {
+        apiVersion: policy/v1,
+        kind: PodDisruptionBudget,
+        metadata: { name: shop },
+        spec: { minAvailable: 1, selector: *shops },
+      }
     - apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: shop }
@@ -463,4 +510,5 @@ objects:
       metadata: { name: nginx-1, labels: { kubernetes.io/service-name: nginx } }
       addressType: IPv4
       ports: [{ port: 80 }]
-      endpoints: [{ addresses: [10.244.0.2], conditions: { ready: true }, targetRef: { kind: Pod, name: nginx } }]
+      endpoints:
+        [{ addresses: [10.244.0.2], conditions: { ready: true }, targetRef: { kind: Pod, name: nginx } }]

@@ -3,7 +3,11 @@ shared:
   - &running { with: [running] }
   - &http1 { DISABLE_HTTP2: "true" }
 cases:
-  - { <<: *running, name: exec-exit-code, run: "exec nginx -- sh -c 'echo out; sleep 6; echo err >&2; exit 3'" }
+  - {
+      <<: *running,
+      name: exec-exit-code,
+      run: "exec nginx -- sh -c 'echo out; sleep 6; echo err >&2; exit 3'",
+    }
   - { <<: *running, name: exec-not-found, run: exec nginx -- nope }
   - { name: exec-refused, run: exec nginx -- ls, with: [pending] }
   - <<: *running
@@ -18,7 +22,12 @@ cases:
     run: port-forward nginx 8080:80
     fetch: http://127.0.0.1:8080/
     interruptAfter: 12
-  - { <<: *running, name: port-forward-closed, run: "port-forward nginx 8080:81", fetch: "http://127.0.0.1:8080/" }
+  - {
+      <<: *running,
+      name: port-forward-closed,
+      run: "port-forward nginx 8080:81",
+      fetch: "http://127.0.0.1:8080/",
+    }
   - { <<: *running, name: logs-timeout, run: logs nginx -f --request-timeout=1s }
   - { name: get-watch-interrupted, run: get pods -w, later: [pending], interruptAfter: 2 }
   - { name: get-watch-http1, run: get pods -w --request-timeout=2s, env: *http1 }
