@@ -3,6 +3,7 @@
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { fileFlags, MISSING, namesFiles, selectionFlags, visitFiles, visitTargets } from './builder.ts';
+import { answersYes } from './confirmation.ts';
 import { deleteOptions } from './delete-options.ts';
 import { targetsOf } from './discovery.ts';
 import type { DryRun } from './dry-run.ts';
@@ -13,7 +14,6 @@ import { forEach } from './for-each.ts';
 import { klog } from './klog.ts';
 import { withSource } from './manifests.ts';
 import { checkNamed } from './named-object.ts';
-import { ask } from './pacing.ts';
 import { isNotFound } from './printed-error.ts';
 import { kindName, resourcePath, type Target } from './resources.ts';
 import { dryRunOf } from './run.ts';
@@ -105,20 +105,9 @@ async function confirmed(session: Session, found: AsyncIterable<Doomed>): Promis
   if (subjects.length === 0) return subjects;
   const names = subjects.map(({ type, name }) => `${kindName(type)}/${name}\n`).join('');
   session.stdout += `You are about to delete the following ${subjects.length} resource(s):\n${names}Do you want to continue? (y/N): `;
-  const isYes = /^ *y *(\r?\n|$)/i.test(await readLine(session));
+  const isYes = await answersYes(session);
   if (!isYes) session.stdout += 'deletion is cancelled\n';
   return isYes ? subjects : undefined;
-}
-
-/** From a pipe, or from the person at the terminal. */
-async function readLine(session: Session): Promise<string> {
-  const { stdin, terminal } = session.environment;
-  if (stdin !== undefined || !terminal?.types) return stdin ?? '';
-  session.streams = true;
-  const answer = await ask(session, true);
-  const line = typeof answer === 'object' && 'typed' in answer ? answer.typed.replace('\x04', '\n') : '\n';
-  session.stdout += line;
-  return line;
 }
 
 /** The answer to a DELETE: the object if it goes on for a while, else a Status that says which it was. */

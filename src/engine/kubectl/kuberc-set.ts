@@ -2,6 +2,7 @@
 
 import { toYaml } from '../api/yaml.ts';
 import { Files, shownPath } from './clientcmd/loader.ts';
+import { answersYes } from './confirmation.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, type Flags, quote } from './flags.ts';
 import { type Alias, type Preference, readPreference } from './kuberc-file.ts';
@@ -56,12 +57,12 @@ const recommended = Object.entries({ apply: 'server-side', delete: 'interactive'
   }),
 );
 
-function offerFile(session: Session, path: string): void {
+async function offerFile(session: Session, path: string): Promise<void> {
   const { flags, environment } = session;
   const missing = `kuberc file not found at ${shownPath(path)}`;
   if (flags.get('kuberc') || environment.env?.KUBERC) throw new CommandError(missing);
   session.stdout += `${missing}\nWould you like to generate a default kuberc file with recommended options? (y/N): `;
-  if (!/^y$/i.test(environment.stdin?.trim() ?? '')) return;
+  if (!(await answersYes(session))) return;
   session.files = {
     [path]: toYaml({ ...current(session).preference, aliases: null, defaults: recommended }),
   };
