@@ -203,6 +203,7 @@ const fields = new Map(
     'masked payload': 'Each byte is XORed with a byte of the masking key. Choose Unmasked to read them.',
     channel:
       'The first byte says what a message is: 0 is stdin, 1 is stdout, 2 is stderr, and 3 is the status.',
+    text: 'kubectl and the API server pass these bytes on without changing them.',
     'SPDY stream': 'Which stream the frame belongs to. Each connection to a forwarded port gets two.',
     'SPDY flags': 'FIN means that this is the sender’s last frame on the stream.',
     'SPDY headers': 'They say what the stream is for. A real kubectl compresses them with zlib.',

@@ -66,6 +66,23 @@ test("it shows the reader's own command as text, and the same bytes as the book 
   expect(await downloaded()).toEqual(inNode);
 });
 
+test('it shows the WebSocket of an exec, with and without its mask', async ({ page }) => {
+  await page.setViewportSize(desktop);
+  await page.goto(STEP);
+  const prompt = page.locator('one-pod-prompt');
+  await prompt.locator('textarea[name="line"]').fill('echo hello | kubectl exec -i nginx -- wc -c');
+  await page.keyboard.press('Enter');
+  await expect(prompt.getByText('6', { exact: true })).toBeVisible();
+  await podMessage(page).click();
+  const viewer = viewerOf(page);
+  const connections = viewer.getByRole('combobox', { name: 'Connection' });
+  await connections.selectOption({ label: 'WebSocket: kubectl exec -i nginx -- wc -c' });
+  await viewer.getByRole('option', { name: 'kubectl: stdin', exact: true }).click();
+  await expect.poll(litText(viewer)).toBe('hello·');
+  await viewer.getByRole('button', { name: 'Decrypted' }).click();
+  await expect(chosenField(viewer)).toContainText('masked payload');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, colorScheme: 'dark' });
 

@@ -19,6 +19,10 @@ export type StreamEvent =
 
 export type LoggedStreamEvent = StreamEvent & { readonly at: Micros };
 
+/** Whether a response's body is the stream of an exec, attach or port-forward. A proxy may answer with something else. */
+export const isStream = (body: unknown): boolean =>
+  ['write', 'connect'].some((method) => typeof Object(body)[method] === 'function');
+
 const logs = new WeakMap<object, LoggedStreamEvent[]>();
 
 /** @param stream the body of a response, or the request of a watch */

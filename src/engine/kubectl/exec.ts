@@ -156,15 +156,17 @@ async function connect(
 ): Promise<ProcessStream> {
   const { flags, environment } = session;
   const reads = flags.on('stdin');
+  // A terminal has only one output.
+  const tty = reads && flags.on('tty') && hasTerminal(session);
   const request = {
     path: `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/${action}`,
     query: {
       ...(program[0] !== undefined && { command: program[0] }),
       container,
       ...(reads && { stdin: 'true' }),
-      stderr: 'true',
+      ...(!tty && { stderr: 'true' }),
       stdout: 'true',
-      ...(reads && flags.on('tty') && hasTerminal(session) && { tty: 'true' }),
+      ...(tty && { tty: 'true' }),
     },
     ...(program.length > 1 && { repeatedQuery: { command: program } }),
   } as const;

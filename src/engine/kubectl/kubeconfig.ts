@@ -20,6 +20,8 @@ export interface Kubeconfig {
   /** Headers with several values, such as the groups to impersonate. */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>>;
   readonly tls?: TlsConfig;
+  /** Whether the connection checks the server's certificate itself. kubectl can only compare names. */
+  readonly verifies?: boolean;
   /** Why kubectl won't accept the server's certificate. The handshake fails with it. */
   readonly refusal?: string;
   readonly proxy?: string;

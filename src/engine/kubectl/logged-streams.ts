@@ -1,17 +1,21 @@
 /** Adds everything that passes through the stream of an exec, attach or port-forward to the stream's log. */
 import type { PortForwarder, ProcessStream } from '../api/pod-streams.ts';
-import { logStreamEvent, type StreamEvent } from '../api/stream-log.ts';
+import { isStream, logStreamEvent, type StreamEvent } from '../api/stream-log.ts';
 import type { Simulation } from '../sim/simulation.ts';
+import { CommandError } from './errors.ts';
 import type { LocalServer } from './local-ports.ts';
 
 type Log = (event: StreamEvent) => void;
 type Listener = LocalServer & { readonly text?: (line: string) => string };
 
+/** Throws a CommandError if the body isn't a stream. */
 export function logStream<T>(body: T, sim: Simulation): T {
-  const stream = body as Partial<ProcessStream & PortForwarder<Listener>> | undefined;
+  if (!isStream(body))
+    throw new CommandError('unable to upgrade connection: the server answered without switching protocols');
+  const stream = body as Partial<ProcessStream & PortForwarder<Listener>>;
   const log: Log = (event) => logStreamEvent(body as object, sim, event);
-  if (stream?.write) logProcess(stream as ProcessStream, log);
-  if (stream?.connect) logPorts(stream as PortForwarder<Listener>, log);
+  if (stream.write) logProcess(stream as ProcessStream, log);
+  if (stream.connect) logPorts(stream as PortForwarder<Listener>, log);
   return body;
 }
 

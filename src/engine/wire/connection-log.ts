@@ -19,6 +19,8 @@ export interface DialOptions {
   };
   readonly timeout?: number | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
+  /** Whether the server's certificate has to be made and checked. Most runs can do without. */
+  readonly verifies?: boolean;
   /** Why the client doesn't accept the server's certificate. */
   refusal?: string;
 }

@@ -63,8 +63,7 @@ export class Network {
     if (this.logs.push(log) > LOGS_KEPT) this.logs.shift();
     const connect = (certificate?: ClientCertificate) => this.#transport({ id, certificate }, emit, client);
     const transport = this.proxy?.(log, connect) ?? connect(certificate);
-    if (log.refusal || log.tls?.authority?.includes('BEGIN'))
-      (await this.#sim.load(() => import('./verify-server.ts'))).verifyServer(log, this.#sim);
+    if (log.verifies) (await this.#sim.load(() => import('./verify-server.ts'))).verifyServer(log, this.#sim);
     emit('connection.opened', {
       connection: id,
       client,

@@ -25,7 +25,9 @@ export interface Labeled {
 
 export const byteCount = (count: number): string => `${count} ${count === 1 ? 'byte' : 'bytes'}`;
 
-export const bytesOf = (text: string): Uint8Array => Uint8Array.from(utf8(text));
+/** `utf8` is much faster for ASCII, so one other character shouldn't slow down a long body. */
+export const bytesOf = (text: string): Uint8Array =>
+  concat(text.split(/([\u0080-\uffff]+)/).map((part) => new Uint8Array(utf8(part))));
 
 /** Reads UTF-8. If the bytes aren't UTF-8, each one becomes a character. */
 export function textOf(bytes: Uint8Array): string {

@@ -137,3 +137,13 @@ test("looking at a stream doesn't change the run, and each of its bytes belongs 
   };
   expect(await run(true)).toBe(await run(false));
 });
+
+test("exec fails with a message if a proxy answers in the server's place", async () => {
+  const cluster = await running();
+  await cluster.proxy({
+    onResponse: (response, { path }) =>
+      path.endsWith('/exec') ? { ...response, body: undefined } : response,
+  });
+  expect((await cluster.kubectl('exec nginx -- ls')).stderr).toContain('unable to upgrade connection');
+  expect(exchangesOf(record(await cluster.wire()))[0]?.response.headers[':status']).toBe('200');
+});

@@ -40,7 +40,9 @@ export async function checkServer(session: Session): Promise<ApiResponse | undef
     !tls.insecure && certificateFault(session, listener, tls.serverName || url.host, tls.authority);
   if (!fault) return undefined;
   // The handshake takes place all the same, so a reader can look at it.
-  await session.environment.connect({ ...session.config, refusal: `x509: ${fault}` }).catch(() => {});
+  await session.environment
+    .connect({ ...session.config, verifies: true, refusal: `x509: ${fault}` })
+    .catch(() => {});
   throw new TransportError(`tls: failed to verify certificate: x509: ${fault}`);
 }
 

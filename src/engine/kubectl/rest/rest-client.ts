@@ -214,7 +214,8 @@ export class RestClient implements Client {
       session.clientConfig && (await (await this.#sim.load(() => import('./dial.ts'))).checkServer(session));
     if (refusal) return refusal;
     const { certificate } = this.#credentials ?? {};
-    const transport = await environment.connect({ ...config, ...(certificate && { certificate }) });
+    const verifies = config.tls?.authority?.includes('BEGIN') === true;
+    const transport = await environment.connect({ ...config, verifies, ...(certificate && { certificate }) });
     session.connectedAt = this.#sim.now;
     return transport;
   }

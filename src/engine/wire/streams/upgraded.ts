@@ -2,7 +2,7 @@
 import type { ApiResponse } from '../../api/client.ts';
 import type { ProcessStream } from '../../api/pod-streams.ts';
 import type { ApiStatus } from '../../api/status.ts';
-import { type LoggedStreamEvent, streamLog } from '../../api/stream-log.ts';
+import { isStream, type LoggedStreamEvent, streamLog } from '../../api/stream-log.ts';
 import type { RandomStream } from '../../sim/random.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
 import type { Exchange } from '../connection-log.ts';
@@ -40,7 +40,7 @@ export function upgraded(
   const forwards = path.endsWith('/portforward');
   // A command is only started once the WebSocket is open.
   const error = status === 500 && isWebSocket && !forwards && (body as ApiStatus | undefined)?.message;
-  if (!error && !(status && status < 300)) return undefined;
+  if (!error && !isStream(body)) return undefined;
 
   const logged: readonly LoggedStreamEvent[] = error ? [{ kind: 'exited', at }] : streamLog(body);
   const last = logged.find((event) => ['exited', 'interrupted'].includes(event.kind) || 'error' in event);

@@ -5,6 +5,7 @@ import { kubeconfig } from '../../../../src/engine/kubectl/kubeconfig.ts';
 import { kubectl } from '../../../../src/engine/kubectl/kubectl.ts';
 import type { Machine } from '../../../../src/engine/kubectl/machine.ts';
 import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
+import { addressOf, parseServer } from '../../../../src/engine/kubectl/rest/server-url.ts';
 import { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { micros, millis, seconds } from '../../../../src/engine/sim/time.ts';
 import { Trace } from '../../../../src/engine/trace/trace.ts';
@@ -31,7 +32,7 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
 
   const { host } = new URL(server);
   const machine: Machine = {
-    servers: { [host]: apiServerCertificate },
+    servers: { [addressOf(parseServer(server))]: apiServerCertificate },
     roots: [],
     cache: {
       discovered: new Set(discoveryCacheWarm ? [host] : []),

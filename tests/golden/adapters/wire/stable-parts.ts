@@ -111,7 +111,7 @@ function stableFrames(frames: readonly RecordedFrame[], recordedData: readonly R
     }) => ({
       ...{ frame, flagNames, errorCode, lastStream },
       settings: settings.map(({ id, value }) => [id, value]),
-      ...(hasBodies && { body: body?.replace(/(restartedAt":")[^"]*/, '$1') }),
+      ...(hasBodies && { body: body && stableBody(body) }),
       ...(hasHash &&
         frame === 'DATA' && { sha256: sha256 ?? createHash('sha256').update(hex, 'hex').digest('hex') }),
       ...(headers ? { headers: stableHeaders(headers) } : { length }),
@@ -128,6 +128,9 @@ const stablePath = (path: string): string =>
   path
     .replace(/(timeout=\w+&)?timeoutSeconds=\d+/, 'timeoutSeconds')
     .replace(/involvedObject\.[^&]*/, (selector) => selector.split('%2C').sort().join('%2C'));
+
+/** `rollout restart` sends the time, and `debug` makes up a name. */
+const stableBody = (body: string): string => body.replace(/(restartedAt":"|"debugger-)[^"]*/g, '$1');
 
 function stableHeaders(headers: readonly Header[]): string[] {
   const lines = headers.map(

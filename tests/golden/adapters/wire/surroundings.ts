@@ -9,6 +9,8 @@ import { extensionOf, messageOf, type RecordedConnection, type WireRecording } f
 import type { StandIns } from './stand-ins.ts';
 import { streamMessages } from './stream-messages.ts';
 
+/** The record of a CertificateVerify. */
+const SIGNATURE_BYTES = 281;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export interface Surroundings {
@@ -23,7 +25,10 @@ export const serverNameOf = (connection: RecordedConnection): string =>
 export function certificateOf(connection: RecordedConnection): string {
   const message = messageOf(connection, 'client', 'Certificate');
   const shown = message?.certificates?.[0];
-  if (!message) return 'subject=O=system:masters,CN=kubernetes-admin';
+  const signs = connection.tlsRecords.some(
+    ({ dir, length }) => dir === 'client' && length === SIGNATURE_BYTES,
+  );
+  if (!message) return signs ? 'subject=O=system:masters,CN=kubernetes-admin' : '';
   return shown ? `subject=${shown.subject}\nissuer=${shown.issuer}` : '';
 }
 
@@ -87,6 +92,8 @@ function kubeconfigFiles(
   };
   const user = {
     ...(certificateOf(first) && { 'client-certificate': certificate, 'client-key': key }),
+    // Without any credentials, kubectl would ask for a username.
+    ...(!exchange && !certificateOf(first) && { token: 'unknown' }),
     ...identityIn(exchange),
   };
   const namespace = /\/namespaces\/([^/]+)\//.exec(exchange?.path ?? '')?.[1];
