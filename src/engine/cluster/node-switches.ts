@@ -1,6 +1,6 @@
 /** Stops and starts a node's kubelet, its containerd, or the whole machine. */
 import { CriError } from '../api/cri-v1.ts';
-import { powerOff, recover } from '../containerd/accidents.ts';
+import { destroyCgroup, powerOff, recover } from '../containerd/accidents.ts';
 import type { Node } from '../containerd/task.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { stopKubelet, successorOf } from '../kubelet/restart.ts';
@@ -18,7 +18,10 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
     const follow = (hasRebooted = false): void => {
       let kubelet = kubelets[index] as Kubelet;
       if (sim.outages.has(stopped(name))) stopKubelet(kubelet);
-      else if (kubelet.isStopped) kubelet = kubelets[index] = successorOf(kubelet, hasRebooted);
+      else if (kubelet.isStopped)
+        kubelet = kubelets[index] = successorOf(kubelet, hasRebooted, (uid) =>
+          destroyCgroup(sim.shared.get(runtime) as Node, uid),
+        );
       // Containers don't need containerd: each Pod has a shim.
       kubelet.cri.refusal = sim.outages.has(stopped(runtime))
         ? new CriError('Unavailable', NO_SOCKET)

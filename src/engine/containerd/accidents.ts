@@ -5,7 +5,7 @@ import { SIGKILL } from '../linux/signals.ts';
 import { ensureRemoved, ps, remove } from '../runc/rare-commands.ts';
 import { noteExit, noteSandboxExit } from './container-exit.ts';
 import { processesOf } from './container-processes.ts';
-import { kernelOf, runningOn } from './kernel.ts';
+import { kernelOf, runningOn, sandboxOf } from './kernel.ts';
 import { type Node, podKey } from './task.ts';
 
 /** What containerd reports if it can't find out how a process ended. Source: internal/cri/server/restart.go. */
@@ -15,6 +15,12 @@ const UNKNOWN_EXIT_CODE = 255;
 export function killProcess(node: Node, id: string): void {
   const owner = runningOn(node).find((each) => each.id === id);
   if (owner) processesOf(node, owner).main?.signal(SIGKILL);
+}
+
+/** Kills all of a Pod's processes, as the kubelet does before it removes the Pod's cgroup. */
+export function destroyCgroup(node: Node, uid: string): void {
+  for (const owner of runningOn(node))
+    if (sandboxOf(owner).config.metadata.uid === uid) processesOf(node, owner).killAll();
 }
 
 /** All processes end at once. Addresses stay reserved until the kubelet stops their sandboxes. */

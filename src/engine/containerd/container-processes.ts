@@ -32,6 +32,11 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   if (task.processes) return task.processes;
   const { sim } = node;
   const group = (task.processes = processGroup(node, task, (task.files ??= rootFilesystem(node, task))));
+  let inFiles = 0;
+  group.files.charge = (bytes) => {
+    inFiles += bytes;
+    group.cgroup.charge(bytes);
+  };
   const log = new ContainerLog(
     diskOf(sim, nodeNameOf(node)),
     `${task.sandbox.config.logDirectory}/${task.config.logPath}`,
@@ -56,6 +61,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   sim.spawn(`${node.name} program ${task.id.slice(0, 12)}`, async () => {
     const exitCode = await runToEnd(init);
     group.killAll();
+    group.cgroup.charge(-inFiles);
     log.end();
     group.exitCode = exitCode;
     for (const told of group.whenOver) told(exitCode);

@@ -42,7 +42,7 @@ export function rootFilesystem(node: Node, task: Task): MountNamespace {
   if (task.config.linux.securityContext.privileged) nodeFiles(node);
   for (const mount of mounts) {
     const { source, destination, options } = mount;
-    attempt(`error mounting "${source}" to rootfs at "${destination}"`, () =>
+    attempt(`error mounting "${source}" to rootfs at "${destination}": ${mountCall(mount)}`, () =>
       files.mount(
         destination,
         contentOf(node, task, mount),
@@ -71,6 +71,10 @@ const readOnly = (device: Device): Device => ({
     throw new Errno('EPERM');
   },
 });
+
+/** How runc describes a mount(2) that has failed. */
+const mountCall = ({ source, destination, options }: OciMount): string =>
+  `mount src=${source}, dst=${destination}, dstFd=/proc/thread-self/fd/14, flags=${options.includes('ro') ? 'MS_RDONLY|' : ''}MS_BIND|MS_REC`;
 
 function typeOf({ type, source }: OciMount): string {
   if (type !== 'bind') return type.replace('cgroup', 'cgroup2');
@@ -107,6 +111,8 @@ function contentOf(node: Node, task: Task, { type, source, destination }: OciMou
   }
 }
 
+const SHM_BYTES = 64 * 1_048_576;
+
 const ofSandboxes = new WeakMap<Sandbox, ReadonlyMap<string, FileNode>>();
 
 /** The files that containerd writes for a sandbox, by their paths on the node. They go away with it. */
@@ -126,7 +132,7 @@ function sandboxFiles(node: Node, sandbox: Sandbox): ReadonlyMap<string, FileNod
       `${stableDirectory(id)}/resolv.conf`,
       file(resolver.map((words) => (words.length > 1 ? `${words.join(' ')}\n` : '')).join('')),
     ],
-    [`${volatileDirectory(id)}/shm`, directory([], 0o1777)],
+    [`${volatileDirectory(id)}/shm`, { ...directory([], 0o1777), capacity: SHM_BYTES }],
   ]);
   ofSandboxes.set(sandbox, files);
   return files;

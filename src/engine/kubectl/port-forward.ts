@@ -1,7 +1,8 @@
 /** `kubectl port-forward`. Source: k8s.io/kubectl/pkg/cmd/portforward; k8s.io/client-go/tools/portforward. */
 
 import type { Pod, Service } from '../api/core-v1.ts';
-import type { PortForwarder } from '../api/pod-streams.ts';
+import type { OutputPiece, PortForwarder } from '../api/pod-streams.ts';
+import { Channel } from '../sim/channel.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, type Flags, quote } from './flags.ts';
 import { type LocalServer, listen, PORT_MAX } from './local-ports.ts';
@@ -9,13 +10,17 @@ import { objectNamed, podsOf } from './pod-targets.ts';
 import { wrapped } from './printed-error.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
+import { showStream } from './streaming.ts';
 import { upgrade } from './upgrade.ts';
 export const portForwardFlags: FlagSpecs = {
   address: { kind: 'strings' },
   'pod-running-timeout': { kind: 'duration', initial: '1m0s' },
 };
 
-/** The prompt has one terminal, so the command ends and its ports stay open, until a connection to the Pod fails. */
+/**
+ * The prompt has one terminal, so the command ends and its ports stay open, until a connection to the Pod fails. With
+ * `interruptAfter`, it reports connections until then.
+ */
 export async function portForward(session: Session): Promise<void> {
   const {
     flags,
@@ -46,8 +51,13 @@ export async function portForward(session: Session): Promise<void> {
     ]),
   );
   let isLost = false;
+  const output = new Channel<OutputPiece>(sim, 'a connection to forward');
+  const { isProcess, interruptAfter } = session.environment;
+  const stays = !isProcess && interruptAfter !== undefined;
   for (const { local, remote } of pairs) {
-    const port = listen(sim, local, async () => {
+    const port: number = listen(sim, local, async () => {
+      if (stays && !output.closed)
+        output.send({ stream: 'stdout', text: `Handling connection for ${port}\n` });
       const connection = isLost ? undefined : await forwarder.connect(remote);
       if (connection && 'listener' in connection) return connection.listener;
       isLost = true;
@@ -55,8 +65,11 @@ export async function portForward(session: Session): Promise<void> {
     });
     for (const host of hosts) session.stdout += `Forwarding from ${host}:${port} -> ${remote}\n`;
   }
-  if (!session.environment.isProcess)
-    session.stderr += "The port stays open, so you don't need a second terminal.\n";
+  if (stays)
+    await showStream(session, { output, close: () => output.close() }, (text) => {
+      session.stdout += text;
+    });
+  else if (!isProcess) session.stderr += "The port stays open, so you don't need a second terminal.\n";
 }
 
 function hostsOf(flags: Flags): string[] {

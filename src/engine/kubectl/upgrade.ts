@@ -44,8 +44,8 @@ export async function upgrade<T>(
       });
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    // For exec and attach, the API server only asks the kubelet once the WebSocket is open.
-    if (error.status.code === 500 && isCommand) throw new CommandError(error.message);
+    // For exec and attach, such an error comes through a WebSocket that's already open.
+    if (error.status.reason === 'InternalError' && isCommand) throw new CommandError(error.message);
   }
   return wrapped(
     'unable to upgrade connection: ',

@@ -7,7 +7,7 @@ import type { ContainerStats } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { wholePodTotals } from '../api/pod-totals.ts';
 import { quantityValue } from '../api/quantities.ts';
-import { type FileNode, nodeAt, sizeOf } from '../linux/files.ts';
+import { bytesIn, nodeAt } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { seconds } from '../sim/time.ts';
 import { isCritical } from './admission.ts';
@@ -101,10 +101,4 @@ function lowOnMemory(worker: Worker, stats: Stats, available: number): string {
       : '';
   });
   return `The node was low on resource: memory. Threshold quantity: ${THRESHOLD}, available: ${shown(available)}. ${offenders.join('')}`;
-}
-
-function bytesIn(node: FileNode | undefined): number {
-  if (node?.kind === 'directory')
-    return [...node.entries.values()].reduce((sum, entry) => sum + bytesIn(entry), 0);
-  return node ? sizeOf(node) : 0;
 }

@@ -7,11 +7,15 @@ import { type ContainerStatus, CriError } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { baseName, makeDirectories, parentOf } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
+import type { DestroyCgroup } from '../linux/pod-cgroups.ts';
+import { millis } from '../sim/time.ts';
 import { containersNamed } from './status.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 /** So many containers of a name stay: the newest, and the one for `kubectl logs --previous`. */
 const KEPT = 2;
+/** By then, the first container has its stop signal. */
+const DESTROY_MICROS = millis(7);
 
 /** If the runtime refuses, the next round of the garbage collector tries again. */
 async function attempt(work: () => Promise<unknown>): Promise<void> {
@@ -55,13 +59,21 @@ function podOf(labels: Readonly<Record<string, string>>): Pod {
   };
 }
 
-/** Stops what's running for pods that were deleted while no kubelet was there to see it. */
-export async function stopOrphans(context: WorkerContext): Promise<void> {
+/**
+ * Stops what's running for pods that were deleted while no kubelet was there to see it. A kubelet that has just started
+ * also removes their cgroups, so they get no time to shut down.
+ */
+export async function stopOrphans(context: WorkerContext, destroyCgroup?: DestroyCgroup): Promise<void> {
   const { sim, cri, pleg, events } = context;
   for (const [uid, { sandboxes, containers }] of [...pleg.cache])
     if (isGone(context, uid))
       await attempt(async () => {
         sim.step = 21;
+        if (destroyCgroup)
+          sim.spawn(`${context.name} cgroup of ${uid}`, async () => {
+            await sim.sleep(DESTROY_MICROS);
+            if (!context.isStopped) destroyCgroup(uid);
+          });
         for (const { id, state, metadata, labels } of containers) {
           if (state !== 'CONTAINER_RUNNING') continue;
           const { name } = metadata;

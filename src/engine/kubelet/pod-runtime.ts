@@ -47,7 +47,6 @@ export class PodRuntime {
     }
     const sandboxId = ready?.id ?? (await this.#createSandbox(config));
     for (const container of start) {
-      if (worker.terminating) break;
       try {
         worker.watch?.failures.beforeStart(container, runtime);
         await this.#startContainer(pod, container, sandboxId, config);

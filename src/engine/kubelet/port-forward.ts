@@ -8,9 +8,18 @@ import { connectToPort } from './probe.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 /** It stays with the sandbox that the Pod has at this moment. */
-export function portForwarder(context: WorkerContext, pod: DeepReadonly<Pod>): PortForwarder<Listener> {
+export async function portForwarder(
+  context: WorkerContext,
+  pod: DeepReadonly<Pod>,
+): Promise<PortForwarder<Listener>> {
   const { sim, cri, pleg } = context;
   const id = pleg.status(pod.metadata.uid ?? '').sandboxes.at(-1)?.id ?? '';
+  try {
+    sim.shared.delete((await cri.call('PortForward', { podSandboxId: id, port: [] })).url);
+  } catch (error) {
+    // Each connection reports that the sandbox is gone.
+    if (!(error instanceof CriError)) throw error;
+  }
   return {
     connect: (port) =>
       sim.inStep(21, async () => {

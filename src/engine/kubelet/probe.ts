@@ -80,6 +80,9 @@ async function httpProbe(
   const listener = await connectToPort(context, target.podSandboxId, number);
   if (listener instanceof ConnectionError || !listener.http)
     return failure(`Get "${url}": ${dialError(address, listener)}`);
+  if (scheme === 'HTTPS' && !listener.tls)
+    return failure(`Get "${url}": http: server gave HTTP response to HTTPS client`);
+  if (scheme === 'HTTP' && listener.tls === true) return failure('HTTP probe failed with statuscode: 400');
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name.toLowerCase(), value]));
   const request = {
     method: 'GET',

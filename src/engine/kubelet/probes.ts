@@ -3,7 +3,7 @@ import type { Container, PodStatus } from '../api/core-v1.ts';
 import { type DeepReadonly, deepCopy } from '../api/object.ts';
 import { isTrue, podConditions, statusOf } from './full-status.ts';
 import { type Probed, type ProbeKind, ProbeWorker } from './probe-worker.ts';
-import { longRunning } from './sidecars.ts';
+import { isSidecar, longRunning } from './sidecars.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
 const kinds = ['startup', 'readiness', 'liveness'] as const;
@@ -62,12 +62,18 @@ export class Probes {
 
   /** Fills in `started` and `ready`. A container that isn't ready is probed right away. */
   amend(podStatus: PodStatus): void {
+    const { statuses, random } = this.#context;
     for (const container of longRunning(this.#worker.pod)) {
       const status = statusOf(podStatus, container.name);
       if (!status?.state?.running) continue;
       status.started = this.passes(container, status.containerID, 'startup');
       status.ready = status.started && this.passes(container, status.containerID, 'readiness');
-      if (status.started && !status.ready)
+      // The probe races this status, and finds nothing to probe if it's first. For a sidecar, another sync follows soon.
+      const isEarly = (): boolean =>
+        isSidecar(container) &&
+        !statusOf(statuses.get(this.#worker.pod), container.name)?.state?.running &&
+        random.below(2) === 0;
+      if (status.started && !status.ready && !isEarly())
         this.#probes
           ?.find((probe) => probe.container.name === container.name && probe.kind === 'readiness')
           ?.trigger();

@@ -63,7 +63,7 @@ export class Allocation {
     if (deepEqual(asked, this.#granted)) return;
     const time = rfc3339(this.#context.sim.now);
     const condition = { ...observed(pod), status: 'True', lastProbeTime: time, lastTransitionTime: time };
-    const message = shortage(this.#context, pod)?.message;
+    const { reason = '', message } = shortage(this.#context, pod) ?? {};
     if (!message) {
       this.#granted = asked;
       this.#inProgress = { type: 'PodResizeInProgress', ...condition };
@@ -72,7 +72,7 @@ export class Allocation {
       this.#pending = waiting;
     } else {
       this.#pending = { type: 'PodResizePending', ...condition, reason: 'Deferred', message };
-      this.#record(pod, 'ResizeDeferred', 'Deferred', message);
+      this.#record(pod, 'ResizeDeferred', reason, message);
     }
   }
 

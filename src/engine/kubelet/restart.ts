@@ -2,6 +2,7 @@
  * Stops a kubelet, and starts a new one that finds out what's running on its node.
  * Source: pkg/kubelet/kubelet.go (`Run`), 1.36.4; order and times as in golden/story/scenarios/kubelet-down.json.
  */
+import type { DestroyCgroup } from '../linux/pod-cgroups.ts';
 import { stopOrphans } from './garbage.ts';
 import { Kubelet } from './kubelet.ts';
 import { LeaseRenewal } from './lease-renewal.ts';
@@ -18,16 +19,16 @@ export function stopKubelet(kubelet: Kubelet): void {
 }
 
 /** A kubelet with nothing but what the stopped one has left on the disk. It starts in a process of its own. */
-export function successorOf(stopped: Kubelet, hasRebooted: boolean): Kubelet {
+export function successorOf(stopped: Kubelet, hasRebooted: boolean, destroyCgroup: DestroyCgroup): Kubelet {
   const kubelet = new Kubelet(stopped.options);
   kubelet.node = stopped.node;
   kubelet.images.pulledWith = stopped.images.pulledWith;
   kubelet.emit('kubelet.started', 16, { node: kubelet.nodeName });
-  kubelet.sim.spawn(`${kubelet.name} start`, () => boot(kubelet, hasRebooted));
+  kubelet.sim.spawn(`${kubelet.name} start`, () => boot(kubelet, hasRebooted, destroyCgroup));
   return kubelet;
 }
 
-async function boot(kubelet: Kubelet, hasRebooted: boolean): Promise<void> {
+async function boot(kubelet: Kubelet, hasRebooted: boolean, destroyCgroup: DestroyCgroup): Promise<void> {
   const { sim, events, node, nodeName, pleg, client, random } = kubelet;
   const pause = (span: string) => kubelet.whileRunning(() => sim.sleep(span));
   sim.step = 16;
@@ -60,7 +61,7 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean): Promise<void> {
   while (!(await succeeds(client.list('/api/v1/services')))) await pause('2s');
   await kubelet.start();
   await pause('2s');
-  await stopOrphans(kubelet);
+  await stopOrphans(kubelet, destroyCgroup);
 }
 
 /** Usually, the Node exists. If it was deleted, this brings it back. */

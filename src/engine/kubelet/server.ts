@@ -22,12 +22,12 @@ export const serve = (context: WorkerContext, request: KubeletRequest): Answer =
 
 async function answer(context: WorkerContext, request: KubeletRequest): Answer {
   if (context.cri.refusal && !request.path.startsWith('/containerLogs/'))
-    return { status: 500, body: String(context.cri.refusal) };
+    return { status: 503, body: String(context.cri.refusal) };
   if (request.path === '/metrics/resource') return { status: 200, body: await resourceMetrics(context) };
   const [, action = '', namespace = '', name = '', container = ''] = request.path.split('/');
   const worker = [...context.workers.values()].find(({ pod }) => objectKey(pod) === `${namespace}/${name}`);
   if (!worker) return { status: 404, body: `pod "${name}" not found` };
-  if (action === 'portForward') return { status: 200, body: portForwarder(context, worker.pod) };
+  if (action === 'portForward') return { status: 200, body: await portForwarder(context, worker.pod) };
   const status = context.statuses.get(worker.pod);
   if (action === 'containerLogs') return containerLogs(context, status, name, container, request);
   const running = statusOf(status, container)?.state?.running && statusOf(status, container);

@@ -9,6 +9,7 @@ import { podDirectory } from './container-config.ts';
 import { isTerminal, isTrue, NO_TIMES } from './full-status.ts';
 import { removeContainers, removeFromDisk } from './garbage.ts';
 import { killPod } from './kill-pod.ts';
+import { retry } from './mount-retries.ts';
 import { RETRY_MICROS, retryDelay } from './start-failure.ts';
 import { succeeds } from './succeeds.ts';
 import { tryUnwatched } from './unwatched-volumes.ts';
@@ -66,7 +67,10 @@ function remount(context: WorkerContext, pod: DeepReadonly<Pod>): void {
   if (!token) return;
   sim.spawn(`${name} volumes of ${objectKey(pod)}`, async () => {
     await succeeds(volumes.requestToken(pod, token));
-    tryUnwatched(context, pod, volume);
+    const isOver = (): boolean =>
+      context.isStopped || isTerminal(context.statuses.get(pod).phase) || !volumes.mounted.has(uid);
+    const attempt = async (): Promise<boolean> => isOver() || tryUnwatched(context, pod, volume);
+    if (!(await attempt())) await retry(sim, attempt, isOver);
   });
 }
 

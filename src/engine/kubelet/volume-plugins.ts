@@ -4,6 +4,7 @@
  */
 import type { KeyToPath, Node, Pod, Volume, VolumeProjection } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { quantityValue } from '../api/quantities.ts';
 import { StatusError } from '../api/status.ts';
 import {
   type Directory,
@@ -23,6 +24,7 @@ import { setUpClaim } from './claimed-volumes.ts';
 import { volumePath } from './container-config.ts';
 import { fieldValue, resourceValue } from './field-references.ts';
 import { MountError } from './mount-error.ts';
+import { retry } from './mount-retries.ts';
 import { dataOf } from './object-data.ts';
 import type { WorkerContext } from './worker-context.ts';
 
@@ -37,11 +39,17 @@ export async function setUpVolume(
   if (volume.hostPath)
     return (await context.sim.load(() => import('./host-path.ts'))).setUpHostPath(context, volume.hostPath);
   const sources = sourcesOf(volume);
-  if (sources) await project(context, pod, makeDirectories(disk, path), sources);
+  if (sources) await project(context, pod, volume, makeDirectories(disk, path), sources);
   else if (volume.persistentVolumeClaim ?? volume.ephemeral) await setUpClaim(context, pod, volume);
-  else if (!nodeAt(disk, path)) place(disk, path, directory([], 0o777));
+  else if (!nodeAt(disk, path)) place(disk, path, emptyDir(volume));
   const folder = nodeAt(disk, path);
   if (folder) own(folder, pod.spec.securityContext?.fsGroup);
+}
+
+/** With `medium: Memory`, it's a tmpfs, which can't grow beyond its limit. */
+function emptyDir({ emptyDir: { medium, sizeLimit } = {} }: DeepReadonly<Volume>): Directory {
+  const capacity = quantityValue(sizeLimit ?? 0) || Number.POSITIVE_INFINITY;
+  return { ...directory([], 0o777), ...(medium === 'Memory' && { capacity }) };
 }
 
 /** Says why in an Event. A StartError, which ends the sync, and faults of the engine pass. */
@@ -164,12 +172,28 @@ const REFRESH_MICROS = seconds(60);
 async function project(
   context: WorkerContext,
   pod: DeepReadonly<Pod>,
+  volume: DeepReadonly<Volume>,
   target: Directory,
   sources: readonly Source[],
 ): Promise<void> {
   const { sim, nodeName } = context;
   let files = await filesOf(context, pod, sources);
   writeAtomically(sim, target, files);
+  const refresh = async (current: DeepReadonly<Pod>): Promise<boolean> => {
+    try {
+      const next = await filesOf(context, current, sources);
+      if (textsOf(next) !== textsOf(files)) writeAtomically(sim, target, next);
+      own(target, pod.spec.securityContext?.fsGroup);
+      files = next;
+      return true;
+    } catch (error) {
+      // A real kubelet reads its own copy, so it doesn't notice that the API server is away.
+      if (error instanceof StatusError && error.status.code !== 404) return true;
+      // The files stay as they are.
+      mountFailed(context, current, volume, error);
+      return false;
+    }
+  };
   const random = sim.random(`volumes/${nodeName}`);
   sim.spawn(`kubelet/${nodeName} volume of ${pod.metadata.name}`, async () => {
     for (;;) {
@@ -177,17 +201,11 @@ async function project(
       const worker = context.workers.get(pod.metadata.uid ?? '');
       // A change to the Pod, such as a new annotation, makes the kubelet look right away.
       for (const seen = worker?.pod; sim.now < due && worker?.pod === seen; ) await sim.sleep('1s');
-      if (context.isStopped || !worker || worker.terminating) return;
+      const isOver = (): boolean => context.isStopped || !worker || worker.terminating;
+      if (isOver()) return;
       sim.cause = undefined;
-      try {
-        const next = await filesOf(context, worker.pod, sources);
-        if (textsOf(next) !== textsOf(files)) writeAtomically(sim, target, next);
-        own(target, pod.spec.securityContext?.fsGroup);
-        files = next;
-      } catch (error) {
-        // An object that's gone leaves the files as they are.
-        if (!(error instanceof MountError || error instanceof StatusError)) throw error;
-      }
+      const attempt = async (): Promise<boolean> => isOver() || refresh(worker?.pod ?? pod);
+      if (!(await attempt())) await retry(sim, attempt, isOver);
     }
   });
 }

@@ -6,7 +6,7 @@ const errors = {
   ENXIO: [6, 'No such device or address'],
   ENOMEM: [12, 'Cannot allocate memory'],
   EACCES: [13, 'Permission denied'],
-  EBUSY: [16, 'Resource busy'],
+  EBUSY: [16, 'Device or resource busy'],
   EEXIST: [17, 'File exists'],
   ENOTDIR: [20, 'Not a directory'],
   EISDIR: [21, 'Is a directory'],

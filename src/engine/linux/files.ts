@@ -31,6 +31,8 @@ export interface RegularFile extends Inode {
 export interface Directory extends Inode {
   readonly kind: 'directory';
   readonly entries: Map<string, FileNode>;
+  /** The top of a tmpfs, whose files are in memory, has room for this many bytes. */
+  readonly capacity?: number;
   /** Deletes an entry of a live folder. */
   remove?(name: string): void;
 }
@@ -197,4 +199,11 @@ export function sizeOf(node: FileNode): number {
   if (node.kind === 'directory') return 4096;
   if (node.kind === 'link') return node.target.length;
   return node.kind === 'file' ? utf8(node.text).length + (node.zeros ?? 0) : 0;
+}
+
+/** The size of a file, or of all files in a folder. */
+export function bytesIn(node: FileNode | undefined): number {
+  if (node?.kind === 'directory')
+    return [...node.entries.values()].reduce((sum, entry) => sum + bytesIn(entry), 0);
+  return node ? sizeOf(node) : 0;
 }

@@ -6,6 +6,7 @@ import { ROOT_DISK } from './devices.ts';
 import { errnoOf } from './errno.ts';
 import {
   baseName,
+  bytesIn,
   type Device,
   type Directory,
   directory,
@@ -40,6 +41,9 @@ export const SETGID = 0o2000;
 
 export class MountNamespace {
   readonly root: Directory;
+  /** Counts files in a tmpfs as memory of the container. A negative number frees them. */
+  charge: (bytes: number) => void = () => {};
+  readonly #charged = new Map<FileNode, number>();
   readonly #sim: Simulation;
   /** The one with the longest path that fits a file counts. */
   readonly #mounts: Mount[];
@@ -134,8 +138,22 @@ export class MountNamespace {
     const node = this.#writable(path, user);
     if (node.kind === 'device') return opened(node, user).output?.() ?? { write: () => {} };
     if (node.kind !== 'file') throw new Errno('EISDIR');
-    if (!append) writeText(node, '', this.#sim.now, false);
-    return { takesAnyAmount: true, write: (text) => writeText(node, text, this.#sim.now) };
+    if (!append) {
+      writeText(node, '', this.#sim.now, false);
+      this.#free(node);
+    }
+    const top = this.find(this.#mountOf(this.find(path).path).path).node;
+    const capacity = top.kind === 'directory' ? top.capacity : undefined;
+    let used = capacity === undefined ? 0 : bytesIn(top);
+    const write = (text: string): void => {
+      used += text.length;
+      if (capacity !== undefined && used > capacity) throw new Errno('ENOSPC');
+      writeText(node, text, this.#sim.now);
+      if (capacity === undefined) return;
+      this.#charged.set(node, (this.#charged.get(node) ?? 0) + text.length);
+      this.charge(text.length);
+    };
+    return { takesAnyAmount: true, write };
   }
 
   write(path: string, user: User, text: string): void {
@@ -157,6 +175,7 @@ export class MountNamespace {
   /** Puts a new node at a path, as its user's. */
   add(path: string, user: User, node: FileNode): void {
     const parent = this.#parent(path, user);
+    if (this.#mountOf(path).type === 'proc') throw new Errno('ENOENT');
     if (parent.remove) throw new Errno('EACCES');
     // In a folder with the setgid bit, what's new belongs to the folder's group.
     const inherits = (parent.mode & SETGID) !== 0;
@@ -173,6 +192,13 @@ export class MountNamespace {
     const parent = this.#parent(path, user);
     if (parent.remove) parent.remove(baseName(path));
     else parent.entries.delete(baseName(path));
+    this.#free(node);
+  }
+
+  #free(node: FileNode): void {
+    const bytes = this.#charged.get(node);
+    if (bytes) this.charge(-bytes);
+    this.#charged.delete(node);
   }
 
   /** Checks that the user may change what's at a path. */
@@ -228,14 +254,19 @@ export class MountNamespace {
   }
 
   #checkWritable(path: string): void {
-    let longest = this.#mounts[0];
+    if (this.#mountOf(path).readOnly) throw new Errno('EROFS');
+  }
+
+  /** The mount that a file is in. */
+  #mountOf(path: string): Mount {
+    let longest = this.#mounts[0] as Mount;
     for (const mount of this.#mounts)
       if (
         `${path}/`.startsWith(mount.path === '/' ? '/' : `${mount.path}/`) &&
-        mount.path.length >= (longest?.path.length ?? 0)
+        mount.path.length >= longest.path.length
       )
         longest = mount;
-    if (longest?.readOnly) throw new Errno('EROFS');
+    return longest;
   }
 }
 

@@ -1,8 +1,11 @@
-/** The memory limits of Pods' cgroups. The kubelet sets them without the runtime, before it asks for a sandbox. */
+/** What the kubelet does with Pods' cgroups without the runtime: it sets their memory limits, and removes them. */
 import type { Simulation } from '../sim/simulation.ts';
 
 /** Bytes, by the path of the cgroup. */
 type Limits = (path: string) => number | undefined;
+
+/** Kills all processes in the cgroup of the Pod with this uid. */
+export type DestroyCgroup = (uid: string) => void;
 
 const keyOf = (nodeName: string): string => `Pod cgroups of ${nodeName}`;
 

@@ -85,8 +85,21 @@ function filesOf(process: LinuxProcess, viewer: ProcessGroup): (readonly [string
   return [
     ...Object.entries(texts).map(([name, text]) => [name, liveFile(() => text)] as const),
     ['fd', directory(descriptors.map((each, number) => [String(number), each]))],
-    ['ns', directory(Object.entries(group.namespaces).map(([type, id]) => [type, link(`${type}:[${id}]`)]))],
+    ['ns', namespaceLinks(group)],
   ];
+}
+
+/** No container gets a time namespace of its own. */
+const TIME_NAMESPACE = 4_026_531_834;
+
+function namespaceLinks({ namespaces }: ProcessGroup): Directory {
+  return directory(
+    Object.entries({ ...namespaces, time: TIME_NAMESPACE }).flatMap(([type, id]) =>
+      [type, ...(type === 'pid' || type === 'time' ? [`${type}_for_children`] : [])].map(
+        (name) => [name, link(`${type}:[${id}]`)] as const,
+      ),
+    ),
+  );
 }
 
 /** In a cgroup namespace, paths start at the viewer's own cgroup. */

@@ -217,6 +217,11 @@ export class LinuxProcess {
     return parent?.seenBy(viewer).pid ?? 0;
   }
 
+  /** The signal that has ended it. */
+  get killedBy(): number | undefined {
+    return this.#killedBy;
+  }
+
   get isAlive(): boolean {
     return this.group.cgroup.members.has(this);
   }

@@ -59,7 +59,7 @@ test("a container's changes are in its own layer, and a restart loses them", asy
 test.each([
   [0o755, { mountPath: '/scripts' }, 'Completed'],
   [0o644, { mountPath: '/scripts' }, 'exec: "/scripts/run": permission denied'],
-  [0o755, { mountPath: '/etc/passwd' }, 'to rootfs at "/etc/passwd": not a directory'],
+  [0o755, { mountPath: '/etc/passwd' }, 'MS_RDONLY|MS_BIND|MS_REC: not a directory'],
 ])('a script from a volume with mode %i at %j', async (defaultMode, mount, outcome) => {
   const pods = new Pods();
   await pods.cluster.create({

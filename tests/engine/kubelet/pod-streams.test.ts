@@ -163,9 +163,10 @@ test('the kubelet of a node that is cut off does not answer', async () => {
   );
   expect(Math.round((cluster.now - began) / 1_000_000)).toBe(30);
   expect((await cluster.kubectl('exec web -- ls /etc')).stderr).toMatch(
-    /^error: Internal error occurred: error sending request: Post "https:\/\/(172[\d.]+:10250)\/exec\/default\/web\/web\?command=ls&command=%2Fetc&error=1&output=1": dial tcp \1: i\/o timeout\n$/,
+    /^error: unable to upgrade connection: error dialing backend: dial tcp 172[\d.]+:10250: i\/o timeout\n$/,
   );
-  expect(Math.round((cluster.now - began) / 1_000_000)).toBe(60);
+  // kubectl tries a WebSocket, and then SPDY.
+  expect(Math.round((cluster.now - began) / 1_000_000)).toBe(90);
 });
 
 test('a request has to name one of several containers', async () => {

@@ -97,3 +97,17 @@ test("cpu.weight follows runc's curve", () => {
     expect(cpuWeight(shares)).toBe(Math.ceil(10 ** ((bits * bits + 125 * bits) / 612 - 7 / 34)));
   }
 });
+
+test.each([
+  ['dd if=/dev/zero of=/dev/shm/f bs=1M count=60', 'OOMKilled'],
+  ['for i in 1 2 3; do dd if=/dev/zero of=/dev/shm/f bs=1M count=20; rm /dev/shm/f; done', 'Completed'],
+  ['dd if=/dev/zero of=/tmp/f bs=1M count=60', 'Completed'],
+  ['x=$(head -c 100M /dev/zero | tr "\\0" a)', 'OOMKilled'],
+])('with a limit of 32Mi, %s ends as %s', async (script, reason) => {
+  const pods = await new Pods().run(
+    'greedy',
+    { command: ['sh', '-c', script], resources: { limits: { memory: '32Mi' } } },
+    { restartPolicy: 'Never' },
+  );
+  expect(pods.status('greedy')?.state?.terminated?.reason).toBe(reason);
+});

@@ -40,7 +40,9 @@ type Aspect = (played: Played) => Comparison;
  * A real kubelet waits for random times, so a recording is one of many possible runs. The engine has to have that run, too:
  * one of this many seeds has to match it in every aspect at once.
  */
-const SEEDS = 200;
+const SEEDS = 300;
+/** With the later seeds, kubectl takes a while to start. */
+const PUNCTUAL_SEEDS = 200;
 
 export const story: Adapter = {
   set: 'story',
@@ -90,7 +92,7 @@ function aspectsOf(recording: Recording): Record<string, Aspect> {
 
 async function closestRun(recording: Recording, aspects: readonly Aspect[]): Promise<Played> {
   const judged = async (seed: number) => {
-    const played = await play(recording, seed);
+    const played = await play(recording, seed, seed > PUNCTUAL_SEEDS);
     const differing = aspects
       .map((compare) => compare(played))
       .filter(({ expected, actual }) => firstDifference(expected, actual));

@@ -122,6 +122,9 @@ async function ask(
     const why = `dial tcp ${address}: ${isLost ? 'i/o timeout' : 'connect: connection refused'}`;
     const url = `https://${address}${path}${queryOf(request, action)}`;
     if (action === 'containerLogs') throw new StatusError(500, '', `Get "${url}": ${why}`);
+    // If the kubelet speaks WebSockets itself, the API server only passes the connection on.
+    if (node.status.declaredFeatures?.includes('ExtendWebSocketsToKubelet'))
+      throw new StatusError(500, '', `error dialing backend: ${why}`);
     throw internalError(`error sending request: Post "${url}": ${why}`);
   }
   const { status, body } = await kubelet({
@@ -131,6 +134,7 @@ async function ask(
     stdin: request.bodyText ?? '',
   });
   if (status < 400) return body;
+  if (status === 503) throw new StatusError(500, '', String(body));
   // The runtime's stream server says "Internal error", and the API server says it again.
   if (status === 500)
     throw internalError(internalError(`error executing command in container: ${body}`).message);

@@ -12,6 +12,12 @@ import { userName } from './files.ts';
 const hostname: Program = async (process, args) => {
   const { group, user } = process;
   const name = args.find((argument) => !argument.startsWith('-'));
+  if (args.includes('-f') || args.includes('--fqdn')) {
+    const hosts = group.files.exists('/etc/hosts') ? group.files.read('/etc/hosts', user) : '';
+    const lines = hosts.split('\n').map((line) => line.split(/\s+/));
+    await process.print(`${lines.find((names) => names.includes(group.hostname))?.[1] ?? group.hostname}\n`);
+    return 0;
+  }
   if (name === undefined) {
     await process.print(
       `${args.includes('-i') || args.includes('-I') ? group.network.address : group.hostname}\n`,

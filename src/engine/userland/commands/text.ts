@@ -3,9 +3,10 @@
 import { base64 as toBase64 } from '../../api/base64.ts';
 import { fromBase64, textOrBytes } from '../../api/base64-text.ts';
 import { utf8 } from '../../api/utf8.ts';
+import { ZEROS } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
-import { forEachOperand, joined, linesOf, type Program, readAll } from '../program.ts';
+import { forEachOperand, isBusybox, joined, linesOf, type Program, readAll } from '../program.ts';
 import { classSource } from '../shell/patterns.ts';
 import { bytesOf, copy } from './bytes.ts';
 
@@ -47,10 +48,20 @@ const head: Program = async (process, args) => {
   const count = Number(flags.get('n') ?? 10);
   const bytes = flags.get('c');
   if (bytes !== undefined)
-    return forEachOperand(process, operands.length > 0 ? operands : ['-'], async (operand, path) => {
-      const input = operand === '-' ? process.input : process.group.files.open(path, process.user);
-      await copy(process, input, process.output, bytesOf(bytes));
-    });
+    return forEachOperand(
+      process,
+      operands.length > 0 ? operands : ['-'],
+      async (operand, path) => {
+        const input = operand === '-' ? process.input : process.group.files.open(path, process.user);
+        await copy(process, input, process.output, bytesOf(bytes));
+      },
+      (operand, { code, message }) => {
+        if (code !== 'ENOSPC') return `${operand}: ${message}`;
+        return isBusybox(process)
+          ? 'standard output: I/O error'
+          : `error writing 'standard output': ${message}`;
+      },
+    );
   if (operands.length > 0) {
     const { text, status } = await readAll(process, operands);
     const lines = linesOf(text);
@@ -252,20 +263,26 @@ const wc: Program = async (process, args) => {
 const tr: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'dscC');
   const [from = [], to = []] = operands.map(characters);
-  const { text } = await readAll(process, []);
   const inverted = flags.has('c') || flags.has('C');
-  const changed = [...text].map((letter) => {
+  const translate = (letter: string): string => {
     const index = from.indexOf(letter);
     if (index >= 0 === inverted) return letter;
     if (flags.has('d')) return '';
     return to.length === 0 ? letter : (to[Math.min(inverted ? to.length : index, to.length - 1)] ?? letter);
-  });
-  const squeezed = flags.has('s')
-    ? changed.filter(
-        (letter, index) => letter !== changed[index - 1] || !(to.length > 0 ? to : from).includes(letter),
-      )
-    : changed;
-  await process.print(squeezed.join(''));
+  };
+  let last = '';
+  const squeeze = (letter: string): string => {
+    if (!letter || (letter === last && (to.length > 0 ? to : from).includes(letter))) return '';
+    return (last = letter);
+  };
+  const change = flags.has('s') ? (letter: string) => squeeze(translate(letter)) : translate;
+  const { input, wait } = process;
+  for (let text = await input.read(wait); text !== undefined; text = await input.read(wait))
+    await process.print(
+      text === ZEROS && !flags.has('s')
+        ? change('\0').repeat(text.length)
+        : Array.from(text, change).join(''),
+    );
   return 0;
 };
 

@@ -2,9 +2,11 @@
  * Runs a shell script. Programs run in processes of their own; builtins run in the shell.
  * Source: POSIX.1-2024, XCU 2.9; messages as busybox's ash prints them.
  */
+
 import { Errno } from '../../linux/files.ts';
 import type { MountNamespace, User } from '../../linux/mounts.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
+import { signalNames } from '../../linux/signals.ts';
 import { Collected, type Input, LineReader, type Output, Pipe, TextInput } from '../../linux/streams.ts';
 import { NotExecutable } from '../program.ts';
 import { builtins } from './builtins.ts';
@@ -118,7 +120,12 @@ export class Shell implements ShellState {
 
   async substitute(body: Command): Promise<string> {
     const output = new Collected();
-    this.status = await this.#subshell(body, { output });
+    const write = (text: string): void => {
+      // A shell holds the text twice while it reads it. Small amounts aren't counted.
+      if (text.length >= LARGE_TEXT_LENGTH) this.process.allocate(2 * text.length);
+      output.write(text);
+    };
+    this.status = await this.#subshell(body, { output: { write } });
     return output.text;
   }
 
@@ -273,7 +280,10 @@ export class Shell implements ShellState {
       argv: [name, ...args],
       environment: new Map([...this.process.environment, ...assignments]),
     });
-    return this.runProgram(child);
+    const status = await this.runProgram(child);
+    const farewell = farewells[signalNames[(child.killedBy ?? 0) - 1] ?? ''];
+    if (farewell) await this.process.complain(farewell);
+    return status;
   }
 
   /** Runs a program. One that isn't there is an error of the shell. */
@@ -430,3 +440,15 @@ export class Shell implements ShellState {
 }
 
 const IDLE_TURNS_MAX = 1_000;
+
+const LARGE_TEXT_LENGTH = 1_048_576;
+
+/** What a shell says when a signal has ended a command. */
+const farewells: Readonly<Record<string, string>> = {
+  ABRT: 'Aborted',
+  HUP: 'Hangup',
+  KILL: 'Killed',
+  QUIT: 'Quit',
+  SEGV: 'Segmentation fault',
+  TERM: 'Terminated',
+};

@@ -23,10 +23,10 @@ export async function act(cluster: Cluster, action: string, recording: Recording
   const [clause = ''] = sentence.split(/[(;:]/);
   const restarts = /\b(restart|reboot)/.test(clause);
   const starts = restarts || /\bstart|\b(back|restore)|ended by itself/.test(clause);
-  const stops = restarts || (!starts && /\b(stop|kill|remove|delete|move)|sigkill/.test(clause));
+  const stops = restarts || (!starts && /\b(stop|kill|remove|delete|move)|sig(kill|term)/.test(clause));
   if (!starts && !stops) throw cannotPlay(action);
   if (/\bcni\b/.test(clause)) return moveCni(cluster, clause, starts);
-  if (stops && /\b(pause|sandbox|container)\b(?! runtime)/.test(clause))
+  if (stops && /\b(pause|sandbox|container|shim|nginx)\b(?! runtime)/.test(clause))
     return kill(cluster, sentence, recording);
   const [, name] =
     components
@@ -46,7 +46,7 @@ async function moveCni(cluster: Cluster, clause: string, isBack: boolean): Promi
   await onNode(cluster, isBack ? `mv ${path}.off ${path}` : `mv ${path} ${path}.off`);
 }
 
-/** Sends SIGKILL to pause or to the first container, in the Pod that the sentence names or else the first one. */
+/** Sends a signal to the shim, pause or the first container, in the Pod that the sentence names or else the first one. */
 async function kill(cluster: Cluster, sentence: string, { pods }: Recording): Promise<void> {
   const words = sentence.split(/[^\w-]+/);
   const { name, namespace } = pods.find((pod) => words.includes(pod.name)) ?? pods[0] ?? {};
@@ -60,7 +60,10 @@ async function kill(cluster: Cluster, sentence: string, { pods }: Recording): Pr
     .map(({ data }) => data);
   const { container } = running.find((each) => words.includes(each.container)) ?? running[0] ?? {};
   const id = running.findLast((each) => each.container === container)?.id;
-  await onNode(cluster, `kill -9 $(cat /run/containerd/io.containerd.runtime.v2.task/k8s.io/${id}/init.pid)`);
+  const pid = `$(cat /run/containerd/io.containerd.runtime.v2.task/k8s.io/${id}/init.pid)`;
+  const target = /\bshim\b/.test(sentence) ? `$(grep PPid /proc/${pid}/status | cut -f2)` : pid;
+  const signal = /\b(?:sig|kill -)(term|quit|int|hup)\b/.exec(sentence)?.[1] ?? 'kill';
+  await onNode(cluster, `kill -${signal.toUpperCase()} ${target}`);
 }
 
 async function onNode(cluster: Cluster, line: string): Promise<void> {

@@ -37,9 +37,13 @@ const isCompared = ({ user, verb, resource, status }: Omit<Write, 'at'>): boolea
   !(resource === 'events' && verb === 'patch') &&
   !(status === 404 && user.startsWith('system:'));
 
+/** A kubelet that starts warns about the recorded machine: its cgroup v1, and sometimes a disk that isn't measured yet. */
+const isAboutMachine = (reason: unknown): boolean =>
+  reason === 'CgroupV1' || reason === 'InvalidDiskCapacity';
+
 const recordedWrites = (recording: Recording): Write[] =>
   requestsOf(recording)
-    .filter(({ request }) => request?.['reason'] !== 'CgroupV1')
+    .filter(({ request }) => !isAboutMachine(request?.['reason']))
     .map(({ at, user, verb, resource, status, apf }) => ({
       at,
       user,
@@ -233,7 +237,8 @@ export function events({ recording, cluster }: Played): Comparison {
   const triedAgain = hasRetries(recording);
   const inLane = ({ at, by, about, what }: Told) => ({
     at,
-    lane: `${by} ${about}`,
+    // Each of a Pod's containers is stopped by a goroutine of its own.
+    lane: `${by} ${about}${String(what['message']).startsWith('Stopping container') ? ` ${what['fieldPath']}` : ''}`,
     what: triedAgain && by === 'default-scheduler' ? { ...what, watch: undefined } : what,
   });
   return compareLanes(recording, compared(expected).map(inLane), compared(actual).map(inLane), ['etcd.put']);
@@ -241,7 +246,7 @@ export function events({ recording, cluster }: Played): Comparison {
 
 /**
  * Events about Pods, and the kubelet's about its Node. A kubelet that starts says those from several goroutines, so each
- * counts once, in any order. The one about cgroup v1 belongs to the recorded machine.
+ * counts once, in any order.
  */
 function compared(told: readonly Told[]): Told[] {
   const aboutNode = told.filter(
@@ -249,7 +254,7 @@ function compared(told: readonly Told[]): Told[] {
       by === 'kubelet' &&
       about.startsWith('Node/') &&
       what['watch'] === 'ADDED' &&
-      what['reason'] !== 'CgroupV1',
+      !isAboutMachine(what['reason']),
   );
   return [
     ...told.filter(({ about }) => about.startsWith('Pod/')),

@@ -1,20 +1,32 @@
 /** Runs a recorded command. */
 import type { Cluster } from '#engine';
 import type { CommandResult } from '../../../../src/engine/kubectl/terminal.ts';
-import type { RecordedCommand } from './recording.ts';
+import { commandsOf, type RecordedCommand, type Recording } from './recording.ts';
 
 /** Whether a signal or `timeout` ended it. */
 export const wasInterrupted = ({ exit, argv }: RecordedCommand): boolean =>
   exit === null || exit < 0 || (!argv.includes('--') && [124, 130, 137, 143].includes(exit));
 
-/** kubectl runs on the workstation. The recorded machine was also the node, so any other program runs there. */
-export function run(cluster: Cluster, command: RecordedCommand): Promise<CommandResult> {
+/**
+ * kubectl runs on the workstation. The recorded machine was also the node, so any other program runs there,
+ * unless it uses a forwarded port.
+ */
+export function run(
+  cluster: Cluster,
+  command: RecordedCommand,
+  recording: Recording,
+): Promise<CommandResult> {
   const { argv, stdin, ms = 0 } = command;
   const words = argv.slice(argv[0] === 'timeout' ? 2 : 0).filter((word) => !/^--?v=\d+$/.test(word));
   const [program = '', flag, script = ''] = words;
   const line = /^(ba)?sh$/.test(program) && flag === '-c' ? script : words.map(quoted).join(' ');
-  if (!/\bkubectl\b/.test(line)) return cluster.ssh('node-1', line);
-  return cluster.kubectl(line, {
+  const forwards = commandsOf(recording).some((other) =>
+    /\b(port-forward|kubectl proxy)\b/.test(other.argv.join(' ')),
+  );
+  const isLocal = forwards && /\b(localhost|127\.0\.0\.1)\b/.test(line);
+  if (!/\bkubectl\b/.test(line) && !isLocal) return cluster.ssh('node-1', line);
+  // A line with a semicolon goes to the workstation's shell.
+  return cluster.kubectl(isLocal ? `${line};` : line, {
     ...(stdin && { stdin }),
     interruptAfter: wasInterrupted(command) ? `${Math.ceil(ms)}ms` : '10m',
   });

@@ -7,7 +7,15 @@ import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import { act } from './actions.ts';
 import { run } from './commands.ts';
 import { withEngineNames, withEngineValues } from './engine-names.ts';
-import { endOf, entriesOf, type Json, type RecordedCommand, type Recording } from './recording.ts';
+import {
+  type Entry,
+  endOf,
+  entriesOf,
+  type Json,
+  type RecordedCommand,
+  type Recording,
+  requestsOf,
+} from './recording.ts';
 
 export interface Played {
   /** With its times on the cluster's clock. */
@@ -21,11 +29,15 @@ export interface Played {
 /** The cluster has run for a while, so its loops are at any point of their rounds. */
 const LEAD_MS = 1_000;
 const LEAD_SPREAD_MS = 10_000;
+const START_UP_MS_MAX = 1_000;
 /** Recorded times are rounded. */
 const OVERLAP_MS_MIN = 5;
 
-/** Rejects if the recording has something that the engine can't do. */
-export async function play(original: Recording, seed = 1): Promise<Played> {
+/**
+ * Rejects if the recording has something that the engine can't do.
+ * @param startsSlowly each command begins at a random time before its first recorded request, as on a busy machine
+ */
+export async function play(original: Recording, seed = 1, startsSlowly = false): Promise<Played> {
   const recording = delayed(
     original,
     LEAD_MS + (seed > 1 ? new RandomStream(seed, 'lead').below(LEAD_SPREAD_MS) : 0),
@@ -52,16 +64,20 @@ export async function play(original: Recording, seed = 1): Promise<Played> {
   });
   const ended = Promise.allSettled(watches);
   const results: Promise<Played['results'][number]>[] = [];
+  const slowness = new RandomStream(seed, 'slowness');
   const steps = recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action');
   try {
     for (const [index, entry] of steps.entries()) {
-      await sleepUntil(cluster, entry.at);
+      await sleepUntil(
+        cluster,
+        entry.at + (startsSlowly ? slowness.below(startUpMs(entry, recording) + 1) : 0),
+      );
       if (entry.kind === 'action') {
         await act(cluster, String(entry['action']), withEngineNames(recording, recording, cluster));
         continue;
       }
       const command = withEngineValues(entry as RecordedCommand, recording, cluster);
-      results.push(run(cluster, command).then((result) => ({ command, result })));
+      results.push(run(cluster, command, recording).then((result) => ({ command, result })));
       // A command such as `logs -f` ran in another terminal if the next one began before its end.
       const overlap = command.at + (command.ms ?? 0) - (steps[index + 1]?.at ?? Number.POSITIVE_INFINITY);
       if (overlap < OVERLAP_MS_MIN) await results.at(-1);
@@ -86,6 +102,14 @@ const killsSingleProcesses = (recording: Recording): boolean =>
     const text = method === 'CreateContainer' ? JSON.stringify((request as Json)['config']) : '';
     return text.includes('memoryLimitInBytes') && !text.includes('memory.oom.group');
   });
+
+/** How long a command took to send its first request. */
+function startUpMs({ at, ms = 0 }: Entry, recording: Recording): number {
+  const first = requestsOf(recording).find(
+    (request) => request.at >= at && request.user === 'kubernetes-admin',
+  );
+  return Math.floor(Math.min(Number(ms), (first?.at ?? Number.POSITIVE_INFINITY) - at, START_UP_MS_MAX));
+}
 
 const delayed = (recording: Recording, ms: number): Recording => ({
   ...recording,

@@ -38,7 +38,8 @@ export function steadyObject(value: unknown, key = ''): unknown {
 export function steadyPatch(patch: unknown): unknown {
   const text = JSON.stringify(patch, (key, value) => {
     if (key === 'lastTransitionTime' && typeof value === 'string') return undefined;
-    const none = key === 'resources' && (isNoLimit(value.limits) || Object.keys(value).length === 0);
+    const none =
+      key === 'resources' && (isNoLimit(value.limits) || /^{("limits":null)?}$/.test(JSON.stringify(value)));
     return none ? undefined : value;
   });
   return steadyObject(JSON.parse(text));
@@ -56,6 +57,7 @@ export const steadyMessage = (message: string): string =>
   withoutMirror(message)
     .replace(/[0-9a-f]{64}/g, '(id)')
     .replace(/[0-9a-f]{8}-[0-9a-f-]{27}/g, '(uid)')
+    .replace(/self\/fd\/\d+/g, 'self/fd/(number)')
     .replace(/kube-api-access-\w{5}/g, 'kube-api-access-(suffix)')
     .replace(/\b10\.244\.\d+\.\d+:/g, '(address):')
     .replace(/\b(\d+m)?\d+(\.\d+)?(ms|s)\b/g, '(span)')
