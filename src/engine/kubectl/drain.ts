@@ -70,6 +70,9 @@ async function empty(session: Session, node: string, dryRun: string): Promise<vo
     for (const pod of pods) session.stdout += `evicting pod ${fullName(pod)} (dry run)\n`;
     return;
   }
+  // kubectl looks up which version of Eviction the server has.
+  if (pods.length > 0 && !flags.on('disable-eviction'))
+    await session.request({ method: 'GET', path: '/api/v1', client: 'discovery', accept: accept.any });
   const patience = patienceUntil(session, flags.micros('timeout'));
   const errors: Error[] = [];
   const evictions = pods.map((pod) =>
@@ -172,7 +175,12 @@ async function evict(session: Session, pod: Pod, patience: Patience, dry: boolea
           path: `${path}/eviction`,
           body: { kind: 'Eviction', apiVersion: 'policy/v1', metadata: { name, namespace }, deleteOptions },
         });
-      else await session.request({ method: 'DELETE', path, body: deleteOptions });
+      else
+        await session.request({
+          method: 'DELETE',
+          path,
+          body: { kind: 'DeleteOptions', apiVersion: 'v1', ...deleteOptions },
+        });
       break;
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;

@@ -88,7 +88,7 @@ function patchList(
     return [Object.fromEntries(Object.entries(whole).sort(([a], [b]) => (a < b ? -1 : 1)))];
   });
   const gone = (original as readonly Json[])
-    .filter((item) => !named(wanted, item[mergeKey]))
+    .filter((item) => isMap(item) && !named(wanted, item[mergeKey]))
     .map((item) => ({ $patch: 'delete', [mergeKey]: item[mergeKey] }));
   const order = (items: readonly unknown[]): unknown[] => items.map((item) => (item as Json)[mergeKey]);
   if (changes.length + gone.length === 0 && deepEqual(order(wanted), order(current))) return;

@@ -4,6 +4,7 @@ import {
   absolutePath,
   type Directory,
   directory,
+  Errno,
   executable,
   type FileNode,
   file,
@@ -36,12 +37,18 @@ export function machineWith(programs: readonly string[], files: Files): Director
 }
 
 export function writeFiles(root: Directory, files: Files): void {
-  for (const [name, text] of Object.entries(files))
-    place(
-      root,
-      absolutePath(name.replace(/^~/, HOME), WORK),
-      file(text, text.startsWith('#!') ? 0o755 : 0o644),
-    );
+  for (const [name, text] of Object.entries(files)) {
+    try {
+      place(
+        root,
+        absolutePath(name.replace(/^~/, HOME), WORK),
+        file(text, text.startsWith('#!') ? 0o755 : 0o644),
+      );
+    } catch (error) {
+      // kubectl's files are only names, so it can have both `a` and `a/b`. A machine can't.
+      if (!(error instanceof Errno)) throw error;
+    }
+  }
 }
 
 /** `pod.yaml`, `~/.kube/config`: all files but the machine's own. */

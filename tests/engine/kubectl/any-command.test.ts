@@ -7,6 +7,7 @@ import { shellQuoted } from '../../../src/engine/kubectl/shell-words.ts';
 import { hasVerb, loadVerb } from '../../../src/engine/kubectl/verbs.ts';
 
 const LINES = process.env.SOAK ? 50_000 : 500;
+const SEED = Number(process.env.SEED ?? 19);
 const LINES_PER_CLUSTER = 250;
 
 const below = (command: string): string[] =>
@@ -96,7 +97,7 @@ async function clusterWithObjects(): Promise<Cluster> {
 test(`${LINES} random command lines end with an exit code, and with a message if they fail`, {
   timeout: 60_000 + 100 * LINES,
 }, async () => {
-  const lines = fc.sample(fc.oneof(...commands.map(linesOf)), { numRuns: LINES, seed: 19 });
+  const lines = fc.sample(fc.oneof(...commands.map(linesOf)), { numRuns: LINES, seed: SEED });
   const faults: string[] = [];
   for (let first = 0; first < LINES; first += LINES_PER_CLUSTER) {
     const cluster = await clusterWithObjects();

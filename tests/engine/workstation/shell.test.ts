@@ -13,6 +13,8 @@ test.each([
     `echo '{"kind":"Namespace","apiVersion":"v1","metadata":{"name":"c"}}' | kubectl apply -f -`,
     'namespace/c created\n',
   ],
+  ['. nope 2>&1', "sh: .: can't open 'nope': No such file or directory\n"],
+  ['false; $NOTHING; echo $?; false; A=$?; echo $A', '0\n1\n'],
   ['kubectl get ns nope |& grep -c NotFound', '1\n'],
   ['echo /w== | base64 -d > /dev/null && echo binary', 'binary\n'],
   [`kubectl get ns -o jsonpath='{.items[0].metadata.name}|$HOME'`, 'default|$HOME'],
@@ -32,6 +34,11 @@ test('at a terminal, kubectl reads what is redirected to it', async () => {
     expect((await cluster.kubectl(`NAME=${name}; ${line}`, { terminal })).stdout).toBe(
       `namespace/${name} created\n`,
     );
+});
+
+test('a file below another file is left out', async () => {
+  const files = { a: 'text', 'a/b': 'more' };
+  expect((await new Cluster({ nodes: 1 }).kubectl('cat a | cat', { files })).stdout).toBe('text');
 });
 
 test('$? is the exit code of the line before', async () => {

@@ -1,5 +1,6 @@
 /** The shell's own commands: those that change the shell, or need to know it. Source: POSIX.1-2024, XCU 2.15. */
 
+import { Errno } from '../../linux/files.ts';
 import { Interrupted } from '../../linux/process.ts';
 import { signalNames, signalNumber } from '../../linux/signals.ts';
 import { kill } from '../commands/system.ts';
@@ -142,7 +143,15 @@ async function exec(shell: ShellState, args: readonly string[]): Promise<number>
 }
 
 async function source(shell: ShellState, [path = '']: readonly string[]): Promise<number> {
-  return shell.evaluate(shell.files.read(shell.process.path(path), shell.user));
+  let script: string;
+  try {
+    script = shell.files.read(shell.process.path(path), shell.user);
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
+    await shell.process.complain(`sh: .: can't open '${path}': ${error.message}`);
+    return 2;
+  }
+  return shell.evaluate(script);
 }
 
 async function read(shell: ShellState, args: readonly string[]): Promise<number> {

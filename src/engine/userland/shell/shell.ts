@@ -27,6 +27,8 @@ export class Shell implements ShellState {
   readonly variables: Map<string, string> = new Map();
   positional: readonly string[] = [];
   status = 0;
+  /** The status of the last `$(…)` in this command. It counts if there's nothing else to run. */
+  #substituted = 0;
   readonly #name: string;
   readonly #pending: string[] = [];
   /** Whether the command that runs now is the script's last one. */
@@ -126,6 +128,7 @@ export class Shell implements ShellState {
       output.write(text);
     };
     this.status = await this.#subshell(body, { output: { write } });
+    this.#substituted = this.status;
     return output.text;
   }
 
@@ -238,7 +241,7 @@ export class Shell implements ShellState {
 
   async #simple({ assignments, words, redirects }: Command & { readonly kind: 'simple' }): Promise<number> {
     try {
-      this.status = words.length === 0 ? 0 : this.status;
+      this.#substituted = 0;
       const argv = await expandWords(words, this);
       const values: [string, string][] = [];
       for (const { name, value } of assignments) values.push([name, await expandText(value, this)]);
@@ -247,7 +250,7 @@ export class Shell implements ShellState {
       const [name] = argv;
       if (name === undefined) {
         for (const [variable, value] of values) this.set(variable, value);
-        return redirects.length > 0 ? await this.#redirected(redirects, async () => 0) : this.status;
+        return redirects.length > 0 ? await this.#redirected(redirects, async () => 0) : this.#substituted;
       }
       return await this.#redirected(redirects, () => this.#call(name, argv.slice(1), values));
     } catch (error) {
