@@ -82,8 +82,8 @@ const tail: Program = async (process, args) => {
   // It keeps everything that could be its last lines, and there's no end.
   if (operand === '/dev/zero') {
     for (;;) {
+      await process.sleep('40ms');
       process.allocate(64 * 1_048_576);
-      await process.sleep('10ms');
     }
   }
   if (flags.has('F') && operand !== undefined) {

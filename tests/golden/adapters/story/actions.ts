@@ -16,6 +16,8 @@ const components: readonly (readonly [RegExp, string])[] = [
   [/\bnode\b/, NODE],
 ];
 
+const processes = /\b(pause|sandbox|container|(containerd[- ])?shim|nginx)\b(?! runtime)/;
+
 /** Rejects if the engine can't do it. */
 export async function act(cluster: Cluster, action: string, recording: Recording): Promise<void> {
   const sentence = action.toLowerCase();
@@ -26,13 +28,13 @@ export async function act(cluster: Cluster, action: string, recording: Recording
   const stops = restarts || (!starts && /\b(stop|kill|remove|delete|move)|sig(kill|term)/.test(clause));
   if (!starts && !stops) throw cannotPlay(action);
   if (/\bcni\b/.test(clause)) return moveCni(cluster, clause, starts);
-  if (stops && /\b(pause|sandbox|container|shim|nginx)\b(?! runtime)/.test(clause))
-    return kill(cluster, sentence, recording);
+  // The sentence is about whatever it names first.
   const [, name] =
-    components
+    [[processes, 'process'] as const, ...components]
       .filter(([words]) => words.test(clause))
       .sort(([a], [b]) => clause.search(a) - clause.search(b))[0] ?? [];
-  if (!name) throw cannotPlay(action);
+  if (name === 'process' && stops) return kill(cluster, sentence, recording);
+  if (!name || name === 'process') throw cannotPlay(action);
   if (stops) await cluster.stop(name);
   if (starts) await cluster.start(name);
 }

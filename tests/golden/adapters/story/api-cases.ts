@@ -237,11 +237,16 @@ export function events({ recording, cluster }: Played): Comparison {
   const triedAgain = hasRetries(recording);
   const inLane = ({ at, by, about, what }: Told) => ({
     at,
-    // Each of a Pod's containers is stopped by a goroutine of its own.
-    lane: `${by} ${about}${String(what['message']).startsWith('Stopping container') ? ` ${what['fieldPath']}` : ''}`,
+    lane: `${by} ${about} ${goroutineOf(what)}`.trimEnd(),
     what: triedAgain && by === 'default-scheduler' ? { ...what, watch: undefined } : what,
   });
   return compareLanes(recording, compared(expected).map(inLane), compared(actual).map(inLane), ['etcd.put']);
+}
+
+/** Each of a Pod's containers is stopped by a goroutine of its own, and each volume is mounted by one. */
+function goroutineOf({ message, fieldPath }: Json): string {
+  if (String(message).startsWith('Stopping container')) return String(fieldPath);
+  return /^MountVolume.SetUp failed for (volume "[^"]*")/.exec(String(message))?.[1] ?? '';
 }
 
 /**
