@@ -2,6 +2,7 @@
 
 import type { Pod, Service } from '../api/core-v1.ts';
 import type { OutputPiece, PortForwarder } from '../api/pod-streams.ts';
+import { logStreamEvent } from '../api/stream-log.ts';
 import { Channel } from '../sim/channel.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, type Flags, quote } from './flags.ts';
@@ -65,8 +66,13 @@ export async function portForward(session: Session): Promise<void> {
     });
     for (const host of hosts) session.stdout += `Forwarding from ${host}:${port} -> ${remote}\n`;
   }
+  const close = (): void => {
+    logStreamEvent(forwarder, sim, { kind: 'interrupted' });
+    isLost = true;
+    output.close();
+  };
   if (stays)
-    await showStream(session, { output, close: () => output.close() }, (text) => {
+    await showStream(session, { output, close }, (text) => {
       session.stdout += text;
     });
   else if (!isProcess) session.stderr += "The port stays open, so you don't need a second terminal.\n";

@@ -186,7 +186,7 @@ test('a controller acts by its own role', async () => {
     groups: ['system:authenticated'],
   };
   const asked = attributesOf(user, requestInfo({ method: 'PATCH', path: '/api/v1/nodes/n' }));
-  const { reason } = await server.sim.call('test', () => server.decide(asked));
+  const { reason } = await server.sim.call('test', async () => server.decide(asked));
   expect(reason).toBe(
     'RBAC: allowed by ClusterRoleBinding "system:controller:node-controller" of ClusterRole "system:controller:node-controller" to ServiceAccount "node-controller/kube-system"',
   );

@@ -104,6 +104,14 @@ test('port-forward carries the requests to the local port, until one fails', asy
   expect(lost.packets.slice(0, open.packets.length)).toEqual(open.packets);
 });
 
+test('Ctrl-C ends port-forward: the connection is closed, and so is the port', async () => {
+  const cluster = await running();
+  await cluster.kubectl('port-forward nginx 8080:80', { interruptAfter: '3s' });
+  await cluster.sleep('30s');
+  expect(streamed(await cluster.wire()).slice(-2)).toEqual(['client SPDY GOAWAY', 'client close']);
+  expect((await cluster.kubectl('curl -s localhost:8080/ | cat')).stdout).toBe('');
+});
+
 test('a refused WebSocket is followed by a connection that asks for SPDY', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx --overrides {\\"spec\\":{\\"schedulerName\\":\\"none\\"}}');

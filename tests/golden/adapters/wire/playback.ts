@@ -49,7 +49,10 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
       kubeconfig: { ...kubeconfig, server },
       connect: (used) => network.dial('kubectl', used.certificate, { ...used, env }),
       shell: () => Promise.reject(new Error('Every word is quoted, so no line needs a shell.')),
-      interruptAfter: micros(Math.max(0, closedAt - (exchanges[0]?.request.us ?? 0)) + START_MICROS),
+      // port-forward returns with its ports open, and `ports.use` presses Ctrl-C.
+      ...(!exchanges.some(({ path }) => path.endsWith('/portforward')) && {
+        interruptAfter: micros(Math.max(0, closedAt - (exchanges[0]?.request.us ?? 0)) + START_MICROS),
+      }),
     });
     await apiServer.ports?.use(sim);
   };
