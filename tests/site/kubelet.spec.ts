@@ -62,6 +62,8 @@ test('logs, exec, attach, cp and port-forward reach the container', async ({ pag
   expect(await type(page, 'kubectl port-forward web 8080:80 & sleep 1', 'curl -s localhost:8080')).toContain(
     'mine',
   );
+  await kubectl(page, 'curl -s localhost:8080');
+  await expect(page.locator('one-pod-prompt .command').last()).toHaveText('$ curl -s localhost:8080');
 });
 
 test('init containers and hooks run in order, and a crashing container waits', async ({ page }) => {

@@ -356,7 +356,9 @@ function fill(banner: HTMLElement, words: string): void {
 function shown(typed: Extract<Typed, { kind: 'kubectl' | 'sleep' }>): string {
   if (typed.kind === 'sleep') return `sleep ${typed.span}`;
   const { line, stdin, isScript } = typed;
-  return `${isScript ? '' : 'kubectl '}${line}${stdin === undefined ? '' : ` <<EOF\n${stdin}EOF`}`;
+  // The semicolon at the end of a script is only there for the engine.
+  const command = isScript ? line.replace(/(?<!\\);$/, '') : `kubectl ${line}`;
+  return `${command}${stdin === undefined ? '' : ` <<EOF\n${stdin}EOF`}`;
 }
 
 /** `12 s`, `3 min 20 s`. */
