@@ -33,7 +33,7 @@ export async function kubectl(line: string, environment: KubectlEnvironment): Pr
   const trimmed = line.trim();
   const whole = /^kubectl(\s|$)/.test(trimmed) ? trimmed : `kubectl ${trimmed}`.trim();
   const words = shellWords(whole);
-  if (!words || /^\w+=/.test(trimmed)) return environment.shell(trimmed);
+  if (!words || /^(\w+=|k )/.test(trimmed)) return environment.shell(trimmed);
   const startedAt = environment.sim.now;
   emit('command.started', { line: whole });
   await environment.sim.sleep(START_MICROS);

@@ -1,6 +1,6 @@
 /** Splits a command line into words as a POSIX shell does: quotes and escapes, section 2.2 of XCU. */
 
-/** The words, or undefined if the line has something that only a shell can do: a pipe, `$NAME`, a second command. */
+/** The words, or undefined if the line has something that only a shell can do: a pipe, `$NAME`, `{1..3}`, a second command. */
 export function shellWords(line: string): string[] | undefined {
   const text = line.trim();
   const words: string[] = [];
@@ -24,7 +24,7 @@ export function shellWords(line: string): string[] | undefined {
       word = undefined;
     } else if (char === '#' && word === undefined) {
       break;
-    } else if (/[|&;<>()\n]/.test(char)) {
+    } else if (/^([|&;<>()\n]|\{\d+\.\.)/.test(text.slice(at, at + 9))) {
       return undefined;
     } else {
       word = (word ?? '') + char;

@@ -64,10 +64,11 @@ function editOf(text: string, extended: boolean): Edit {
     `${options.includes('g') ? 'g' : ''}${/i/i.test(options) ? 'i' : ''}`,
   );
   const by = replacement
-    .replaceAll('$', '$$$$')
-    .replaceAll(/\\(\d)/g, '$$$1')
-    .replaceAll(/(?<!\\)&/g, '$$&')
-    .replaceAll(/\\([&/])/g, '$1');
+    .replaceAll(/\\?\$/g, '$$$$')
+    .replaceAll(/&|\\(.)/gs, (_, char: string | undefined) => {
+      if (char === undefined || char === '0') return '$&';
+      return /\d/.test(char) ? `$0${char}` : ({ n: '\n', t: '\t' }[char] ?? char);
+    });
   return { applies, command, change: (line) => line.replace(expression, by) };
 }
 

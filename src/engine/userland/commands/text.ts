@@ -357,18 +357,23 @@ const base64: Program = async (process, args) => {
 };
 
 const xargs: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args.slice(0, firstOperand(args)), 'n:I:0rt');
+  const { flags, operands } = readOptions(args.slice(0, firstOperand(args)), 'n:I:L:0rt');
   const command = [...operands, ...args.slice(firstOperand(args))];
   const { text } = await readAll(process, []);
-  const words = text.split(flags.has('0') ? '\0' : flags.has('I') ? '\n' : /\s+/).filter(Boolean);
-  const size = flags.has('I') ? 1 : Number(flags.get('n') ?? (words.length || 1));
+  const words = text
+    .split(flags.has('0') ? '\0' : flags.has('I') || flags.has('L') ? '\n' : /\s+/)
+    .filter(Boolean);
+  const size = flags.has('I') ? 1 : Number(flags.get('L') ?? flags.get('n') ?? (words.length || 1));
   let status = 0;
   for (let at = 0; at < words.length; at += size) {
     const group = words.slice(at, at + size);
     const mark = flags.get('I');
     const argv = mark
       ? command.map((word) => word.replaceAll(mark, group[0] ?? ''))
-      : [...(command.length > 0 ? command : ['echo']), ...group];
+      : [
+          ...(command.length > 0 ? command : ['echo']),
+          ...(flags.has('L') ? group.join(' ').trim().split(/\s+/) : group),
+        ];
     status = Math.max(status, await process.fork({ argv }).run());
   }
   return status === 0 ? 0 : 123;
@@ -376,7 +381,7 @@ const xargs: Program = async (process, args) => {
 
 function firstOperand(args: readonly string[]): number {
   for (let at = 0; at < args.length; at++) {
-    if (/^-[nI]$/.test(args[at] ?? '')) at++;
+    if (/^-[nIL]$/.test(args[at] ?? '')) at++;
     else if (!args[at]?.startsWith('-')) return at;
   }
   return args.length;

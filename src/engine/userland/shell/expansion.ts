@@ -56,7 +56,7 @@ function braces(word: Word): Word[] {
   const [only] = word;
   if (word.length !== 1 || only?.kind !== 'text' || only.quoted) return [word];
   const texts = braceExpansion(only.text);
-  return texts.length === 1 ? [word] : texts.map((text) => [{ ...only, text }]);
+  return texts[0] === only.text ? [word] : texts.map((text) => [{ ...only, text }]);
 }
 
 function braceExpansion(text: string): string[] {
