@@ -111,7 +111,7 @@ export async function describePersistentVolumeClaim(about: Described): Promise<v
   if (spec.dataSource) {
     const { apiGroup, kind, name } = spec.dataSource;
     text.line(0, 'DataSource:');
-    if (apiGroup !== undefined) text.line(1, `APIGroup:\t${apiGroup}`);
+    if (typeof apiGroup === 'string') text.line(1, `APIGroup:\t${apiGroup}`);
     text.line(1, `Kind:\t${kind}`);
     text.line(1, `Name:\t${name}`);
   }

@@ -20,7 +20,7 @@ export function* valuesOf(source: string, text: string): Generator<unknown> {
 
 /** Without a byte order mark. A file in UTF-16 that was read as UTF-8 begins with two broken characters. */
 function decoded(text: string): string {
-  if (!/^(?:\ufffd\ufffd|\xff\xfe|\xfe\xff)/.test(text) || !text.includes('\0'))
+  if (!/^(?:\ufffd\ufffd|\xff\xfe|\xfe\xff)/.test(text) || (text.length > 2 && !text.includes('\0')))
     return text.replace(/^\ufeff/, '');
   const rest = text.slice(2);
   if (rest.includes('\ufffd'))

@@ -9,7 +9,9 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The object with itself in an annotation, without what the annotation held before. */
 export function withLastApplied(object: KubeObject): KubeObject {
-  const { [LAST_APPLIED]: _, ...annotations } = object.metadata.annotations ?? {};
+  const { [LAST_APPLIED]: _, ...given } = object.metadata.annotations ?? {};
+  // An annotation without a value is an empty text.
+  const annotations = Object.fromEntries(Object.entries(given).map(([key, text]) => [key, text ?? '']));
   const bare = sorted({ ...object, metadata: { ...object.metadata, annotations } });
   return sorted({
     ...object,

@@ -29,16 +29,24 @@ export function checkKind(source: string, value: unknown, validates: boolean): v
     if (!fields.kind) throw undecodable(source, `Object 'Kind' is missing in '${goJson(value, '', true)}'`);
     return;
   }
-  const faults = fields
-    ? ['apiVersion', 'kind'].flatMap((name) => {
-        const field = fields[name] ?? null;
-        if (field === null) return `${name} not set`;
-        return typeof field === 'string' ? [] : `${name} isn't string type`;
-      })
-    : ['invalid object to validate'];
+  const isList = fields?.apiVersion === 'v1' && fields.kind === 'List';
+  const objects = !isList ? [value] : Array.isArray(fields.items) ? fields.items : [null];
+  const faults = [...new Set(objects.flatMap(typeFaults))];
   if (faults.length === 0) return;
   const what = faults.length > 1 ? `[${faults.join(', ')}]` : faults[0];
   throw new CommandError(`error validating ${quote(source)}: error validating data: ${what}; ${hint}`);
+}
+
+function typeFaults(value: unknown): readonly string[] {
+  if (value === null || jsonKind(value) !== 'object') return ['invalid object to validate'];
+  return ['apiVersion', 'kind'].flatMap((name) => {
+    const field = (value as Readonly<Record<string, unknown>>)[name] ?? null;
+    if (field === null) return `${name} not set`;
+    if (typeof field !== 'string') return `${name} isn't string type`;
+    return name === 'apiVersion' && field.split('/').length > 2
+      ? `unexpected GroupVersion string: ${field}`
+      : [];
+  });
 }
 
 /** Throws a CommandError for metadata of the wrong types. All other fields are the server's to judge. */

@@ -136,12 +136,12 @@ async function selectorOf(session: Session): Promise<Selector | undefined> {
   }
 }
 
-/** The object, or those of a list. They don't have to say what they are if the list does. */
+/** The object, or those of a list, which is anything with `items`. They don't have to say what they are if the list does. */
 function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly unknown[] {
   const { apiVersion, kind, items } = value;
-  if (!String(kind).endsWith('List') || !Array.isArray(items)) return [value];
-  const type = { apiVersion, kind: kind.slice(0, -'List'.length) };
-  return items.map((item: Partial<KubeObject> | null) =>
+  if (items === undefined || (items !== null && !Array.isArray(items))) return [value];
+  const type = { apiVersion, kind: String(kind).replace(/List$/, '') };
+  return (items ?? []).map((item: Partial<KubeObject> | null) =>
     typeof item !== 'object' || item?.kind || item?.apiVersion ? item : { ...item, ...type },
   );
 }

@@ -115,9 +115,10 @@ test('deep nesting has a limit, in JSON as in YAML', async () => {
 test.each([
   ['null', "Object 'Kind' is missing in '"],
   ['5', 'json: cannot unmarshal number into Go value of type resource.metadataOnlyObject'],
-])('an item of a list that is %s is refused, and the others count', async (item, why) => {
+])('an item of a list that is %s is refused, and without validation the others count', async (item, why) => {
   const file = `{"apiVersion": "v1", "kind": "List", "items": [${item}, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one"}}]}`;
-  const text = await said(file);
+  expect(await said(file)).toContain('error validating data: invalid object to validate');
+  const text = await said(file, 'apply -f a.yaml --validate=false');
   expect(text).toContain('configmap/one created\n');
   expect(text).toContain(`error: unable to decode "a.yaml": ${why}`);
 });
@@ -164,4 +165,29 @@ test('view-last-applied shows the manifest, and not what the server has added', 
     stderr: '',
     exitCode: 0,
   });
+});
+
+test.each([
+  ['UTF-16 with only a byte order mark', '\ufffd\ufffd', 'no objects passed to apply'],
+  ['a List without items', 'apiVersion: v1\nkind: List\nitems:\n', 'invalid object to validate'],
+  [
+    'a List with an item of no kind',
+    '{apiVersion: v1, kind: List, items: [{}]}',
+    '[apiVersion not set, kind not set]',
+  ],
+  ['another kind with items', `${map('one')}items: [{metadata: {name: two}}]`, 'configmap/two created'],
+  ['two slashes in apiVersion', map('one').replace('v1', 'a/b/c'), 'unexpected GroupVersion string: a/b/c'],
+  [
+    'indentation with no-break spaces',
+    `${map('one')}\u00a0\u00a0c: d`,
+    String.raw`unknown field "\u00a0\u00a0c"`,
+  ],
+  ['a key that every JavaScript object has', map('one', 'constructor: a'), 'configmap/one created'],
+])('%s', async (_, file, expected) => {
+  expect(await said(file)).toContain(expected);
+});
+
+test('an annotation without a value is applied as an empty text', async () => {
+  const file = '{apiVersion: v1, kind: ConfigMap, metadata: {name: one, annotations: {a: null}}}';
+  expect(await said(file, 'apply -f a.yaml -o jsonpath={.metadata.annotations}')).toContain('"a":""');
 });
