@@ -1,6 +1,11 @@
-/** A text in double quotes as Go's `%q` writes it. Source: strconv/quote.go. */
+/** A text in double quotes as Go's `%q` writes it, with escapes for characters that you can't see. Source: strconv/quote.go. */
 export function goQuote(text: string): string {
-  return JSON.stringify(text).replace(/\\u00([01]\w)|\x7f/g, (_, code: string | undefined) =>
-    code === '0b' ? '\\v' : code === '07' ? '\\a' : `\\x${code ?? '7f'}`,
-  );
+  return JSON.stringify(text)
+    .replace(/\\u00([01]\w)|\x7f/g, (_, code: string | undefined) =>
+      code === '0b' ? '\\v' : code === '07' ? '\\a' : `\\x${code ?? '7f'}`,
+    )
+    .replace(
+      /(?! )[\p{Cc}\p{Cf}\p{Z}]/gu,
+      (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    );
 }

@@ -44,8 +44,8 @@ export function parseLabelSelector(text: string): Selector {
     if (!isIdentifier(key)) fail(`found '${key}', expected: identifier`);
     const [fault] = qualifiedNameFaults(key);
     if (fault) fail(`<nil>: Invalid value: ${JSON.stringify(key)}: ${fault}`);
-    if (negated) return (labels) => labels?.[key] === undefined;
-    if (peek() === '' || peek() === ',') return (labels) => labels?.[key] !== undefined;
+    if (negated) return (labels) => labelOf(labels, key) === undefined;
+    if (peek() === '' || peek() === ',') return (labels) => labelOf(labels, key) !== undefined;
     const operator = next();
     if (operator === '>' || operator === '<') {
       const bound = exactValue();
@@ -55,7 +55,7 @@ export function parseLabelSelector(text: string): Selector {
         );
       }
       return (labels) => {
-        const value = labels?.[key];
+        const value = labelOf(labels, key);
         if (value === undefined || !/^[+-]?\d+$/.test(value)) return false;
         return operator === '>' ? BigInt(value) > BigInt(bound) : BigInt(value) < BigInt(bound);
       };
@@ -67,7 +67,7 @@ export function parseLabelSelector(text: string): Selector {
       const [wrong] = labelValueFaults(value);
       if (wrong) fail(`values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: ${wrong}`);
     });
-    return (labels) => requirementMatches(labels?.[key], positive ? 'In' : 'NotIn', values);
+    return (labels) => requirementMatches(labelOf(labels, key), positive ? 'In' : 'NotIn', values);
   }
 
   function exactValue(): string {
@@ -102,3 +102,7 @@ export function parseLabelSelector(text: string): Selector {
     throw new SelectorError(`unable to parse requirement: ${message}`);
   }
 }
+
+/** A key such as `constructor` is only there if the object has that label. */
+const labelOf = (labels: Labels | undefined, key: string): string | undefined =>
+  labels && Object.hasOwn(labels, key) ? labels[key] : undefined;

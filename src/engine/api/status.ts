@@ -1,4 +1,5 @@
 /** The API's Status: what every refusal is. Source: k8s.io/apimachinery/pkg/api/errors and pkg/apis/meta/v1. */
+import { goQuote } from './go-quote.ts';
 import type { KubeObject } from './object.ts';
 
 /** The reason for an error in one word, which programs can check. The message is for people. */
@@ -142,7 +143,7 @@ export function invalid(
   const lines = [...new Set(causes.map((cause) => `${cause.field}: ${cause.message}`))];
   const list = lines.length === 1 ? lines[0] : `[${lines.join(', ')}]`;
   const what = kind.group ? `${kind.kind}.${kind.group}` : kind.kind;
-  return new StatusError(422, 'Invalid', `${what} "${name}" is invalid: ${list}`, {
+  return new StatusError(422, 'Invalid', `${what} ${goQuote(name)} is invalid: ${list}`, {
     ...(name && { name }),
     ...(kind.group && { group: kind.group }),
     ...(kind.kind && { kind: kind.kind }),

@@ -227,6 +227,6 @@ const paging = ({ sim }: Server): Promise<typeof import('./paging.ts')> =>
   sim.load(() => import('./paging.ts'));
 
 async function revisionFrom(server: Server, text: string, prefix: string): Promise<number> {
-  if (/^\d+$/.test(text)) return Number(text);
+  if (/^\d{1,19}$/.test(text)) return Number(text);
   throw (await paging(server)).wrongRevision(text, prefix);
 }

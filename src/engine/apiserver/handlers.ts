@@ -179,9 +179,7 @@ async function serve(
   if (connect) return connect(context, resource);
   switch (context.info.verb) {
     case 'get':
-      if (subresource?.get)
-        return { status: 200, body: await subresource.get(context, resource), contentType: 'text/plain' };
-      return await get(context, resource);
+      return await (subresource?.get ?? get)(context, resource);
     case 'list':
       return await list(context, resource);
     case 'create':
@@ -230,6 +228,8 @@ async function route(
   const named = resource.subresources?.[info.subresource];
   const subresource = named?.loadWhole ? await server.sim.load(named.loadWhole) : named;
   if (info.subresource && !subresource) throw noSuchPath();
+  if (info.path.includes('%') || !info.path.endsWith(info.subresource))
+    (await server.sim.load(() => import('./odd-paths.ts'))).checkPath(info);
   const verbs = subresource ? subresourceVerbs(subresource) : info.name ? onObject : onCollection;
   if (!verbs.includes(info.verb) || (resource.verbs && !resource.verbs.includes(info.verb)))
     throw methodNotAllowed();

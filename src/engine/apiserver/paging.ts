@@ -7,7 +7,8 @@ export { fieldSelectorFault } from '../api/field-selector-fault.ts';
 
 /** A list says 400 of a resourceVersion that is no number; a get and a watch have no better than 500. */
 export function wrongRevision(text: string, prefix: string): StatusError {
-  const message = `${prefix}resourceVersion: Invalid value: ${JSON.stringify(text)}: strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`;
+  const why = /^\d+$/.test(text) ? 'value out of range' : 'invalid syntax';
+  const message = `${prefix}resourceVersion: Invalid value: ${JSON.stringify(text)}: strconv.ParseUint: parsing ${JSON.stringify(text)}: ${why}`;
   return prefix ? badRequest(message) : new StatusError(500, '', message);
 }
 

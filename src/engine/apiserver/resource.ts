@@ -38,12 +38,14 @@ export interface Subresource<T extends KubeObject = KubeObject> {
   readonly kind?: ExpectedKind;
   /** Fills in what such a body leaves out. */
   defaults?(draft: KubeObject): void;
+  /** Completes such a body between mutating and validating admission. */
+  prepareForCreate?(draft: KubeObject, context: RequestContext): void;
   /** GET, PUT and PATCH read and write the object itself; these hooks decide which part of it counts. */
   readonly update?: UpdateStrategy<T>;
   /** Answers a POST with the decoded body. It may write by `server.storage`. */
   create?(context: RequestContext, body: KubeObject, resource: Resource): Promise<KubeObject>;
   /** Answers a GET where that is not the object: logs. */
-  get?(context: RequestContext, resource: Resource): Promise<unknown>;
+  get?: Connect;
   /** Of `scale`. */
   readonly scaling?: Scaling;
   /** Answers each request itself: opens a connection to the kubelet, or shows the object's scale. */
@@ -97,8 +99,9 @@ export interface Resource<T extends KubeObject = KubeObject>
 
   /** For custom resources, which have their own schema. */
   decodeOwn?: NonNullable<ExpectedKind['decodeOwn']>;
-  /** Of a custom resource: the kind of its lists, and all versions that `storedAs` converts between. */
+  /** Of a custom resource: the kind of its lists. */
   readonly listKind?: string;
+  /** All versions that `storedAs` converts between. */
   versions?(): readonly Resource[];
   /** Fills in what was left out. Runs at decoding and again after an admission plugin's change. */
   defaults?(draft: T): void;
@@ -107,6 +110,10 @@ export interface Resource<T extends KubeObject = KubeObject>
   /** For objects that no Go struct prints (decoding/codec.ts): the fields that JSON of one always shows. */
   printAlways?(draft: KubeObject): KubeObject;
   prepareForCreate?(draft: T, now: Time, warn: (text: string) => void): void;
+  /** A new object as it's read back, where defaults fill in what `prepareForCreate` left. The engine stores it that way. */
+  asRead?(object: DeepReadonly<T>): T;
+  /** The reverse: a new object as a real etcd holds it. */
+  asCreated?(object: DeepReadonly<T>): T;
   /** Gives a new or changed object what only one can have, such as a Service's address. Throws a StatusError if it is taken. */
   allocate?(draft: T, server: Server, old?: DeepReadonly<T>): void;
   /** Asked when admission has let a write pass, before it is validated. Throws a StatusError to refuse it. */

@@ -70,7 +70,7 @@ export function respond(
   return {
     status,
     headers: {
-      'content-type': contentType,
+      ...(contentType && { 'content-type': contentType }),
       ...(warnings.length > 0 && { warning: warningHeaders(warnings) }),
     },
     body,

@@ -32,3 +32,6 @@ export function scaleOf(object: DeepReadonly<KubeObject>, scaling: Scaling): Sca
     status: { replicas: current, ...(selector && { selector }) },
   };
 }
+
+/** The Scale that a request asked for, by the object that comes of it. Mutating admission sees that Scale. */
+export const askedScales: WeakMap<object, Scale> = new WeakMap();

@@ -17,6 +17,8 @@ export interface StoredResource {
   readonly subresources?: Readonly<Record<string, unknown>>;
   /** The type of its objects, for custom resources: others have theirs in api/go-types. */
   readonly goType?: GoType;
+  /** All versions that `storedAs` converts between. */
+  versions?(): readonly StoredResource[];
   /** Where it lies below /registry/, if not under its plural: nodes are `minions`. */
   readonly storagePrefix?: string;
   /** Seconds after which etcd drops an object: Events. */

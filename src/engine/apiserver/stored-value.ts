@@ -65,7 +65,15 @@ export async function storedValue(
   const resource = known?.loadWhole ? await sim.load(known.loadWhole) : known;
   const isJson = /^api(extensions|registration)\.k8s\.io\//.test(value.apiVersion);
   const bytes =
-    resource && !isJson && encodeObject(withManagedFields(resource, value, storage.ownership(value)));
+    resource &&
+    !isJson &&
+    encodeObject(
+      withManagedFields(
+        resource,
+        (kv.version === 1 && resource.asCreated?.(value)) || value,
+        storage.ownership(value),
+      ),
+    );
   if (!bytes)
     throw new Error(`${key} holds a kind that has no protobuf form: the API server stores it as JSON`);
   return new StoredValue(kv, bytes);

@@ -1,7 +1,7 @@
 /** Why a service account gets no token. Loads for the first refusal. */
 import { Faults } from '../api/faults.ts';
 import type { ObjectMeta } from '../api/object.ts';
-import { conflict, invalid, type StatusError } from '../api/status.ts';
+import { badRequest, conflict, invalid, type StatusError } from '../api/status.ts';
 
 const KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 
@@ -30,6 +30,23 @@ export const wrongDuration = (seconds: number): StatusError =>
     seconds < 600
       ? 'may not specify a duration less than 10 minutes'
       : 'may not specify a duration larger than 2^32 seconds',
+  );
+
+export const otherBoundUid = (kind: string, name: string, uid: string): StatusError =>
+  conflict(
+    { group: '', resource: kind },
+    name,
+    `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`,
+  );
+
+export const podOfOtherAccount = (name: string): StatusError =>
+  badRequest(
+    `cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`,
+  );
+
+export const unboundKind = (apiVersion: string, kind: string): StatusError =>
+  badRequest(
+    `cannot bind token to object of type ${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`,
   );
 
 function refusal(field: string, value: unknown, why: string, name = ''): StatusError {

@@ -4,6 +4,7 @@
  */
 
 import { onDemand } from '../../sim/on-demand.ts';
+import { goQuote } from '../go-quote.ts';
 import type { GoField, GoType } from '../go-types/go-types.ts';
 import { DecodeFault } from './decode-fault.ts';
 import { zeroOf } from './go-printer.ts';
@@ -160,8 +161,7 @@ class Decoder {
   }
 
   #strict(kind: 'unknown' | 'duplicate', path: string): void {
-    if (this.strictErrors.size < STRICT_ERRORS_MAX)
-      this.strictErrors.add(`${kind} field ${JSON.stringify(path)}`);
+    if (this.strictErrors.size < STRICT_ERRORS_MAX) this.strictErrors.add(`${kind} field ${goQuote(path)}`);
   }
 
   #mismatch(value: unknown, type: string, what = jsonKind(value)): undefined {

@@ -3,7 +3,7 @@ import type { GoType } from '../go-types/go-types.ts';
 
 /**
  * A decoded value with what its Go type always has: the fields in the order of the struct, maps sorted, structs that
- * say nothing. `whole` is what is sent and stored; a `draft` leaves out the lists and maps that would be null.
+ * say nothing. `whole` is what is sent and stored; a `draft` leaves out the lists, maps and pointers that would be null.
  */
 export function printedAs(type: GoType, value: unknown, form: 'draft' | 'whole'): unknown {
   if (value === null || (value === undefined && type.kind !== 'struct')) return value ?? zeroOf(type);
@@ -18,7 +18,9 @@ export function printedAs(type: GoType, value: unknown, form: 'draft' | 'whole')
   for (const field of type.fields.values()) {
     const own = (value as Record<string, unknown> | undefined)?.[field.name];
     if (own !== undefined) out[field.name] = printedAs(field.type, own, form);
-    else if (!field.pointer && !field.omitZero && (field.always || structs.has(field.type.kind))) {
+    else if (field.pointer) {
+      if (field.always && form === 'whole') out[field.name] = null;
+    } else if (!field.omitZero && (field.always || structs.has(field.type.kind))) {
       const zero = printedAs(field.type, undefined, form);
       if (form === 'whole' || zero !== null || structs.has(field.type.kind)) out[field.name] = zero;
     }

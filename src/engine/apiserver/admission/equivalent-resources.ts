@@ -7,12 +7,8 @@ import type { Scale } from '../../api/autoscaling-v1.ts';
 import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
 import type { AdmissionAttributes, AdmissionResource } from '../../plugin-api/admission/admission.ts';
 import type { Resource } from '../resource.ts';
-import {
-  horizontalPodAutoscalers,
-  horizontalPodAutoscalersV1,
-} from '../resources/horizontalpodautoscalers.ts';
 import { resources } from '../resources/registry.ts';
-import { type Scaling, scaleOf } from '../scale-of.ts';
+import { askedScales, type Scaling, scaleOf } from '../scale-of.ts';
 
 type Stored = DeepReadonly<KubeObject> | undefined;
 
@@ -45,7 +41,7 @@ const scalingOf = ({ resource }: AdmissionAttributes): Scaling =>
 function asScale(scaled: AdmissionAttributes): Matched {
   const { group, version, resource } = scaled.resource;
   const [object, oldObject] = [scaled.object, scaled.oldObject].map(
-    (each) => each && deepFreeze(scaleOf(each, scalingOf(scaled))),
+    (each) => each && deepFreeze(askedScales.get(each) ?? scaleOf(each, scalingOf(scaled))),
   );
   return { ...scaled, resource: { group, version, resource, kind: 'Scale' }, object, oldObject, scaled };
 }
@@ -55,6 +51,7 @@ export function asRequested(object: Stored, { resource, requested, scaled }: Mat
   if (!scaled) return requested ? converted(object, declared(resource), declared(requested)) : object;
   const draft = deepCopy<KubeObject>(scaled.object as KubeObject);
   scalingOf(scaled).write(draft, (object as Scale).spec?.replicas ?? 0);
+  askedScales.set(draft, object as Scale);
   return deepFreeze(draft);
 }
 
@@ -64,19 +61,16 @@ export function asMatched(object: Stored, { resource, requested, scaled }: Match
   return requested ? converted(object, declared(requested), declared(resource)) : object;
 }
 
-/** All kinds that have several versions are among them. The other built-in kinds would make a first run larger. */
-const all: readonly Resource[] = [...resources, horizontalPodAutoscalers, horizontalPodAutoscalersV1];
-
 function declared(named: AdmissionResource): Resource | undefined {
   const { group, version, resource } = named;
-  const known = (named as Resource).versions?.() ?? all;
+  const known = (named as Resource).versions?.() ?? resources;
   return known.find((each) => each.resource === resource && each.group === group && each.version === version);
 }
 
 const storedAs = (resource: Resource): Resource => resource.storedAs?.resource ?? resource;
 
 const equivalents = (resource: Resource): readonly Resource[] =>
-  (resource.versions?.() ?? all.filter((each) => storedAs(each) === storedAs(resource))).filter(
+  (resource.versions?.() ?? resources.filter((each) => storedAs(each) === storedAs(resource))).filter(
     (each) => each !== resource,
   );
 

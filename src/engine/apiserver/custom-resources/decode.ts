@@ -1,46 +1,39 @@
 /** Reads a custom resource from a body. Source: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go. */
-import { type Decoded, DecodeFault, decodeAs } from '../../api/go-json/go-decoder.ts';
+import { DecodeFault, decodeAs } from '../../api/go-json/go-decoder.ts';
+import { entriesOf } from '../../api/go-json/json-values.ts';
+import { goQuote } from '../../api/go-quote.ts';
 import { goType } from '../../api/go-types/go-types.ts';
+import { goJson } from '../../api/go-values.ts';
 import { groupVersion } from '../../api/group-version.ts';
-import { deepCopy, type KubeObject, type ObjectMeta } from '../../api/object.ts';
-import { badRequest, invalid } from '../../api/status.ts';
+import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import { invalid } from '../../api/status.ts';
 import type { ExpectedKind } from '../decoding/codec.ts';
 import type { FieldValidation } from '../decoding/options.ts';
+import { otherVersion } from '../decoding/wrong-kind.ts';
 import { metadataInOrder } from '../metadata.ts';
 import { prune } from './prune.ts';
-import type { Json, Schema } from './schema.ts';
+import { below, childrenOf, isEmbedded, isObject, type Json, type Schema } from './schema.ts';
 
-/** Throws a 400 for what isn't in the schema, if the request asks for that. */
+/** Calls `fail` for what isn't in the schema, if the request asks for that. */
 export function decodeCustom(
   expected: ExpectedKind,
   schema: Schema,
   given: Partial<KubeObject>,
   validation: FieldValidation,
   warnings: string[],
+  fail: (why: string) => never,
+  yamlDuplicates: readonly string[],
 ): KubeObject {
   const {
-    apiVersion = groupVersion(expected),
-    kind = expected.kind,
+    apiVersion = '',
+    kind,
     metadata,
     ...rest
-  } = deepCopy<Json>(given as Json);
-  if (apiVersion !== groupVersion(expected))
-    throw badRequest(
-      `the API version in the data (${apiVersion}) does not match the expected API version (${groupVersion(expected)})`,
-    );
-  const fail = (why: string): never => {
-    throw badRequest(
-      `${kind} in version "${expected.version}" cannot be handled as a ${expected.kind}: ${why}`,
-    );
-  };
-  let decoded: Decoded;
-  try {
-    decoded = decodeAs(goType('meta.ObjectMeta'), metadata ?? {});
-  } catch (error) {
-    if (!(error instanceof DecodeFault)) throw error;
-    return fail(error.message);
-  }
-  const known = metadataInOrder(decoded.value as ObjectMeta);
+  } = decodeAs({ kind: 'any', name: 'interface {}' }, given).value as Json;
+  if (!kind) fail(`Object 'Kind' is missing in '${goJson(given, '', true)}'`);
+  if (apiVersion !== groupVersion(expected)) throw otherVersion(String(apiVersion), expected);
+  const faults = duplicateFields(given, '');
+  const known = metadataOf(metadata, '', faults, fail);
   if (kind !== expected.kind)
     throw invalid({ group: expected.group, kind: String(kind) }, known.name ?? '', [
       {
@@ -49,13 +42,60 @@ export function decodeCustom(
         field: 'kind',
       },
     ]);
-  const unknown = [
-    ...decoded.strictErrors.map((text) => text.replace(' "', ' "metadata.')),
-    ...prune(rest, schema)
-      .sort()
-      .map((path) => `unknown field ${JSON.stringify(path)}`),
-  ];
-  if (unknown.length > 0 && validation === 'Strict') fail(`strict decoding error: ${unknown.join(', ')}`);
-  if (validation === 'Warn') warnings.push(...unknown);
+  for (const path of prune(rest, schema).sort()) faults.push(`unknown field ${goQuote(path)}`);
+  decodeEmbedded(rest, schema, '', faults, fail);
+  const inYaml =
+    yamlDuplicates.length > 0 ? [`yaml: unmarshal errors:\n  ${yamlDuplicates.join('\n  ')}`] : [];
+  if (inYaml.length + faults.length > 0 && validation === 'Strict')
+    fail(`strict decoding error: ${[...inYaml, ...faults].join(', ')}`);
+  if (validation === 'Warn') warnings.push(...yamlDuplicates, ...faults);
   return { kind, apiVersion, metadata: known, ...rest } as KubeObject;
+}
+
+function duplicateFields(value: unknown, path: string): string[] {
+  if (Array.isArray(value)) return value.flatMap((item, i) => duplicateFields(item, `${path}[${i}]`));
+  if (!isObject(value)) return [];
+  const seen = new Set<string>();
+  return entriesOf(value).flatMap(([key, item]) => {
+    const own = seen.has(key) ? [`duplicate field ${goQuote(below(path, key))}`] : [];
+    seen.add(key);
+    return [...own, ...duplicateFields(item, below(path, key))];
+  });
+}
+
+/** The metadata of the object at `path`. Its unknown fields are dropped, and added to `faults`. */
+function metadataOf(
+  given: unknown,
+  path: string,
+  faults: string[],
+  fail: (why: string) => never,
+): ObjectMeta {
+  try {
+    const { value, strictErrors } = decodeAs(goType('meta.ObjectMeta'), given ?? {});
+    faults.push(...strictErrors.map((text) => text.replace(' "', () => ` "${below(path, 'metadata')}.`)));
+    return metadataInOrder(value as ObjectMeta);
+  } catch (error) {
+    if (!(error instanceof DecodeFault)) throw error;
+    return fail(error.message);
+  }
+}
+
+/** Changes the value: an embedded resource has the same metadata as any object. Source: schema/objectmeta/algorithm.go. */
+function decodeEmbedded(
+  value: unknown,
+  schema: Schema,
+  path: string,
+  faults: string[],
+  fail: (why: string) => never,
+): void {
+  if (path && isEmbedded(schema) && isObject(value)) {
+    const refuse = (field: string, why: string): never =>
+      fail(`${path}.${field}: Invalid value: ${goJson(value[field], '', true)}: ${why}`);
+    for (const field of ['apiVersion', 'kind'])
+      if (field in value && typeof value[field] !== 'string') refuse(field, 'must be a string');
+    if ('metadata' in value)
+      value['metadata'] = metadataOf(value['metadata'], path, faults, (why) => refuse('metadata', why));
+  }
+  for (const child of childrenOf(value, schema, path))
+    decodeEmbedded(child.value, child.schema, child.path, faults, fail);
 }

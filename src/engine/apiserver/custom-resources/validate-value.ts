@@ -109,7 +109,7 @@ function validateObject(value: Json, schema: Schema, path: string, faults: Fault
   if (maxProperties !== undefined && count > maxProperties) faults.tooMany(path, count, maxProperties);
   for (const child of childrenOf(value, schema, path, old))
     validateValue(child.value, child.schema, below(path, String(child.key)), faults, child.old);
-  for (const key of required) if (!(key in value)) faults.required(below(path, key));
+  for (const key of required) if (!Object.hasOwn(value, key)) faults.required(below(path, key));
 }
 
 /** These faults have no field. */

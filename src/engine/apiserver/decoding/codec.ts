@@ -14,8 +14,14 @@ export interface ExpectedKind {
   readonly kind: string;
   /** Other versions of it that are taken, such as `v1beta1`. */
   readonly alsoVersions?: readonly string[];
-  /** Reads an object of a custom resource, which has its own schema. Throws a StatusError. */
-  decodeOwn?(given: Partial<KubeObject>, validation: FieldValidation, warnings: string[]): KubeObject;
+  /** Reads an object of a custom resource, which has its own schema. `duplicates` are those of a YAML body. */
+  decodeOwn?(
+    given: Partial<KubeObject>,
+    validation: FieldValidation,
+    warnings: string[],
+    fail: (why: string) => never,
+    duplicates: readonly string[],
+  ): KubeObject;
   /** Puts in what JSON of the kind's Go struct always shows; done for objects that Go would print, and these are not. */
   printAlways?(draft: KubeObject): KubeObject;
 }

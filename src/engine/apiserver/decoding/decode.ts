@@ -7,9 +7,9 @@ import type { ApiRequest } from '../../api/client.ts';
 import { type Decoded, DecodeFault, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
 import { entriesOf, NumberText, SyntaxFault } from '../../api/go-json/json-values.ts';
 import { type GoType, goType, kindType, packageOf } from '../../api/go-types/go-types.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
-import { utf8 } from '../../api/utf8.ts';
 import { onDemand } from '../../sim/on-demand.ts';
 import type { ExpectedKind } from './codec.ts';
 import { inputMediaType } from './media-type.ts';
@@ -19,10 +19,11 @@ import { shaped } from './shape.ts';
 /** The engine's clients send values. Text comes from outside. */
 export const jsonText = onDemand(() => import('../../api/go-json/json-text.ts'));
 
+/** Few bodies aren't of the kind that the path names. */
+export const wrongKind = onDemand(() => import('./wrong-kind.ts'));
+
 /** How many bytes a body may have. */
 const BODY_BYTES_MAX = 3_145_728;
-/** How much of a body that nobody understands is quoted. */
-const SUMMARY_BYTES = 30;
 
 /** The body as text: as it came, or as a client of the engine would send it. */
 export const bodyText = ({ body, bodyText: text }: ApiRequest): string =>
@@ -54,19 +55,15 @@ export function decodeBody(
   try {
     body = read(request);
     checkTypeMeta(body.value);
+    if (expected.decodeOwn) wrongKind().requireKind(body.value, bodyText(request));
   } catch (error) {
     if (!(error instanceof SyntaxFault || error instanceof DecodeFault)) throw error;
-    throw unrecognized(expected, error.message, bodyText(request));
+    throw wrongKind().unrecognized(expected, error.message, bodyText(request));
   }
   const { value, duplicates } = body;
   return { draft: decodeObject(value, expected, options.fieldValidation, warnings, duplicates), options };
   // endregion
 }
-
-export const unrecognized = (expected: ExpectedKind, why: string, body: string | Uint8Array): StatusError =>
-  badRequest(
-    `the object provided is unrecognized (must be of type ${expected.kind}): ${why} (${summary(body)})`,
-  );
 
 /** The value of a body, and what its form says of keys that are there twice. Throws a SyntaxFault. */
 export type BodyReader = (request: ApiRequest) => {
@@ -113,15 +110,15 @@ export function decodeObject(
   duplicates: readonly string[] = [],
 ): KubeObject {
   const given = (value ?? {}) as Partial<KubeObject>;
-  if (expected.decodeOwn) return expected.decodeOwn(given, validation, warnings);
   const actual = kindOf(given, expected);
   const fail = (why: string): never => {
     throw badRequest(
       `${actual.kind} in version "${actual.version}" cannot be handled as a ${expected.kind}: ${why}`,
     );
   };
+  if (expected.decodeOwn) return expected.decodeOwn(given, validation, warnings, fail, duplicates);
   const type = registeredType(actual, expected);
-  if (!type) return fail(unregistered(actual));
+  if (!type) return wrongKind().refuseUnregistered(actual, expected, fail);
   let decoded: Decoded;
   try {
     decoded = decodeAs(type, given);
@@ -129,7 +126,7 @@ export function decodeObject(
     if (error instanceof DecodeFault) return fail(error.message);
     throw error;
   }
-  if (actual.kind !== expected.kind) fail(unconvertible(type, expected));
+  if (actual.kind !== expected.kind) fail(wrongKind().unconvertible(type, expected));
   const { strictErrors } = decoded;
   const yamlError = duplicates.length > 0 ? [`yaml: unmarshal errors:\n  ${duplicates.join('\n  ')}`] : [];
   const errors = [...yamlError, ...strictErrors];
@@ -137,19 +134,9 @@ export function decodeObject(
   const draft = shaped(decoded.value as KubeObject, expected, type);
   if (validation === 'Warn') warnings.push(...duplicates, ...strictErrors);
   const accepted = actual.group === expected.group && expected.alsoVersions?.includes(actual.version);
-  if (!accepted && groupVersion(actual) !== groupVersion(expected)) {
-    throw badRequest(
-      `the API version in the data (${groupVersion(actual)}) does not match the expected API version (${groupVersion(expected)})`,
-    );
-  }
+  if (!accepted && groupVersion(actual) !== groupVersion(expected))
+    throw wrongKind().otherVersion(groupVersion(actual), expected);
   return draft;
-}
-
-export const unregistered = (actual: ExpectedKind): string =>
-  `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "pkg/runtime/scheme.go:111"`;
-
-export function unconvertible({ name }: GoType, { group, version, kind }: ExpectedKind): string {
-  return `converting (${name}) to (${packageOf(group, version) ?? group}.${kind}): unknown conversion`;
 }
 
 /** What the object says that it is; what it leaves out is as expected. */
@@ -176,16 +163,3 @@ export function registeredType(
 
 /** Kinds that each version of each group has. */
 const everywhere = new Set(['Status', 'List', 'APIGroup', 'APIResourceList', 'DeleteOptions', 'ListOptions']);
-
-const groupVersion = ({ group, version }: { group: string; version: string }): string =>
-  group ? `${group}/${version}` : version;
-
-/** The beginning of a body, as text if it looks like an object, else as bytes. */
-function summary(body: string | Uint8Array): string {
-  if (body.length === 0) return '<empty>';
-  if (typeof body === 'string' && body.startsWith('{'))
-    return `${body.slice(0, SUMMARY_BYTES)}${body.length <= SUMMARY_BYTES ? '' : ' ...'}`;
-  const bytes = typeof body === 'string' ? utf8(body.slice(0, SUMMARY_BYTES + 1)) : [...body];
-  const shown = bytes.slice(0, SUMMARY_BYTES).map((byte) => byte.toString(16).padStart(2, '0'));
-  return `${shown.join('')}${bytes.length <= SUMMARY_BYTES ? '' : ' ...'}`;
-}

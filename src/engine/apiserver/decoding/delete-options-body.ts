@@ -4,9 +4,10 @@ import { parseJson } from '../../api/go-json/json-text.ts';
 import { SyntaxFault } from '../../api/go-json/json-values.ts';
 import { goType } from '../../api/go-types/go-types.ts';
 import { badRequest } from '../../api/status.ts';
-import { bodyText } from './decode.ts';
+import { bodyText, kindOf } from './decode.ts';
 import { inputMediaType } from './media-type.ts';
 import type { GivenDeleteOptions } from './options.ts';
+import { unregistered } from './wrong-kind.ts';
 
 /** The options of a DELETE's body, or undefined without one. */
 export function deleteOptionsOf(
@@ -17,7 +18,12 @@ export function deleteOptionsOf(
   if (text === '') return undefined;
   inputMediaType(request);
   try {
-    return decodeAs(goType('meta.DeleteOptions'), read(text)).value as GivenDeleteOptions;
+    const value = read(text);
+    const options = decodeAs(goType('meta.DeleteOptions'), value).value as GivenDeleteOptions;
+    const expected = { group: 'meta.k8s.io', version: 'v1', kind: 'DeleteOptions' };
+    const actual = kindOf(value ?? {}, expected);
+    if (actual.kind !== expected.kind) throw badRequest(unregistered(actual));
+    return options;
   } catch (error) {
     if (error instanceof SyntaxFault)
       throw badRequest(`couldn't get version/kind; json parse error: ${error.message}`);

@@ -8,10 +8,11 @@ import { goText } from '../../api/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, invalid } from '../../api/status.ts';
 import type { ExpectedKind, GivenPatch } from './codec.ts';
-import { bodyText, kindOf, registeredType, unconvertible, unregistered } from './decode.ts';
+import { bodyText, kindOf, registeredType } from './decode.ts';
 import { unstructuredFault } from './from-unstructured.ts';
 import type { WriteRequestOptions } from './options.ts';
 import { shaped } from './shape.ts';
+import { unconvertible, unregistered } from './wrong-kind.ts';
 
 /** The patch itself, as JSON of the form that its type asks for. */
 export function patchBody(request: ApiRequest, type: PatchType): unknown {
@@ -49,18 +50,18 @@ export function decodedPatch(
   warn: (texts: readonly string[]) => void,
 ): KubeObject {
   const goType = kindType(resource.group, resource.kind, resource.version);
-  if (!goType) {
-    const warnings: string[] = [];
-    const own = resource.decodeOwn?.(patched as KubeObject, fieldValidation, warnings);
-    warn(warnings);
-    return shaped(own ?? (patched as KubeObject), resource, goType);
-  }
   const isStrategic = type === 'application/strategic-merge-patch+json';
   const fail = (why: string): never => {
     const value = isStrategic ? goText(body) : JSON.stringify(patched);
     const message = `Invalid value: ${JSON.stringify(value)}: ${why}`;
     throw invalid({ group: '', kind: '' }, '', [{ reason: 'FieldValueInvalid', message, field: 'patch' }]);
   };
+  if (!goType) {
+    const warnings: string[] = [];
+    const own = resource.decodeOwn?.(patched as KubeObject, fieldValidation, warnings, fail, []);
+    warn(warnings);
+    return shaped(own ?? (patched as KubeObject), resource, goType);
+  }
   const fault = isStrategic ? unstructuredFault(goType, patched) : undefined;
   if (fault !== undefined) return fail(fault);
   let decoded: Decoded;

@@ -6,9 +6,10 @@ import { ProtobufFault } from '../../api/protobuf/read.ts';
 import { badRequest } from '../../api/status.ts';
 import { utf8 } from '../../api/utf8.ts';
 import type { Codec } from './codec.ts';
-import { bodyText, checkBodySize, decodeObject, unrecognized } from './decode.ts';
+import { bodyText, checkBodySize, decodeObject } from './decode.ts';
 import { goCodec } from './every-body.ts';
 import type { GivenDeleteOptions } from './options.ts';
+import { unrecognized } from './wrong-kind.ts';
 
 /** What looks like JSON is quoted as text. */
 const OBJECT = 0x7b;

@@ -35,11 +35,11 @@ export async function create(
   await server.sim.spend(OBJECT_MICROS);
   if (subresource) {
     subresource.defaults?.(draft);
-    if (resource.namespaced && !subresource.kind?.group.startsWith('authentication'))
-      draft.metadata.namespace ??= info.namespace;
+    if (resource.namespaced) draft.metadata.namespace ??= info.namespace;
     const asked = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
-    const admitted = deepFreeze(await admit(context, asked, kind));
-    await server.admission.validate({ ...asked, object: admitted }, context);
+    const admitted = await admit(context, asked, kind);
+    subresource.prepareForCreate?.(admitted, context);
+    await server.admission.validate({ ...asked, object: deepFreeze(admitted) }, context);
     return { status: 201, body: await subresource.create?.(context, admitted, resource) };
   }
   wipeSystemMetadata(draft);
@@ -97,7 +97,9 @@ export async function createObject(
   await server.admission.validate({ ...asked, object, name: object.metadata.name ?? '' }, context);
   if (!dryRun && (resourceVersion || '0') !== '0')
     throw (await server.sim.load(() => import('./versions.ts'))).versionOfNew();
-  const whole = await server.sim.complete(() => context.codec.finished(object, resource));
+  const whole = await server.sim.complete(() =>
+    context.codec.finished(resource.asRead?.(object) ?? object, resource),
+  );
   checkStoredSize(request, whole);
   const stored = resource.storedAs ? resource.storedAs.toStorage(whole) : whole;
   server.storage.setOwnership(stored, owned);

@@ -21,7 +21,15 @@ export async function deleteOne(context: RequestContext, resource: Resource): An
   await server.sim.sleep(OBJECT_MICROS);
   resource.validateDelete?.(info.name);
   const object = await context.storage.get(resource, info.namespace, info.name);
-  const { deleted, body } = await remove(context, resource, object, options);
+  // A namespace is only deleted if it's still the one that was read.
+  const preconditions = { uid: object.metadata.uid as string, ...options.preconditions };
+  const isNamespace = resource.kind === 'Namespace' && !resource.group;
+  const { deleted, body } = await remove(
+    context,
+    resource,
+    object,
+    isNamespace ? { ...options, preconditions } : options,
+  );
   if (!resource.returnsDeleted && deleted) {
     const { uid } = body.metadata;
     const details = {

@@ -14,11 +14,12 @@ import { writeOptions } from '../decoding/options.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { type Answer, inForm, methodNotAllowed, negotiate } from '../responses.ts';
-import { type Scaling, scaleKind, scaleOf } from '../scale-of.ts';
+import { askedScales, type Scaling, scaleKind, scaleOf } from '../scale-of.ts';
 import { validateMetadata } from '../validation/metadata.ts';
 import { checkNames } from './draft.ts';
 import { unsupportedType } from './patch-refusals.ts';
 import type { NextScale } from './scale-apply.ts';
+import { ownersAfter } from './scale-owners.ts';
 import { write } from './update.ts';
 
 export async function answerScale(context: RequestContext, resource: Resource, scaling: Scaling): Answer {
@@ -47,7 +48,11 @@ export async function answerScale(context: RequestContext, resource: Resource, s
     const draft = deepCopy<KubeObject>(current);
     scaling.write(draft, spec?.replicas ?? 0);
     draft.metadata.resourceVersion = metadata.resourceVersion ?? '';
-    return { object: deepFreeze(draft), ...(ownership && { ownership }) };
+    askedScales.set(draft, scale);
+    return {
+      object: deepFreeze(draft),
+      ownership: ownership ?? ownersAfter(context, resource, scaling, current, before, scale),
+    };
   });
   return answer(body as KubeObject);
 }

@@ -75,7 +75,8 @@ function beforeFirstApply(kind: WrittenKind, request: ApplyRequest): Managed {
   } catch (error) {
     throw new StatusError(500, '', `failed to decode managed fields: ${(error as Error).message}`);
   }
-  if (managed.managers.size > 0 || !live) return { ...managed, managers: served(managed.managers, kind) };
+  if (managed.managers.size > 0 || !live)
+    return { ...managed, managers: served(managed.managers, request.resource) };
   const write = {
     ...request,
     before: undefined,

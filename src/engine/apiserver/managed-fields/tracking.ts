@@ -6,6 +6,7 @@
 
 import { printedAs } from '../../api/go-json/go-printer.ts';
 import { kindType } from '../../api/go-types/every-type.ts';
+import { groupVersion } from '../../api/group-version.ts';
 import type { DeepReadonly, KubeObject, ManagedFieldsEntry } from '../../api/object.ts';
 import { utf8 } from '../../api/utf8.ts';
 import { type Micros, rfc3339 } from '../../sim/time.ts';
@@ -105,7 +106,7 @@ export function tracked(kind: WrittenKind, write: Write, managed: Managed): Mana
     apiVersion: kind.apiVersion,
     subresource,
   });
-  const known = served(managed.managers, kind);
+  const known = served(managed.managers, write.resource);
   const next = new Map(updated(kind, whole(kind, before), whole(kind, after), known, CURRENT));
   const current = next.get(CURRENT);
   next.delete(CURRENT);
@@ -150,9 +151,11 @@ function printable(name: string): string {
   return (end < 0 ? characters : characters.slice(0, end)).join('');
 }
 
-/** Versions that the server does not serve are forgotten. */
-export const served = (managers: Managers, { apiVersion }: WrittenKind): Managers =>
-  new Map([...managers].filter(([, owned]) => owned.apiVersion === apiVersion));
+/** Versions that the server doesn't serve are forgotten. A field is taken to have the same path in all the others. */
+export function served(managers: Managers, resource: StoredResource): Managers {
+  const versions = [resource, ...(resource.versions?.() ?? [])].map(groupVersion);
+  return new Map([...managers].filter(([, owned]) => versions.includes(owned.apiVersion)));
+}
 
 export function writtenKind(written: WrittenResource): WrittenKind | undefined {
   const { group, version, kind, goType } = written.resource;

@@ -8,6 +8,7 @@ import {
   DEFAULT_CPU_PERCENT,
   fromVersion1,
   type HorizontalPodAutoscalerV1,
+  PREFIX,
   toVersion1,
 } from './hpa-version-1.ts';
 import { served } from './served-names.ts';
@@ -18,6 +19,7 @@ const hundredPercent = { type: 'Percent', value: 100, periodSeconds: 15 };
 /** Source: pkg/registry/autoscaling/horizontalpodautoscaler, pkg/apis/autoscaling/v2/defaults.go. */
 export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
   ...served('autoscaling/v2', 'horizontalpodautoscalers'),
+  versions,
   defaults: ({ spec }) => {
     if (!spec) return;
     spec.minReplicas ??= 1;
@@ -51,8 +53,12 @@ export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
 /** The same objects in the older version, which knows only the use of the CPU. */
 export const horizontalPodAutoscalersV1: Resource<HorizontalPodAutoscalerV1> = {
   ...served('autoscaling/v1', 'horizontalpodautoscalers'),
-  defaults: ({ spec }) => {
-    if (spec) spec.minReplicas ??= 1;
+  versions,
+  defaults: ({ metadata, spec }) => {
+    if (!spec) return;
+    spec.minReplicas ??= 1;
+    if (!metadata.annotations?.[`${PREFIX}metrics`])
+      spec.targetCPUUtilizationPercentage ??= DEFAULT_CPU_PERCENT;
   },
   prepareForCreate: (draft) => {
     draft.status = { currentReplicas: 0, desiredReplicas: 0 };
@@ -74,6 +80,10 @@ export const horizontalPodAutoscalersV1: Resource<HorizontalPodAutoscalerV1> = {
     fromStorage: (stored) => toVersion1(stored as HorizontalPodAutoscaler),
   },
 };
+
+function versions(): readonly Resource[] {
+  return [horizontalPodAutoscalers, horizontalPodAutoscalersV1];
+}
 
 function rules(given: HPAScalingRules | undefined, policies: HPAScalingRules['policies']): HPAScalingRules {
   return { selectPolicy: 'Max', ...(policies && { policies }), ...given };

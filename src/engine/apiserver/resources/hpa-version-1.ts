@@ -11,7 +11,7 @@ export type HorizontalPodAutoscalerV1 = v1.HorizontalPodAutoscaler;
 /** What an autoscaler without metrics aims at. */
 export const DEFAULT_CPU_PERCENT = 80;
 
-const PREFIX = 'autoscaling.alpha.kubernetes.io/';
+export const PREFIX = 'autoscaling.alpha.kubernetes.io/';
 
 type Json = Record<string, unknown>;
 
@@ -61,7 +61,11 @@ export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): H
     scaleTargetRef: { kind: '', name: '' },
     maxReplicas: 0,
   };
-  const { currentCPUUtilizationPercentage: _, ...counts } = status ?? {
+  const {
+    currentCPUUtilizationPercentage: used,
+    currentReplicas,
+    ...counts
+  } = status ?? {
     currentReplicas: 0,
     desiredReplicas: 0,
   };
@@ -88,7 +92,13 @@ export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): H
     metadata,
     spec: { ...kept, metrics, ...(behavior && { behavior }) },
     status: {
+      ...(currentReplicas && { currentReplicas }),
       ...counts,
+      ...(used !== undefined && {
+        currentMetrics: [
+          { type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: used } } },
+        ],
+      }),
       ...(currentMetrics && { currentMetrics: currentMetrics.map(newerStatus) }),
       ...(conditions && { conditions }),
     },

@@ -25,7 +25,7 @@ export const ingressClasses: Resource<IngressClass> = {
     return [
       `${metadata.name}${isDefault ? ' (default)' : ''}`,
       spec?.controller ?? '',
-      kind === undefined ? '<none>' : `${kind}${apiGroup === undefined ? '' : `.${apiGroup}`}/${name}`,
+      kind === undefined ? '<none>' : `${kind}${apiGroup ? `.${apiGroup}` : ''}/${name}`,
       age(metadata.creationTimestamp, now),
     ];
   },

@@ -1,7 +1,8 @@
 import type { Job, JobSpec } from '../../api/batch-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy } from '../../api/object.ts';
 import { age, humanDuration } from '../../api/tables.ts';
 import { EPOCH_SECONDS, type Micros, parseRfc3339 } from '../../sim/time.ts';
+import { metadataInOrder } from '../metadata.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf, selectorText } from './column-texts.ts';
 import { served } from './served-names.ts';
@@ -31,7 +32,19 @@ export const jobs: Resource<Job> = {
     draft.metadata.generation = 1;
     draft.status = {};
     if (draft.spec && !draft.spec.manualSelector) generateSelector(draft, draft.spec);
+  },
+  asRead: (job) => {
+    const draft = deepCopy<Job>(job);
     takeLabels(draft);
+    draft.metadata = metadataInOrder(draft.metadata);
+    return draft;
+  },
+  asCreated: (job) => {
+    const draft = deepCopy<Job>(job);
+    const names = Object.keys(draft.metadata.labels ?? {});
+    if (names.every((name) => /^(batch\.kubernetes\.io\/)?(job-name|controller-uid)$/.test(name)))
+      delete draft.metadata.labels;
+    return draft;
   },
   prepareForUpdate: keepStatusAndCount,
   orphansByDefault:

@@ -15,16 +15,21 @@ import { integer } from '../decoding/options.ts';
 import { attributes } from '../endpoints/admit.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
+import type { NonResourceAnswer } from '../responses.ts';
 
 const KUBELET_PORT = 10_250;
 const DIAL_TIMEOUT_MICROS = seconds(30);
 
-export async function podLog(context: RequestContext, pods: Resource): Promise<unknown> {
+export async function podLog(context: RequestContext, pods: Resource): Promise<NonResourceAnswer> {
   checkLogOptions(context);
   const pod = await podOf(context, pods);
   const container = containerOf(pod, context.request.query?.container);
-  if (!pod.spec.nodeName) return '';
-  return ask(context, pods, pod, 'containerLogs', container);
+  if (!pod.spec.nodeName) return { status: 204, body: '', contentType: '' };
+  return {
+    status: 200,
+    body: await ask(context, pods, pod, 'containerLogs', container),
+    contentType: 'text/plain',
+  };
 }
 
 export const connectTo =

@@ -23,9 +23,11 @@ export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {
     draft.status.phase ??= 'Pending';
   },
   prepareForCreate: (draft) => {
-    draft.status = { phase: 'Pending' };
+    draft.status = {};
     normalizeDataSources(draft.spec ?? {});
   },
+  asRead: (claim) => ({ ...(claim as PersistentVolumeClaim), status: { phase: 'Pending' } }),
+  asCreated: (claim) => ({ ...(claim as PersistentVolumeClaim), status: {} }),
   prepareForUpdate: (draft, old) => {
     keepStatus(draft, old);
     normalizeDataSources(draft.spec ?? {});

@@ -1,6 +1,7 @@
 import type { ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/core-v1.ts';
-import { type DeepReadonly, deepCopy, deepEqual, type KubeObject, type Time } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy, type KubeObject, type Time } from '../../api/object.ts';
 import { qosClass } from '../../api/qos-class.ts';
+import { semanticEqual } from '../../api/semantic-equal.ts';
 import { defaultPod, optionalFields } from '../defaults/pod.ts';
 import type { Resource } from '../resource.ts';
 import { validatePod } from '../validation/pod.ts';
@@ -25,6 +26,7 @@ export const pods: Resource<Pod> = {
     // Its feature gate is off.
     delete draft.spec.schedulingGroup;
     defaultPod(draft);
+    syncAddresses(draft);
   },
   canonicalize: syncAddresses,
   printAlways: withTimes,
@@ -42,7 +44,7 @@ export const pods: Resource<Pod> = {
   },
   prepareForUpdate: (draft, old) => {
     draft.status = deepCopy<PodStatus>(old.status);
-    if (!deepEqual(draft.spec, old.spec)) draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
+    if (!semanticEqual(draft.spec, old.spec)) draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
   },
   validate: validatePod,
   warnings: podWarnings,
@@ -64,6 +66,7 @@ export const pods: Resource<Pod> = {
 function selectable({ spec, status }: DeepReadonly<Partial<Pod>>): Readonly<Record<string, string>> {
   return {
     'spec.nodeName': spec?.nodeName ?? '',
+    'spec.host': spec?.nodeName ?? '',
     'spec.restartPolicy': spec?.restartPolicy ?? '',
     'spec.schedulerName': spec?.schedulerName ?? '',
     'spec.serviceAccountName': spec?.serviceAccountName ?? '',

@@ -1,6 +1,6 @@
 import type { ServiceAccount } from '../../api/core-v1.ts';
 import type { Resource } from '../resource.ts';
-import { defaultTokenRequest, issueToken } from '../token-request.ts';
+import { completeTokenRequest, defaultTokenRequest, issueToken } from '../token-request.ts';
 
 /** Source: pkg/registry/core/serviceaccount. */
 export const serviceAccounts: Resource<ServiceAccount> = {
@@ -21,6 +21,7 @@ export const serviceAccounts: Resource<ServiceAccount> = {
     token: {
       kind: { group: 'authentication.k8s.io', version: 'v1', kind: 'TokenRequest' },
       defaults: defaultTokenRequest,
+      prepareForCreate: completeTokenRequest,
       create: (context, body) => issueToken(context, body, serviceAccounts as Resource),
     },
   },

@@ -2,11 +2,13 @@
  * Annotations of a Pod that mean something. Source: pkg/apis/core/validation/validation.go
  * `ValidatePodSpecificAnnotations`, `validateSeccompAnnotationsAndFields`, `validateAppArmorAnnotationsAndFieldsMatchOnCreate`.
  */
-import type { Pod, PodSpec } from '../../api/core-v1.ts';
+import type { Pod, PodSpec, Toleration } from '../../api/core-v1.ts';
 import type { Faults } from '../../api/faults.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import { localPathFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { annotatedList } from './annotated-lists.ts';
+import { validateTolerations } from './tolerations.ts';
 import { visitContainers } from './visit-containers.ts';
 
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
@@ -14,6 +16,7 @@ const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const MIRROR = 'kubernetes.io/config.mirror';
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
+const TOLERATIONS = 'scheduler.alpha.kubernetes.io/tolerations';
 const LOCALHOST = 'localhost/';
 
 export function validateAnnotations(
@@ -25,6 +28,12 @@ export function validateAnnotations(
   for (const [key, value] of annotations) {
     if (key === MIRROR && !spec.nodeName)
       faults.invalid(`${field}[${key}]`, value, 'must set spec.nodeName if mirror pod annotation is set');
+    if (key === TOLERATIONS)
+      validateTolerations(
+        annotatedList<Toleration>(metadata, key, 'Toleration', field, faults),
+        `${field}.${key}`,
+        faults,
+      );
     if (key === DELETION_COST && !isDeletionCost(value))
       faults.invalid(`${field}[${key}]`, value, 'must be a 32bit integer');
   }

@@ -20,7 +20,7 @@ export function validate({
   for (const [key, value] of Object.entries(data)) {
     const field = `data[${key}]`;
     faults.allInvalid(field, key, configKeyFaults(key));
-    if (binaryData[key] !== undefined) faults.invalid(field, key, 'duplicate of key present in binaryData');
+    if (Object.hasOwn(binaryData, key)) faults.invalid(field, key, 'duplicate of key present in binaryData');
     bytes += utf8(value).length;
   }
   for (const [key, value] of Object.entries(binaryData)) {

@@ -1,10 +1,11 @@
 /** Faults of a Node. Source: pkg/apis/core/validation/validation.go `ValidateNode`, `ValidateNodeUpdate`. */
-import type { Node } from '../../api/core-v1.ts';
+import type { Node, Taint } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import { labelValueFaults, qualifiedNameFaults } from '../../api/names.ts';
 import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
+import { annotatedList } from './annotated-lists.ts';
 import { cidrFaults } from './ip-addresses.ts';
 import { validateMetadata } from './metadata.ts';
 import { validateAmount } from './resources.ts';
@@ -63,10 +64,18 @@ function validateResources({ status = {} }: DeepReadonly<Node>, faults: Faults):
       validateAmount(name, amount, `status.${part}.${name}`, faults);
 }
 
-function validateTaints({ spec }: DeepReadonly<Node>, faults: Faults): void {
+const TAINTS = 'scheduler.alpha.kubernetes.io/taints';
+
+function validateTaints({ metadata, spec }: DeepReadonly<Node>, faults: Faults): void {
+  const annotated = annotatedList<Taint>(metadata, TAINTS, 'Taint', 'metadata.annotations', faults);
+  validateTaintList(annotated, `metadata.annotations.${TAINTS}`, faults);
+  validateTaintList(spec?.taints ?? [], 'metadata.taints', faults);
+}
+
+function validateTaintList(taints: readonly DeepReadonly<Taint>[], path: string, faults: Faults): void {
   const seen = new Set<string>();
-  spec?.taints?.forEach(({ key = '', value = '', effect = '' }, i) => {
-    const field = `metadata.taints[${i}]`;
+  taints.forEach(({ key = '', value = '', effect = '' }, i) => {
+    const field = `${path}[${i}]`;
     faults.allInvalid(`${field}.key`, key, qualifiedNameFaults(key));
     const wrong = labelValueFaults(value);
     if (wrong.length > 0) faults.invalid(`${field}.value`, value, wrong.join(';'));

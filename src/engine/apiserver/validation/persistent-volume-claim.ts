@@ -8,8 +8,9 @@ import type {
 } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
 import { dnsLabelFaults, dnsSubdomainFaults } from '../../api/names.ts';
-import { type DeepReadonly, deepCopy, deepEqual, type ObjectMeta } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy, type ObjectMeta } from '../../api/object.ts';
 import { compareQuantities } from '../../api/quantities.ts';
+import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateSelector } from './affinity.ts';
 import { validateAnnotations, validateLabels, validateMetadata } from './metadata.ts';
@@ -59,7 +60,7 @@ export function validateUpdate(
     if (now.resources?.requests && storage !== undefined) now.resources.requests.storage = storage;
     assign(now, 'volumeAttributesClassName', then.volumeAttributesClassName);
   }
-  if (!deepEqual(now, then)) {
+  if (!semanticEqual(now, then)) {
     const why =
       'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
     faults.forbidden('spec', `${why}\n${structDiff('PersistentVolumeClaimSpec', then, now)}`);

@@ -4,6 +4,7 @@ import type { PersistentVolume, PersistentVolumeSpec, SecretReference } from '..
 import { Faults } from '../../api/faults.ts';
 import { dnsLabelFaults, dnsSubdomainFaults, localPathFaults } from '../../api/names.ts';
 import { type DeepReadonly, deepEqual } from '../../api/object.ts';
+import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { goStruct } from '../decoding/go-struct.ts';
 import { validateNodeSelector } from './affinity.ts';
@@ -55,7 +56,7 @@ export function validateUpdate(
     const { controllerExpandSecretRef: _, ...rest } = now.csi;
     now.csi = rest;
   }
-  if (!deepEqual(now, then)) {
+  if (!semanticEqual(now, then)) {
     const field = 'spec.persistentvolumesource';
     const changes = structDiff('PersistentVolumeSource', then, now);
     faults.forbidden(field, `${field} is immutable after creation\n${changes}`);

@@ -1,7 +1,9 @@
 /** What may change of a Pod. Source: pkg/apis/core/validation/validation.go `ValidatePodUpdate`. */
+
 import type { NodeSelectorTerm, Pod, PodSchedulingGate, PodSpec, Toleration } from '../../api/core-v1.ts';
 import type { Faults } from '../../api/faults.ts';
 import { type DeepReadonly, deepCopy, deepEqual } from '../../api/object.ts';
+import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { goStruct } from '../decoding/go-struct.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
@@ -37,10 +39,10 @@ export function validatePodUpdate(
   if (!validateDeadlineUpdate(deadline, old.spec.activeDeadlineSeconds, faults)) return faults.causes;
   validateTolerationsUpdate(pod.spec.tolerations ?? [], old.spec.tolerations ?? [], faults);
   validateGatesUpdate(pod.spec.schedulingGates ?? [], old.spec.schedulingGates ?? [], faults);
-  if (deepEqual(pod.spec, old.spec)) return faults.causes;
+  if (semanticEqual(pod.spec, old.spec)) return faults.causes;
   const munged = frozenPart(pod, old);
   if (old.spec.schedulingGates?.length) relaxGated(munged, old.spec, faults);
-  if (deepEqual(munged, old.spec)) return faults.causes;
+  if (semanticEqual(munged, old.spec)) return faults.causes;
   // The real server builds these lists again before it compares, so it doesn't show that they were sent empty.
   const rebuilt = { initContainers: undefined, tolerations: undefined, schedulingGates: undefined };
   const given = { ...(sent as Partial<Pod> | undefined)?.spec, ...rebuilt };

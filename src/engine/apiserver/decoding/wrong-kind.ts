@@ -1,0 +1,79 @@
+/**
+ * Refusals of a body that isn't of the kind or version that the path names.
+ * Source: k8s.io/apimachinery/pkg/runtime/{error,scheme}.go, k8s.io/apiserver/pkg/endpoints/handlers/create.go.
+ */
+import { DecodeFault } from '../../api/go-json/decode-fault.ts';
+import { type GoType, packageOf } from '../../api/go-types/go-types.ts';
+import { groupVersion } from '../../api/group-version.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { badRequest, type StatusError } from '../../api/status.ts';
+import { utf8 } from '../../api/utf8.ts';
+import type { ExpectedKind } from './codec.ts';
+
+/** The versions that a server can decode besides `v1`, even if it doesn't serve them. Source: `register.go` in k8s.io/api. */
+const otherVersions: Readonly<Record<string, readonly string[]>> = {
+  'apps/v1beta1': ['ControllerRevision', 'Deployment', 'StatefulSet'],
+  'apps/v1beta2': ['ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'],
+  'autoscaling/v2': ['HorizontalPodAutoscaler'],
+  'batch/v1beta1': ['CronJob'],
+  'extensions/v1beta1': ['DaemonSet', 'Deployment', 'Ingress', 'NetworkPolicy', 'ReplicaSet'],
+  'policy/v1beta1': ['PodDisruptionBudget'],
+};
+
+/** Groups that have each of their kinds in `v1beta1` too. */
+const wholeGroups =
+  /^(admissionregistration|apiextensions|apiregistration|authentication|authorization|certificates|coordination|discovery|events|flowcontrol\.apiserver|networking|node|rbac\.authorization|resource|scheduling|storage)\.k8s\.io\/v1beta1$/;
+
+function isRegistered(actual: ExpectedKind, { group }: ExpectedKind): boolean {
+  const apiVersion = groupVersion(actual);
+  if (!wholeGroups.test(apiVersion))
+    return Object.hasOwn(otherVersions, apiVersion) && !!otherVersions[apiVersion]?.includes(actual.kind);
+  return actual.group === group && actual.kind !== 'NetworkPolicy';
+}
+
+/** Refuses a kind that has no Go type here. */
+export function refuseUnregistered(
+  actual: ExpectedKind,
+  expected: ExpectedKind,
+  fail: (why: string) => never,
+): never {
+  if (actual.kind === expected.kind && isRegistered(actual, expected))
+    throw otherVersion(groupVersion(actual), expected);
+  return fail(unregistered(actual));
+}
+
+export const unregistered = (actual: ExpectedKind): string =>
+  `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "pkg/runtime/scheme.go:111"`;
+
+export function unconvertible({ name }: GoType, { group, version, kind }: ExpectedKind): string {
+  return `converting (${name}) to (${packageOf(group, version) ?? group}.${kind}): unknown conversion`;
+}
+
+export const otherVersion = (apiVersion: string, expected: ExpectedKind): StatusError =>
+  badRequest(
+    `the API version in the data (${apiVersion}) does not match the expected API version (${groupVersion(expected)})`,
+  );
+
+/** A custom resource must name its kind. Throws a DecodeFault. */
+export function requireKind(value: unknown, text: string): void {
+  if (!(value as Partial<KubeObject> | null)?.kind)
+    throw new DecodeFault(`Object 'Kind' is missing in '${text}'`);
+}
+
+/** How much of a body that nobody understands is quoted. */
+const SUMMARY_BYTES = 30;
+
+export const unrecognized = (expected: ExpectedKind, why: string, body: string | Uint8Array): StatusError =>
+  badRequest(
+    `the object provided is unrecognized (must be of type ${expected.kind}): ${why} (${summary(body)})`,
+  );
+
+/** The beginning of a body, as text if it looks like an object, else as bytes. */
+function summary(body: string | Uint8Array): string {
+  if (body.length === 0) return '<empty>';
+  if (typeof body === 'string' && body.startsWith('{'))
+    return `${body.slice(0, SUMMARY_BYTES)}${body.length <= SUMMARY_BYTES ? '' : ' ...'}`;
+  const bytes = typeof body === 'string' ? utf8(body.slice(0, SUMMARY_BYTES + 1)) : [...body];
+  const shown = bytes.slice(0, SUMMARY_BYTES).map((byte) => byte.toString(16).padStart(2, '0'));
+  return `${shown.join('')}${bytes.length <= SUMMARY_BYTES ? '' : ' ...'}`;
+}

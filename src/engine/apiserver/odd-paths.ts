@@ -1,0 +1,14 @@
+/** Paths with escapes, or with more parts than a resource has. Source: k8s.io/apiserver/pkg/registry/generic/registry/store.go. */
+import { goQuote } from '../api/go-quote.ts';
+import { pathSegmentFaults } from '../api/names.ts';
+import { badRequest } from '../api/status.ts';
+import type { RequestInfo } from './request-info.ts';
+import { noSuchPath } from './responses.ts';
+
+/** Throws a 404 or a 400. Only `proxy` has a path below it. */
+export function checkPath({ path, name, subresource, verb }: RequestInfo): void {
+  if (subresource && subresource !== 'proxy' && path.split('/').findLast(Boolean) !== subresource)
+    throw noSuchPath();
+  const faults = verb === 'list' || verb === 'watch' ? [] : pathSegmentFaults(name);
+  if (faults.length > 0) throw badRequest(`Name parameter invalid: ${goQuote(name)}: ${faults.join(';')}`);
+}
