@@ -4,8 +4,8 @@
  * `transformDecodeError`.
  */
 import type { ApiRequest } from '../../api/client.ts';
-import { type Decoded, DecodeFault, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
-import { entriesOf, NumberText, SyntaxFault } from '../../api/go-json/json-values.ts';
+import { type Decoded, DecodeFault, decodeAs } from '../../api/go-json/go-decoder.ts';
+import { SyntaxFault } from '../../api/go-json/json-values.ts';
 import { type GoType, goType, kindType, packageOf } from '../../api/go-types/go-types.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -54,7 +54,7 @@ export function decodeBody(
   let body: ReturnType<BodyReader>;
   try {
     body = read(request);
-    checkTypeMeta(body.value);
+    if (!isAsExpected(request, expected)) wrongKind().checkTypeMeta(body.value);
     if (expected.decodeOwn) wrongKind().requireKind(body.value, bodyText(request));
   } catch (error) {
     if (!(error instanceof SyntaxFault || error instanceof DecodeFault)) throw error;
@@ -64,6 +64,11 @@ export function decodeBody(
   return { draft: decodeObject(value, expected, options.fieldValidation, warnings, duplicates), options };
   // endregion
 }
+
+/** Whether one of the engine's clients has sent the kind that the path names, which needs no check. */
+const isAsExpected = ({ body }: ApiRequest, expected: ExpectedKind): boolean =>
+  (body as KubeObject | undefined)?.kind === expected.kind &&
+  (body as KubeObject).apiVersion === groupVersion(expected);
 
 /** The value of a body, and what its form says of keys that are there twice. Throws a SyntaxFault. */
 export type BodyReader = (request: ApiRequest) => {
@@ -80,25 +85,6 @@ function readJson(request: ApiRequest): ReturnType<BodyReader> {
     if (!(error instanceof SyntaxFault)) throw error;
     throw new SyntaxFault(`couldn't get version/kind; json parse error: ${error.message}`);
   }
-}
-
-/** kind and apiVersion are read before anything else. Source: runtime/serializer/json/meta.go. */
-function checkTypeMeta(value: unknown): void {
-  const fail = (why: string): never => {
-    throw new DecodeFault(`couldn't get version/kind; json parse error: json: cannot unmarshal ${why}`);
-  };
-  if (value === null) return;
-  if (typeof value !== 'object' || Array.isArray(value) || value instanceof NumberText) {
-    const struct = String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`;
-    fail(`${jsonKind(value)} into Go value of type ${struct}`);
-  }
-  for (const [key, item] of entriesOf(value as object)) {
-    if ((key === 'kind' || key === 'apiVersion') && typeof item !== 'string' && item !== null)
-      fail(`${jsonKind(item)} into Go struct field .${key} of type string`);
-  }
-  const { apiVersion } = value as { apiVersion?: string };
-  if ((apiVersion?.split('/').length ?? 0) > 2)
-    throw new DecodeFault(`unexpected GroupVersion string: ${apiVersion}`);
 }
 
 /** The object of a JSON value whose kind and apiVersion are texts. Throws a StatusError. */

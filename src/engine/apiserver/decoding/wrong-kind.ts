@@ -3,6 +3,8 @@
  * Source: k8s.io/apimachinery/pkg/runtime/{error,scheme}.go, k8s.io/apiserver/pkg/endpoints/handlers/create.go.
  */
 import { DecodeFault } from '../../api/go-json/decode-fault.ts';
+import { jsonKind } from '../../api/go-json/go-decoder.ts';
+import { entriesOf, NumberText } from '../../api/go-json/json-values.ts';
 import { type GoType, packageOf } from '../../api/go-types/go-types.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -76,4 +78,23 @@ function summary(body: string | Uint8Array): string {
   const bytes = typeof body === 'string' ? utf8(body.slice(0, SUMMARY_BYTES + 1)) : [...body];
   const shown = bytes.slice(0, SUMMARY_BYTES).map((byte) => byte.toString(16).padStart(2, '0'));
   return `${shown.join('')}${bytes.length <= SUMMARY_BYTES ? '' : ' ...'}`;
+}
+
+/** kind and apiVersion are read before anything else. Source: runtime/serializer/json/meta.go. */
+export function checkTypeMeta(value: unknown): void {
+  const fail = (why: string): never => {
+    throw new DecodeFault(`couldn't get version/kind; json parse error: json: cannot unmarshal ${why}`);
+  };
+  if (value === null) return;
+  if (typeof value !== 'object' || Array.isArray(value) || value instanceof NumberText) {
+    const struct = String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`;
+    fail(`${jsonKind(value)} into Go value of type ${struct}`);
+  }
+  for (const [key, item] of entriesOf(value as object)) {
+    if ((key === 'kind' || key === 'apiVersion') && typeof item !== 'string' && item !== null)
+      fail(`${jsonKind(item)} into Go struct field .${key} of type string`);
+  }
+  const { apiVersion } = value as { apiVersion?: string };
+  if ((apiVersion?.split('/').length ?? 0) > 2)
+    throw new DecodeFault(`unexpected GroupVersion string: ${apiVersion}`);
 }
