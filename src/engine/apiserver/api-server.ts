@@ -126,7 +126,7 @@ export class ApiServer implements Server {
       const draft = deepCopy<KubeObject>(object);
       resource.defaults?.(draft);
       const status = (draft as { status?: unknown }).status;
-      resource.prepareForCreate?.(draft, rfc3339(this.sim.now), () => {});
+      resource.prepareForCreate?.(draft, rfc3339(this.sim.now), () => {}, object);
       resource.allocate?.(draft, this);
       if (status !== undefined) (draft as { status?: unknown }).status = status;
       resource.canonicalize?.(draft);

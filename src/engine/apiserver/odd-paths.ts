@@ -9,6 +9,8 @@ import { noSuchPath } from './responses.ts';
 export function checkPath({ path, name, subresource, verb }: RequestInfo): void {
   if (subresource && subresource !== 'proxy' && path.split('/').findLast(Boolean) !== subresource)
     throw noSuchPath();
-  const faults = verb === 'list' || verb === 'watch' ? [] : pathSegmentFaults(name);
+  if (verb === 'list' || verb === 'watch') return;
+  if (name.includes('/')) throw noSuchPath();
+  const faults = pathSegmentFaults(name);
   if (faults.length > 0) throw badRequest(`Name parameter invalid: ${goQuote(name)}: ${faults.join(';')}`);
 }

@@ -109,7 +109,8 @@ export interface Resource<T extends KubeObject = KubeObject>
   canonicalize?(draft: T): void;
   /** For objects that no Go struct prints (decoding/codec.ts): the fields that JSON of one always shows. */
   printAlways?(draft: KubeObject): KubeObject;
-  prepareForCreate?(draft: T, now: Time, warn: (text: string) => void): void;
+  /** `defaulted` is the object before admission. */
+  prepareForCreate?(draft: T, now: Time, warn: (text: string) => void, defaulted: DeepReadonly<T>): void;
   /** A new object as it's read back, where defaults fill in what `prepareForCreate` left. The engine stores it that way. */
   asRead?(object: DeepReadonly<T>): T;
   /** The reverse: a new object as a real etcd holds it. */

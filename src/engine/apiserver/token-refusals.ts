@@ -7,14 +7,7 @@ const KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 
 /** The request names another account than its path. */
 export const otherAccount = (given: ObjectMeta, name: string): StatusError =>
-  given.name && given.name !== name
-    ? refusal('metadata.name', given.name, 'must match the service account name if specified', name)
-    : refusal(
-        'metadata.namespace',
-        given.namespace,
-        'must match the service account namespace if specified',
-        name,
-      );
+  refusal('metadata.name', given.name, 'must match the service account name if specified', name);
 
 export const otherUid = (given: string, uid: string, name: string): StatusError =>
   conflict(

@@ -49,8 +49,7 @@ export async function issueToken(
   const { server, info } = context;
   const { metadata, spec = {} } = body as TokenRequest;
   const { namespace, name } = info;
-  if (metadata.name !== name || (metadata.namespace && metadata.namespace !== namespace))
-    throw (await refusalsOf(server)).otherAccount(metadata, name);
+  if (metadata.name !== name) throw (await refusalsOf(server)).otherAccount(metadata, name);
   const account = await server.storage.get(accounts, namespace, name);
   const uid = account.metadata.uid as string;
   if (metadata.uid && metadata.uid !== uid)

@@ -17,7 +17,8 @@ export function printedAs(type: GoType, value: unknown, form: 'draft' | 'whole')
   const out: Record<string, unknown> = {};
   for (const field of type.fields.values()) {
     const own = (value as Record<string, unknown> | undefined)?.[field.name];
-    if (own !== undefined) out[field.name] = printedAs(field.type, own, form);
+    if (own !== undefined && !(own === null && field.pointer))
+      out[field.name] = printedAs(field.type, own, form);
     else if (field.pointer) {
       if (field.always && form === 'whole') out[field.name] = null;
     } else if (!field.omitZero && (field.always || structs.has(field.type.kind))) {

@@ -35,7 +35,7 @@ export async function create(
   await server.sim.spend(OBJECT_MICROS);
   if (subresource) {
     subresource.defaults?.(draft);
-    if (resource.namespaced) draft.metadata.namespace ??= info.namespace;
+    setNamespace(draft, resource, info.namespace);
     const asked = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
     const admitted = await admit(context, asked, kind);
     subresource.prepareForCreate?.(admitted, context);
@@ -81,7 +81,12 @@ export async function createObject(
   const { resourceVersion } = admitted.metadata;
   admitted.metadata = metadataFor(server, admitted.metadata);
   await server.sim.complete(() =>
-    resource.prepareForCreate?.(admitted, rfc3339(server.sim.now), (text) => context.warnings.push(text)),
+    resource.prepareForCreate?.(
+      admitted,
+      rfc3339(server.sim.now),
+      (text) => context.warnings.push(text),
+      defaulted,
+    ),
   );
   resource.allocate?.(admitted, server);
   resource.canonicalize?.(admitted);

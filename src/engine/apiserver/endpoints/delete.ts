@@ -24,6 +24,12 @@ export async function deleteOne(context: RequestContext, resource: Resource): An
   // A namespace is only deleted if it's still the one that was read.
   const preconditions = { uid: object.metadata.uid as string, ...options.preconditions };
   const isNamespace = resource.kind === 'Namespace' && !resource.group;
+  if (isNamespace && preconditions.uid !== object.metadata.uid)
+    throw conflict(
+      resource,
+      info.name,
+      `Precondition failed: UID in precondition: ${preconditions.uid}, UID in object meta: ${object.metadata.uid}`,
+    );
   const { deleted, body } = await remove(
     context,
     resource,

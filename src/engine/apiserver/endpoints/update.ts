@@ -68,8 +68,10 @@ export async function write(
         checkVersion(resource, strategy, draft.metadata, current.metadata);
       }
       draft.metadata.generation = current.metadata.generation as number;
-      strategy.prepareForUpdate?.(draft, current);
-      resource.allocate?.(draft, server, current);
+      // A stored object has `null` where a decoded one has nothing, so the two are compared in the same form.
+      const old = request.typed ? current : deepFreeze(context.codec.draft(current, resource));
+      strategy.prepareForUpdate?.(draft, old);
+      resource.allocate?.(draft, server, old);
       keepSystemMetadata(draft.metadata, current.metadata);
       draft.metadata = metadataInOrder(draft.metadata);
       resource.canonicalize?.(draft);
@@ -83,12 +85,12 @@ export async function write(
           : await server.sim.load(() => loadValidation(object));
       const faults = await server.sim.complete(() => [
         ...validateCommonFields(object.metadata, current.metadata, resource).causes,
-        ...(validateUpdate?.(object, current, state.sent) ?? []),
+        ...(validateUpdate?.(object, old, state.sent) ?? []),
       ]);
       check(context, resource, object, faults);
       const { generation } = object.metadata;
       if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
-        context.warnings.push(...warnings(object, current));
+        context.warnings.push(...warnings(object, old));
       await server.admission.validate({ ...asked, object }, context);
       const whole = context.codec.finished(object, resource);
       checkStoredSize(request, whole);

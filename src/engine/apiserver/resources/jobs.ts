@@ -28,10 +28,13 @@ export const jobs: Resource<Job> = {
     spec.manualSelector ??= false;
     takeLabels(draft);
   },
-  prepareForCreate: (draft) => {
+  prepareForCreate: (draft, _now, _warn, { metadata, spec }) => {
     draft.metadata.generation = 1;
     draft.status = {};
     if (draft.spec && !draft.spec.manualSelector) generateSelector(draft, draft.spec);
+    // As in a real server, a Job that took its template's labels shares them, so it gets the generated ones too.
+    if (metadata.labels && metadata.labels === spec?.template.metadata?.labels)
+      draft.metadata.labels = { ...draft.metadata.labels, ...draft.spec?.template.metadata?.labels };
   },
   asRead: (job) => {
     const draft = deepCopy<Job>(job);
@@ -77,7 +80,7 @@ export const jobs: Resource<Job> = {
 /** A Job without labels has those of its template. */
 function takeLabels({ metadata, spec }: Job): void {
   const { labels } = spec?.template.metadata ?? {};
-  if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = { ...labels };
+  if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = labels;
 }
 
 /** What the template of a Job, or of a CronJob's Jobs, leaves out. */

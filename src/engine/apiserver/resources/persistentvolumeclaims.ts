@@ -65,10 +65,9 @@ const SNAPSHOTS = 'snapshot.storage.k8s.io';
  * only. Source: pkg/api/persistentvolumeclaim `DropDisabledFields`, `NormalizeDataSources`.
  */
 function normalizeDataSources(spec: NonNullable<PersistentVolumeClaim['spec']>): void {
-  const { kind, apiGroup = '' } = spec.dataSource ?? {};
+  const { kind, apiGroup } = spec.dataSource ?? {};
   const isKnown =
-    (kind === 'PersistentVolumeClaim' && apiGroup === '') ||
-    (kind === 'VolumeSnapshot' && apiGroup === SNAPSHOTS);
+    (kind === 'PersistentVolumeClaim' && !apiGroup) || (kind === 'VolumeSnapshot' && apiGroup === SNAPSHOTS);
   if (spec.dataSourceRef?.namespace) delete spec.dataSourceRef;
   if (!isKnown && !spec.dataSourceRef) delete spec.dataSource;
   if (spec.dataSource) spec.dataSourceRef ??= { ...spec.dataSource };

@@ -1,7 +1,6 @@
 import type { ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/core-v1.ts';
-import { type DeepReadonly, deepCopy, type KubeObject, type Time } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy, deepEqual, type KubeObject, type Time } from '../../api/object.ts';
 import { qosClass } from '../../api/qos-class.ts';
-import { semanticEqual } from '../../api/semantic-equal.ts';
 import { defaultPod, optionalFields } from '../defaults/pod.ts';
 import type { Resource } from '../resource.ts';
 import { validatePod } from '../validation/pod.ts';
@@ -44,7 +43,7 @@ export const pods: Resource<Pod> = {
   },
   prepareForUpdate: (draft, old) => {
     draft.status = deepCopy<PodStatus>(old.status);
-    if (!semanticEqual(draft.spec, old.spec)) draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
+    if (!deepEqual(draft.spec, old.spec)) draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
   },
   validate: validatePod,
   warnings: podWarnings,

@@ -136,7 +136,11 @@ export function validateClaimSpec(
         `${field}.dataSource`,
         'may not be specified when dataSourceRef.namespace is specified',
       );
-    else if (apiGroup !== dataSource.apiGroup || kind !== dataSource.kind || name !== dataSource.name)
+    else if (
+      (apiGroup ?? null) !== (dataSource.apiGroup ?? null) ||
+      kind !== dataSource.kind ||
+      name !== dataSource.name
+    )
       faults.invalid(field, `${field}.dataSource`, 'must match dataSourceRef');
   }
   if (attributesClass)

@@ -6,7 +6,7 @@ import { validateFilePath, validateFiles, validateItems, validateMode } from './
 
 /** No two sources may write the same file. Source: `validateProjectedVolumeSource`. */
 export function validateProjected(
-  { defaultMode, sources = [] }: DeepReadonly<NonNullable<Volume['projected']>>,
+  { defaultMode, sources }: DeepReadonly<NonNullable<Volume['projected']>>,
   field: string,
   faults: Faults,
 ): void {
@@ -16,7 +16,7 @@ export function validateProjected(
     if (paths.has(path)) faults.invalid(field, value, 'conflicting duplicate paths');
     paths.add(path);
   };
-  sources.forEach((source, i) => {
+  sources?.forEach((source, i) => {
     const at = `${field}.sources[${i}]`;
     const { downwardAPI, serviceAccountToken: token } = source;
     for (const key of ['secret', 'configMap'] as const) {
