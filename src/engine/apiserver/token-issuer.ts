@@ -56,14 +56,17 @@ export class TokenIssuer {
     return EPOCH_SECONDS + Math.floor(this.#sim.now / 1_000_000);
   }
 
-  /** A token that is good from now on; `bound` are the objects that it dies with. */
+  /**
+   * A token that's valid from now on, until one of the `bound` objects is deleted. Returns the function that signs it,
+   * because most Pods never read theirs.
+   */
   issue(
     subject: { readonly namespace: string; readonly name: string; readonly uid: string },
     audiences: readonly string[],
     lifetimeSeconds: number,
     bound: Pick<Claims['kubernetes.io'], 'node' | 'pod' | 'secret'>,
     warnAfterSeconds?: number,
-  ): string {
+  ): () => string {
     const { namespace, name, uid } = subject;
     const { node, pod, secret } = bound;
     const now = this.now();
@@ -84,17 +87,28 @@ export class TokenIssuer {
       nbf: now,
       sub: `system:serviceaccount:${namespace}:${name}`,
     };
-    const signed = [header, claims].map((part) => base64Url(utf8(JSON.stringify(part)))).join('.');
-    return `${signed}.${this.signature(signed)}`;
+    return signer(this.#key(), claims);
   }
 
   /** What stands behind the last dot of a token with this header and these claims. */
   signature(signed: string): string {
-    this.key ??= utf8(this.#random.hex(64));
-    const digest = hmacSha256(this.key, utf8(signed));
-    const bytes: number[] = [];
-    for (let part = 0; bytes.length < SIGNATURE_BYTES; part++)
-      bytes.push(...hmacSha256(this.key, [...digest, part]));
-    return base64Url(bytes);
+    return signature(this.#key(), signed);
   }
+
+  #key(): readonly number[] {
+    return (this.key ??= utf8(this.#random.hex(64)));
+  }
+}
+
+const signer = (key: readonly number[], claims: Claims) => (): string => {
+  const signed = [header, claims].map((part) => base64Url(utf8(JSON.stringify(part)))).join('.');
+  return `${signed}.${signature(key, signed)}`;
+};
+
+function signature(key: readonly number[], signed: string): string {
+  const digest = hmacSha256(key, utf8(signed));
+  const bytes: number[] = [];
+  for (let part = 0; bytes.length < SIGNATURE_BYTES; part++)
+    bytes.push(...hmacSha256(key, [...digest, part]));
+  return base64Url(bytes);
 }

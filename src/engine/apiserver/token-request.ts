@@ -63,7 +63,7 @@ export async function issueToken(
     bound.pod !== undefined &&
     expirationSeconds === WARN_ONLY_SECONDS &&
     audiences.every((audience) => audience === SERVICE_ACCOUNT_ISSUER);
-  const token = server.tokens.issue(
+  const sign = server.tokens.issue(
     { namespace, name, uid },
     audiences,
     extended ? EXTENDED_SECONDS : expirationSeconds,
@@ -75,11 +75,18 @@ export async function issueToken(
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { name, namespace, uid, creationTimestamp: rfc3339(server.sim.now) },
     spec: { audiences, expirationSeconds, boundObjectRef },
-    status: {
-      token,
-      expirationTimestamp: rfc3339(micros(server.sim.now + seconds(expirationSeconds))),
-    },
+    status: statusOf(sign, rfc3339(micros(server.sim.now + seconds(expirationSeconds)))),
   } as KubeObject;
+}
+
+function statusOf(sign: () => string, expirationTimestamp: string): object {
+  let token: string | undefined;
+  return {
+    get token() {
+      return (token ??= sign());
+    },
+    expirationTimestamp,
+  };
 }
 
 /** The object that the token is to die with, as the token names it. */

@@ -35,7 +35,7 @@ fe00::2\tip6-allrouters
 `;
 
 function writeApiAccess({ sim, name, volumes }: WorkerContext, pod: DeepReadonly<Pod>): void {
-  const token = volumes.tokens.get(pod.metadata.uid ?? '')?.token;
+  const token = volumes.tokens.get(pod.metadata.uid ?? '')?.status.token;
   const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
   if (!token || !volume) return;
   const target = makeDirectories(diskOf(sim, name.slice('kubelet/'.length)), volumePath(pod, volume.name));
@@ -61,8 +61,8 @@ export async function rotateToken(context: WorkerContext, pod: DeepReadonly<Pod>
   const wanted = volume?.projected?.sources?.[0]?.serviceAccountToken;
   if (!issued || !wanted || !isOld(sim.now - issued.at, wanted.expirationSeconds)) return;
   try {
-    const token = await volumes.requestToken(pod, wanted);
-    if (volumes.tokens.has(uid)) volumes.tokens.set(uid, { token, at: sim.now });
+    const status = await volumes.requestToken(pod, wanted);
+    if (volumes.tokens.has(uid)) volumes.tokens.set(uid, { status, at: sim.now });
     writeApiAccess(context, pod);
   } catch (error) {
     // The old token stays.

@@ -6,7 +6,7 @@
 import type { Pod, ServiceAccountTokenProjection, Volume } from '../api/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../api/object.ts';
 import { millis } from '../sim/time.ts';
-import type { WorkerContext } from './worker-context.ts';
+import type { IssuedToken, WorkerContext } from './worker-context.ts';
 
 /** p50, uncached: 240 ms from SyncLoop ADD to the token request, 105 ms from there to RunPodSandbox. */
 const RECONCILE_MICROS = millis(236);
@@ -21,7 +21,7 @@ export class VolumeManager {
   /** The names of each pod's mounted volumes, by its uid. */
   readonly mounted: Map<string, Set<string>> = new Map();
   /** The token in each pod's `kube-api-access` volume, and when it was issued. */
-  readonly tokens: Map<string, { readonly token: string; readonly at: number }> = new Map();
+  readonly tokens: Map<string, { readonly status: IssuedToken; readonly at: number }> = new Map();
   readonly #context: WorkerContext;
 
   constructor(context: WorkerContext) {
@@ -59,7 +59,7 @@ export class VolumeManager {
       volume.name.startsWith('kube-api-access-') && volume.projected?.sources?.[0]?.serviceAccountToken;
     try {
       if (token)
-        this.tokens.set(pod.metadata.uid ?? '', { token: await this.requestToken(pod, token), at: sim.now });
+        this.tokens.set(pod.metadata.uid ?? '', { status: await this.requestToken(pod, token), at: sim.now });
       else await (await plugins()).setUpVolume(this.#context, pod, volume);
     } catch (error) {
       return (await plugins()).mountFailed(this.#context, pod, volume, error);
@@ -74,7 +74,7 @@ export class VolumeManager {
   async requestToken(
     pod: DeepReadonly<Pod>,
     { audience, expirationSeconds }: DeepReadonly<ServiceAccountTokenProjection>,
-  ): Promise<string> {
+  ): Promise<IssuedToken> {
     const { namespace, name, uid } = pod.metadata;
     const { status } = await this.#context.client.create<TokenRequest>(
       `/api/v1/namespaces/${namespace}/serviceaccounts/${pod.spec.serviceAccountName}/token`,
@@ -90,6 +90,6 @@ export class VolumeManager {
         status: { token: '', expirationTimestamp: null },
       },
     );
-    return status.token;
+    return status;
   }
 }

@@ -130,7 +130,7 @@ async function filesOf(
     if (serviceAccountToken) {
       const at = context.sim.now;
       if (!source.issued || isOld(at - source.issued.at, serviceAccountToken.expirationSeconds))
-        source.issued = { token: await context.volumes.requestToken(pod, serviceAccountToken), at };
+        source.issued = { token: (await context.volumes.requestToken(pod, serviceAccountToken)).token, at };
       add(serviceAccountToken.path, source.issued.token);
     }
     for (const { path, fieldRef, resourceFieldRef, mode: own } of downwardAPI?.items ?? []) {

@@ -99,9 +99,12 @@ export interface WorkerContext {
   };
   readonly volumes: {
     readonly mounted: Map<string, Set<string>>;
-    readonly tokens: Map<string, { readonly token: string; readonly at: number }>;
+    readonly tokens: Map<string, { readonly status: IssuedToken; readonly at: number }>;
     waitForMounts(pod: DeepReadonly<Pod>, abandoned: () => boolean): Promise<void>;
-    requestToken(pod: DeepReadonly<Pod>, token: DeepReadonly<ServiceAccountTokenProjection>): Promise<string>;
+    requestToken(
+      pod: DeepReadonly<Pod>,
+      token: DeepReadonly<ServiceAccountTokenProjection>,
+    ): Promise<IssuedToken>;
   };
   whileRunning<T>(ask: () => Promise<T>): Promise<T>;
 }
@@ -136,4 +139,9 @@ export interface Ending {
   readonly graceSeconds?: number;
   /** It isn't the pod's fault, so the pod gets the condition DisruptionTarget. */
   readonly isDisruption?: boolean;
+}
+
+/** The status of a TokenRequest. The API server signs `token` when it's first read. */
+export interface IssuedToken {
+  readonly token: string;
 }

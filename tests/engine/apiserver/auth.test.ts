@@ -247,7 +247,7 @@ test('a token expires', async () => {
   const account = server.lookup('', 'serviceaccounts', 'default', 'default');
   const subject = { namespace: 'default', name: 'default', uid: account?.metadata.uid as string };
   await sim.call('test', async () => {
-    const token = server.tokens.issue(subject, ['https://kubernetes.default.svc.cluster.local'], 600, {});
+    const token = server.tokens.issue(subject, ['https://kubernetes.default.svc.cluster.local'], 600, {})();
     const request = { ...get('/'), headers: { authorization: `Bearer ${token}` } };
     const { name } = await authenticate(request, nobody, server);
     expect(name).toBe('system:serviceaccount:default:default');
@@ -365,7 +365,7 @@ test('a TokenReview tells whose token it is, and for which audiences', async () 
   const account = server.lookup('', 'serviceaccounts', 'default', 'default');
   const subject = { namespace: 'default', name: 'default', uid: account?.metadata.uid as string };
   await sim.call('test', async () => {
-    const token = server.tokens.issue(subject, ['vault', 'other'], 600, {});
+    const token = server.tokens.issue(subject, ['vault', 'other'], 600, {})();
     const { body } = await send('POST', path, { spec: { token, audiences: ['vault'] } });
     expect(body).toMatchObject({
       status: {
