@@ -136,37 +136,48 @@ export class Registry {
   /** The image of this name, whether or not the registry has it. The same name always has the same digests. */
   image(reference: ImageReference): RegistryImage {
     const name = formatReference(reference);
-    const image = this.images.get(name) ?? this.#build(name, reference);
+    const { image, blobs } = built.get(name) ?? build(name, reference);
+    if (!this.images.has(name)) for (const [digest, text] of blobs) this.blobs.set(digest, text);
     this.images.set(name, image);
     return image;
   }
+}
 
-  #build(name: string, reference: ImageReference): RegistryImage {
-    const known = catalog[repositoryOf(reference)];
-    const { layers: sizes, ...rest } = known ?? { layers: [UNKNOWN_LAYER_BYTES] };
-    const settings = { ...rest, env: [PATH, ...(rest.env ?? [])] };
-    // Images with the same base and tag share their first layer.
-    const layers = sizes.map((size, at) =>
-      this.#store('layer.v1.tar+gzip', size, [known && !at ? reference.tag : name, size]),
-    );
-    const config = this.#store('config.v1+json', CONFIG_BYTES + CONFIG_LAYER_BYTES * layers.length, {
-      config: settings,
-      rootfs: layers,
-    });
-    const manifest = this.#store('manifest.v1+json', MANIFEST_BYTES + LAYER_ENTRY_BYTES * layers.length, {
-      config,
-      layers,
-    });
-    const index = this.#store('index.v1+json', INDEX_BYTES, { manifests: [manifest] });
-    return { reference, index, manifest, config, layers, settings };
-  }
+interface BuiltImage {
+  readonly image: RegistryImage;
+  readonly blobs: ReadonlyMap<string, string>;
+}
 
-  #store(type: string, size: number, content: object): Descriptor {
+/** By name. An image is the same in every cluster. */
+const built = new Map<string, BuiltImage>();
+
+function build(name: string, reference: ImageReference): BuiltImage {
+  const blobs = new Map<string, string>();
+  const store = (type: string, size: number, content: object): Descriptor => {
     const text = JSON.stringify(content);
     const digest = digestOf(text);
-    this.blobs.set(digest, text);
+    blobs.set(digest, text);
     return { mediaType: `application/vnd.oci.image.${type}`, digest, size };
-  }
+  };
+  const known = catalog[repositoryOf(reference)];
+  const { layers: sizes, ...rest } = known ?? { layers: [UNKNOWN_LAYER_BYTES] };
+  const settings = { ...rest, env: [PATH, ...(rest.env ?? [])] };
+  // Images with the same base and tag share their first layer.
+  const layers = sizes.map((size, at) =>
+    store('layer.v1.tar+gzip', size, [known && !at ? reference.tag : name, size]),
+  );
+  const config = store('config.v1+json', CONFIG_BYTES + CONFIG_LAYER_BYTES * layers.length, {
+    config: settings,
+    rootfs: layers,
+  });
+  const manifest = store('manifest.v1+json', MANIFEST_BYTES + LAYER_ENTRY_BYTES * layers.length, {
+    config,
+    layers,
+  });
+  const index = store('index.v1+json', INDEX_BYTES, { manifests: [manifest] });
+  const made = { image: { reference, index, manifest, config, layers, settings }, blobs };
+  built.set(name, made);
+  return made;
 }
 
 /** Every node hashes the same content, so the results are kept. */
