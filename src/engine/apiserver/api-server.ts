@@ -4,7 +4,7 @@
 
 import type { AuditPolicy } from '../api/audit-v1.ts';
 import type { ApiRequest, ApiResponse, Watch } from '../api/client.ts';
-import { type DeepReadonly, deepCopy, type KubeObject } from '../api/object.ts';
+import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import type { Etcd } from '../etcd/etcd.ts';
 import type { AdmissionChain } from '../plugin-api/admission/admission.ts';
 import type {
@@ -117,13 +117,13 @@ export class ApiServer implements Server {
     }
   }
 
-  /** What exists before time begins: defaulted and given what the server gives, without a trace. */
+  /** Stores what exists before time begins, with its defaults and without a trace. Don't use the objects afterward. */
   seed(objects: readonly KubeObject[]): void {
     for (const object of objects) {
       const resource = findKind(object.apiVersion, object.kind);
       if (!resource)
         throw new Error(`${object.apiVersion} ${object.kind} is no kind that the API server knows`);
-      const draft = deepCopy<KubeObject>(object);
+      const draft = { ...object };
       resource.defaults?.(draft);
       const status = (draft as { status?: unknown }).status;
       resource.prepareForCreate?.(draft, rfc3339(this.sim.now), () => {}, object);

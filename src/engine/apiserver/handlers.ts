@@ -252,6 +252,7 @@ const subresourceVerbs = ({
 ];
 
 function sent(context: RequestContext, response: ApiResponse): void {
+  if (context.server.isStartingUp) return;
   const { reason, message, kind } = response.body as { reason?: string; message?: string; kind?: string };
   context.step = 11;
   context.emit('response.sent', {

@@ -116,7 +116,7 @@ export function nodeObject(options: NodeOptions, index: number, registry: Regist
     spec: {
       podCIDR,
       podCIDRs: [podCIDR],
-      ...(options.taints && { taints: [...options.taints] }),
+      ...(options.taints && { taints: options.taints.map((taint) => ({ ...taint })) }),
       ...(options.unschedulable && { unschedulable: true }),
     },
     status: {

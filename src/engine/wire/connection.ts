@@ -102,7 +102,8 @@ export class Network {
         ...(sent.body !== undefined && { body: sent.body }),
       });
       await this.#sim.spend(ONE_WAY_MICROS);
-      await arrival();
+      const away = arrival();
+      if (away) await away;
       return sent;
     };
     // endregion
@@ -112,7 +113,8 @@ export class Network {
           const sent = await send(request);
           const response = await this.#server.handle(sent, connection);
           await this.#sim.spend(ONE_WAY_MICROS);
-          await arrival();
+          const away = arrival();
+          if (away) await away;
           emit('response.received', { request: sent.id, status: response.status });
           return response;
         }),
