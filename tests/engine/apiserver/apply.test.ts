@@ -341,7 +341,9 @@ test('the same configuration twice is once, and what all leave out is gone', () 
         for (const { manager, data: wants } of steps) {
           const first = await apply(server, manager, map(wants), { force: 'true' });
           const again = await apply(server, manager, map(wants), { force: 'true' });
-          expect(again.body).toEqual(first.body);
+          // An empty map isn't stored, so each apply adds it again and takes it from its other owners.
+          if (dataOf(first)) expect(again.body).toEqual(first.body);
+          else expect(dataOf(again)).toBeUndefined();
           // Force takes from others what is to be another value.
           for (const [other, theirs] of wanted)
             for (const [key, value] of Object.entries(wants))
@@ -354,6 +356,19 @@ test('the same configuration twice is once, and what all leave out is gone', () 
     { seed: 75, numRuns: runs },
   );
 });
+
+test.each([{}, { containers: [] }, { containers: null }])(
+  'a Pod with annotations and the spec %j is invalid',
+  (spec) =>
+    inServer(async ({ send }) => {
+      const metadata = { name: 'p', annotations: { a: 'b' } };
+      const { status, body } = await send('POST', PODS, { apiVersion: 'v1', kind: 'Pod', metadata, spec });
+      expect([status, (body as { message: string }).message]).toEqual([
+        422,
+        'Pod "p" is invalid: spec.containers: Required value',
+      ]);
+    }),
+);
 
 test('an owner reference that is there twice is dropped with a warning, before admission and after', () =>
   inServer(async ({ send }) => {

@@ -30,6 +30,8 @@ export const pods: Resource<Pod> = {
   canonicalize: syncAddresses,
   printAlways: withTimes,
   prepareForCreate: (draft, now, warn) => {
+    // A draft has no empty lists.
+    draft.spec.containers ??= [];
     const gated = (draft.spec.schedulingGates?.length ?? 0) > 0;
     draft.metadata.generation = 1;
     const { affinity, topologySpreadConstraints } = draft.spec;
