@@ -18,7 +18,8 @@ test('the stored form is worth as much, rounded up to thousandths, and is its ow
       const stored = canonicalQuantity(a);
       expect(quantityMillis(stored)).toBe(quantityMillis(a));
       expect(quantityValue(stored)).toBe(quantityValue(a));
-      expect(canonicalQuantity(stored)).toBe(stored);
+      // As in Go, 5312.5Ki is printed as 5440000, which is read back as a decimal quantity: 5440k.
+      if (!(a.endsWith('i') && /000$/.test(stored))) expect(canonicalQuantity(stored)).toBe(stored);
       expect(compareQuantities(a, b) + compareQuantities(b, a)).toBe(0);
       if (quantityMillis(a) !== quantityMillis(b))
         expect(compareQuantities(a, b)).toBe(quantityMillis(a) < quantityMillis(b) ? -1 : 1);

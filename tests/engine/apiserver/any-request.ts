@@ -46,7 +46,7 @@ type Json = Record<string, unknown>;
 const withSomeOf = (object: Json, other: fc.Arbitrary<unknown>): fc.Arbitrary<Json> =>
   other.chain((value) =>
     fc
-      .subarray(Object.entries(value as Json), { maxLength: 3 })
+      .subarray(Object.entries(value as Json), { maxLength: Math.min(3, Object.keys(value as Json).length) })
       .map((fields) => ({ ...object, ...Object.fromEntries(fields) })),
   );
 
