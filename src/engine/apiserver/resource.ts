@@ -99,6 +99,7 @@ export interface Resource<T extends KubeObject = KubeObject>
 
   /** For custom resources, which have their own schema. */
   decodeOwn?: NonNullable<ExpectedKind['decodeOwn']>;
+  addRequired?: NonNullable<ExpectedKind['addRequired']>;
   /** Of a custom resource: the kind of its lists. */
   readonly listKind?: string;
   /** All versions that `storedAs` converts between. */

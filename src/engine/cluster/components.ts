@@ -92,14 +92,15 @@ export class Components implements ClusterParts {
     server.isStartingUp = !authorizers && !audit;
     try {
       await this.scheduler.start();
+      for (const kubelet of this.kubelets) await kubelet.start();
     } catch (error) {
       this.#refused = error;
       return;
+    } finally {
+      server.isStartingUp = false;
     }
-    for (const kubelet of this.kubelets) await kubelet.start();
     sim.begin();
     trace.paused = false;
-    server.isStartingUp = false;
     this.#startControllers();
     const { faults, etcd } = this.options;
     try {

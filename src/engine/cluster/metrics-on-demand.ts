@@ -5,7 +5,8 @@
 import type { Trace } from '../trace/trace.ts';
 
 const NAME = 'v1beta1.metrics.k8s.io';
-const topResources = ['no', 'node', 'nodes', 'po', 'pod', 'pods'];
+/** `top` is the verb of one command in the line. Flags may come before it and after it. */
+const TOP = /^(kubectl |k )?(-\S+ ([^-\s]\S* )?)*top (\S+ )*(no|nodes?|po|pods?)( |$)/;
 
 /** metrics-server measures every 15 seconds, and it needs two measurements. */
 export const METRICS_WAIT = '31s';
@@ -31,9 +32,9 @@ spec:
 
 /** Whether a line runs `kubectl top` on a cluster that has never had metrics-server. */
 export function needsMetricsServer(line: string, { events }: Pick<Trace, 'events'>): boolean {
-  const words = line.split(/[\s;|&]+/);
-  const top = words.indexOf('top');
-  if (top < 0 || words.some((word) => ['help', '--help', '-h'].includes(word))) return false;
-  if (!words.slice(top).some((word) => topResources.includes(word))) return false;
+  const commands = line
+    .split(/[;|&(\n]|\b(?:do|then|watch)\b/)
+    .map((text) => text.trim().split(/\s+/).join(' '));
+  if (!commands.some((command) => TOP.test(command) && !/ (--help|-h)\b/.test(command))) return false;
   return !events.some(({ kind, data }) => kind === 'etcd.put' && data.key.endsWith(`/${NAME}`));
 }

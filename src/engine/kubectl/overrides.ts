@@ -33,7 +33,7 @@ export function overridden(built: Json, flags: Flags): Json {
     const struct = structOf(patched);
     const printed = printedAs(struct, decodeAs(struct, patched).value, 'whole') as Json;
     return {
-      ...(withEmptyValues(struct, printed, patched) as Json),
+      ...(withEmptyLists(printed, patched) as Json),
       kind: patched.kind,
       apiVersion: patched.apiVersion,
     };
@@ -43,23 +43,15 @@ export function overridden(built: Json, flags: Flags): Json {
   }
 }
 
-/** What the decoder can't tell apart: Go prints an empty list as `[]`, and a missing list or pointer as null. */
-function withEmptyValues(type: GoType, printed: unknown, given: unknown): unknown {
+/** The decoder makes no difference between an empty list and none, but Go prints one as `[]` and the other as null. */
+function withEmptyLists(printed: unknown, given: unknown): unknown {
   if (printed === null) return Array.isArray(given) ? [] : null;
-  if (type.kind === 'list')
-    return (printed as unknown[]).map((item, at) =>
-      withEmptyValues(type.item, item, (given as unknown[])[at]),
-    );
-  if (type.kind !== 'struct') return printed;
-  const fields = [...type.fields.values()].filter(
-    ({ name, pointer, always }) => name in (printed as Json) || (pointer && always),
-  );
-  return Object.fromEntries(
-    fields.map(({ name, type }) => [
-      name,
-      withEmptyValues(type, (printed as Json)[name] ?? null, (given as Json | undefined)?.[name]),
-    ]),
-  );
+  if (typeof printed !== 'object') return printed;
+  const entries = Object.entries(printed).map(([key, each]) => [
+    key,
+    withEmptyLists(each, (given as Json | undefined)?.[key]),
+  ]);
+  return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
 }
 
 function structOf(object: Partial<KubeObject>): GoType {

@@ -11,4 +11,4 @@ export function checkSegment(what: 'namespace' | 'resource name', name: string):
 
 /** As Go escapes the parts of a path. */
 export const escaped = (segment: string): string =>
-  encodeURI(segment).replace(/[!'()*?#]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
+  encodeURI(segment).replace(/[!'()*?#/]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);

@@ -27,10 +27,10 @@ export async function killPod(
   const { sandboxes, containers } = pleg.status(pod.metadata.uid ?? '');
   sim.step = 16;
   const stopping = new Map<string, Process>();
-  const failures: string[] = [];
+  const failures = new Set<string>();
   const note = (action: string, target: string | undefined, error: unknown): void => {
     if (!(error instanceof CriError)) throw error;
-    failures.push(`failed to "${action}" for "${target}" with ${action}Error: ${goQuote(String(error))}`);
+    failures.add(`failed to "${action}" for "${target}" with ${action}Error: ${goQuote(String(error))}`);
   };
   for (const {
     id,
@@ -60,8 +60,8 @@ export async function killPod(
     await unlessGone(cri.call('StopPodSandbox', { podSandboxId: id })).catch((error) =>
       note('KillPodSandbox', pod.metadata.uid, error),
     );
-  const [first, second] = new Set(failures);
-  if (first) throw new CriError('Unknown', second ? `[${[...new Set(failures)].join(', ')}]` : first);
+  const all = [...failures].join(', ');
+  if (all) throw new CriError('Unknown', failures.size > 1 ? `[${all}]` : all);
 }
 
 interface ContainerToKill {

@@ -53,7 +53,7 @@ export class Kubelet implements WorkerContext {
     this.name = `kubelet/${nodeName}`;
     this.random = sim.random(this.name);
     const toTrace = trace.emitter(this.name);
-    // V8 only frees a function that's assigned straight to a property in a full garbage collection.
+    // If this were assigned straight to the property, V8 would keep the whole cluster until a full garbage collection.
     const emit: Emit = (kind, ...said) => (this.isStopped ? 0 : toTrace(kind, ...said));
     this.emit = emit;
     this.client = new ApiClient(

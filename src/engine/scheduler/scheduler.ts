@@ -101,7 +101,7 @@ export class Scheduler {
       return new status.StatusWriter(sim, client);
     };
     const handles = new Map<string, Handle>();
-    // V8 only frees a function that's assigned straight to a property in a full garbage collection.
+    // If this were assigned straight to the property, V8 would keep the whole cluster until a full garbage collection.
     const profilesNow = (): Profile[] =>
       setup.makeProfiles(
         this.#options,

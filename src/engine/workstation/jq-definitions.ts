@@ -1,5 +1,7 @@
+import { type Filter, parseFilter } from './jq-parser.ts';
+
 /** jq's functions that other filters can express, by name and number of arguments. The arguments are `f` and `g`. */
-export const definitions: ReadonlyMap<string, string> = new Map(
+export const definitions: ReadonlyMap<string, Filter> = new Map(
   Object.entries({
     'all/1': 'map(f) | all',
     'all/2': '[f | g] | all',
@@ -30,5 +32,5 @@ export const definitions: ReadonlyMap<string, string> = new Map(
     'values/0': 'select(. != null)',
     'walk/1': 'if type == "array" then map(walk(f)) elif type == "object" then map_values(walk(f)) end | f',
     'with_entries/1': 'to_entries | map(f) | from_entries',
-  }),
+  }).map(([name, text]) => [name, parseFilter(text)]),
 );

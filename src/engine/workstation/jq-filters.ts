@@ -1,7 +1,7 @@
 /** Runs jq's filters. Source: the manual of jq 1.7. */
 import { definitions } from './jq-definitions.ts';
 import { add, checked, functions, keysOf, list, shown } from './jq-functions.ts';
-import { assignments, type Filter, identity, parseFilter } from './jq-parser.ts';
+import { assignments, type Filter, identity } from './jq-parser.ts';
 import { field, LENGTH_MAX, type Path, valueAt, withoutPaths, withValueAt } from './jq-paths.ts';
 import { compare, type Json, textOf, typeOf } from './jq-values.ts';
 
@@ -103,10 +103,10 @@ export function run(filter: Filter, input: Json, variables: Variables): Json[] {
 /** What a call stands for, if it names a definition or one of its arguments. */
 function boundTo({ name, args }: Call, variables: Variables): Bound | undefined {
   if (Object.hasOwn(variables, name)) return variables[name] as Bound;
-  const text = definitions.get(`${name}/${args.length}`);
-  if (text === undefined) return undefined;
-  const [f, g] = args.map((filter) => ({ filter, variables }));
-  return { filter: parseFilter(text), variables: { $ENV: variables.$ENV, f, g } };
+  const filter = definitions.get(`${name}/${args.length}`);
+  if (!filter) return undefined;
+  const [f, g] = args.map((arg) => ({ filter: arg, variables }));
+  return { filter, variables: { $ENV: variables.$ENV, f, g } };
 }
 
 /** Where the values are that a filter finds. */

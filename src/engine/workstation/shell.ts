@@ -133,7 +133,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
         });
   const runner = new Shell(shell, 'sh');
   // `$?` is from the last shell line, unless a kubectl command has run on its own since.
-  const lastCommand = () => environment.trace.ofKind('command.finished').at(-1);
+  const lastCommand = () => environment.trace.events.findLast((event) => event.kind === 'command.finished');
   const [command, before] = [lastCommand(), sim.shared.get(LAST_LINE) as LastLine | undefined];
   runner.status = (before?.commandId === command?.id ? before?.exitCode : command?.data.exitCode) ?? 0;
   const exitCode = await shell.run(async () => {

@@ -19,7 +19,10 @@ test('the stored form is worth as much, rounded up to thousandths, and is its ow
       expect(quantityMillis(stored)).toBe(quantityMillis(a));
       expect(quantityValue(stored)).toBe(quantityValue(a));
       // As in Go, 5312.5Ki is printed as 5440000, which is read back as a decimal quantity: 5440k.
-      if (!(a.endsWith('i') && /000$/.test(stored))) expect(canonicalQuantity(stored)).toBe(stored);
+      const zeros = (a.endsWith('i') && /(000)+$/.exec(stored)?.[0].length) || 0;
+      expect(canonicalQuantity(stored)).toBe(
+        zeros ? stored.slice(0, -zeros) + 'kMGT'[zeros / 3 - 1] : stored,
+      );
       expect(compareQuantities(a, b) + compareQuantities(b, a)).toBe(0);
       if (quantityMillis(a) !== quantityMillis(b))
         expect(compareQuantities(a, b)).toBe(quantityMillis(a) < quantityMillis(b) ? -1 : 1);

@@ -342,8 +342,10 @@ test('the same configuration twice is once, and what all leave out is gone', () 
           const first = await apply(server, manager, map(wants), { force: 'true' });
           const again = await apply(server, manager, map(wants), { force: 'true' });
           // An empty map isn't stored, so each apply adds it again and takes it from its other owners.
-          if (dataOf(first)) expect(again.body).toEqual(first.body);
-          else expect(dataOf(again)).toBeUndefined();
+          const losesOwners =
+            !dataOf(first) && Object.keys(owners(first)).some((owner) => owner !== `${manager} Apply`);
+          if (!losesOwners) expect(again.body).toEqual(first.body);
+          else expect([dataOf(again), Object.keys(owners(again))]).toEqual([undefined, [`${manager} Apply`]]);
           // Force takes from others what is to be another value.
           for (const [other, theirs] of wanted)
             for (const [key, value] of Object.entries(wants))
@@ -368,6 +370,14 @@ test.each([{}, { containers: [] }, { containers: null }])(
         'Pod "p" is invalid: spec.containers: Required value',
       ]);
     }),
+);
+
+test.each(['', '/resize'])('a Pod cannot lose its containers by a PUT to "%s"', (subresource) =>
+  inServer(async ({ send }) => {
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' } };
+    await send('POST', PODS, { ...pod, spec: { containers: [{ name: 'p', image: 'nginx' }] } });
+    expect((await send('PUT', `${PODS}/p${subresource}`, { ...pod, spec: {} })).status).toBe(422);
+  }),
 );
 
 test('an owner reference that is there twice is dropped with a warning, before admission and after', () =>

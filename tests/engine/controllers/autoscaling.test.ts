@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { HorizontalPodAutoscaler } from '../../../src/engine/api/autoscaling-v2.ts';
+import { needsMetricsServer } from '../../../src/engine/cluster/metrics-on-demand.ts';
 import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
 import { retype } from '../../../src/programs/rewind.ts';
 import { apply, eventsAbout, get } from './deployed.ts';
@@ -149,4 +150,16 @@ test('the prompt installs metrics-server for the first kubectl top, in a way tha
   const nodes = await typed('kubectl top nodes | wc -l');
   expect([nodes.stdout, nodes.stderr, nodes.earlier]).toEqual(['5\n', '', undefined]);
   expect((await typed('top pods --help')).earlier).toBeUndefined();
+});
+
+test.each([
+  ['top no', true],
+  ['kubectl -n default top pod web', true],
+  ['get pods; k top --no-headers nodes | wc -l', true],
+  ['top pods --help', false],
+  ['help top pods', false],
+  ['run top --image busybox && kubectl get pods', false],
+  ['exec web -- top; kubectl get pods', false],
+])('whether "%s" needs metrics-server: %s', (line, needs) => {
+  expect(needsMetricsServer(line, { events: [] })).toBe(needs);
 });

@@ -75,6 +75,14 @@ test.each([
   expect(exitCode).toBe(1);
 });
 
+test("a slash in a service account's name doesn't lead to another path", async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('create token a/b');
+  expect(cluster.trace.ofKind('request.sent').at(-1)?.data.path).toBe(
+    '/api/v1/namespaces/default/serviceaccounts/a%2Fb/token',
+  );
+});
+
 test('a token of kubectl create token says who its bearer is, until the Pod that it is bound to is gone', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx');

@@ -22,6 +22,8 @@ export interface ExpectedKind {
     fail: (why: string) => never,
     duplicates: readonly string[],
   ): KubeObject;
+  /** Adds empty lists that the engine's types require. Decoding leaves them out. */
+  addRequired?(draft: KubeObject): void;
   /** Puts in what JSON of the kind's Go struct always shows; done for objects that Go would print, and these are not. */
   printAlways?(draft: KubeObject): KubeObject;
 }

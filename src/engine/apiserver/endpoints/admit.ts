@@ -42,7 +42,9 @@ export async function admit(
   const { server } = context;
   const object = await server.admission.admit(asked, context);
   if (server.admission.readersCode && object !== asked.object) context.codec = goCodec;
-  return server.sim.complete(() => context.codec.draft(object, kind));
+  const draft = await server.sim.complete(() => context.codec.draft(object, kind));
+  kind.addRequired?.(draft);
+  return draft;
 }
 
 /**

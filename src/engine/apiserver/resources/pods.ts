@@ -19,19 +19,16 @@ export const pods: Resource<Pod> = {
   namespaced: true,
   returnsDeleted: true,
   defaults: (draft) => {
-    // The structs of the real server are always there; validation says what is missing in them.
-    draft.spec ??= { containers: [] };
-    draft.spec.containers ??= [];
+    addRequired(draft);
     // Its feature gate is off.
     delete draft.spec.schedulingGroup;
     defaultPod(draft);
     syncAddresses(draft);
   },
+  addRequired,
   canonicalize: syncAddresses,
   printAlways: withTimes,
   prepareForCreate: (draft, now, warn) => {
-    // A draft has no empty lists.
-    draft.spec.containers ??= [];
     const gated = (draft.spec.schedulingGates?.length ?? 0) > 0;
     draft.metadata.generation = 1;
     const { affinity, topologySpreadConstraints } = draft.spec;
@@ -63,6 +60,12 @@ export const pods: Resource<Pod> = {
   loadTable: async () => (await import('./pod-table.ts')).podTable,
   subresources: podSubresources,
 };
+
+/** The real server always has these, even if they're empty. Validation says what's missing in them. */
+function addRequired(draft: KubeObject): void {
+  const spec = ((draft as Pod).spec ??= { containers: [] });
+  spec.containers ??= [];
+}
 
 function selectable({ spec, status }: DeepReadonly<Partial<Pod>>): Readonly<Record<string, string>> {
   return {

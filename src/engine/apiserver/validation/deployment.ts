@@ -5,7 +5,6 @@ import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateMetadata } from './metadata.ts';
 import { isZeroShare, validateShare, validateShareMost } from './shares.ts';
-import { nameWarnings, templateWarnings } from './template-warnings.ts';
 import { validateSelecting } from './workload.ts';
 
 export const validate = ({ metadata, spec = {} }: DeepReadonly<Deployment>): readonly ReasonCause[] =>
@@ -54,10 +53,7 @@ function validateStrategy(strategy: DeepReadonly<DeploymentStrategy>, faults: Fa
   validateShareMost(unavailableField, maxUnavailable, faults);
 }
 
-export const warnings = ({ metadata, spec }: DeepReadonly<Deployment>, old?: unknown): readonly string[] => [
-  ...(old ? [] : nameWarnings(metadata.name)),
-  ...templateWarnings(spec?.template, 'spec.template'),
-];
+export { workloadWarnings as warnings } from './template-warnings.ts';
 
 /** A strategy as Go prints the server's own type of it. */
 const internal = ({ type = '', rollingUpdate }: DeepReadonly<DeploymentStrategy>): object => ({

@@ -10,7 +10,6 @@ import { goStruct } from '../decoding/go-struct.ts';
 import { validateSelector } from './affinity.ts';
 import { validateJobFields } from './job-spec.ts';
 import { validateMetadata } from './metadata.ts';
-import { nameWarnings, templateWarnings } from './template-warnings.ts';
 
 type Spec = DeepReadonly<JobSpec>;
 
@@ -120,6 +119,4 @@ function fixedPart(spec: DeepReadonly<PodSpec> = { containers: [] }): unknown {
   return [rest, others, unsized(containers), unsized(initContainers)];
 }
 
-export function warnings({ metadata, spec }: DeepReadonly<Job>, old?: unknown): readonly string[] {
-  return [...(old ? [] : nameWarnings(metadata.name)), ...templateWarnings(spec?.template, 'spec.template')];
-}
+export { workloadWarnings as warnings } from './template-warnings.ts';

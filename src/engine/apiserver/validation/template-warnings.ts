@@ -3,7 +3,7 @@
 import type { PodTemplateSpec } from '../../api/apps-v1.ts';
 import type { Pod } from '../../api/core-v1.ts';
 import { dnsLabelFaults } from '../../api/names.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { podWarnings } from './pod-warnings.ts';
 
 /** @param field where the template is, such as `spec.template` */
@@ -18,6 +18,15 @@ export const templateWarnings = (
   } as unknown as DeepReadonly<Pod>).map(
     (text) => `${field}.${text.replace(/(?<= (with|use) )(?=spec\.)/g, `${field}.`)}`,
   );
+
+/** For a kind whose template is `spec.template`. Its name only matters when it's created. */
+export const workloadWarnings = (
+  { metadata, spec }: DeepReadonly<KubeObject & { spec?: { template?: PodTemplateSpec } }>,
+  old?: unknown,
+): readonly string[] => [
+  ...(old ? [] : nameWarnings(metadata.name)),
+  ...templateWarnings(spec?.template, 'spec.template'),
+];
 
 /** A workload's name becomes part of the names of its Pods. */
 export function nameWarnings(name = ''): readonly string[] {

@@ -10,15 +10,7 @@ import { validateSelector } from './affinity.ts';
 import { validateAnnotations, validateLabels, validateMetadata } from './metadata.ts';
 import { validatePodSpec } from './pod.ts';
 import { rareFields } from './rare-fields.ts';
-import { nameWarnings, templateWarnings } from './template-warnings.ts';
-
-const warnings = (
-  { metadata, spec }: DeepReadonly<ReplicaSet | ReplicationController>,
-  old?: unknown,
-): readonly string[] => [
-  ...(old ? [] : nameWarnings(metadata.name)),
-  ...templateWarnings(spec?.template, 'spec.template'),
-];
+import { workloadWarnings as warnings } from './template-warnings.ts';
 
 export const replicaSet: Validation<ReplicaSet> = {
   validate: ({ metadata, spec = {} }) => validateReplicaSet(spec, validateMetadata(metadata)).causes,

@@ -78,9 +78,8 @@ export function ruleAllows(
   );
 }
 
-// endregion
-
 const has = (list: readonly string[], value: string): boolean => list.includes(value) || list.includes('*');
+// endregion
 
 const pathMatches = (url: string, path: string): boolean =>
   url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.replace(/\*+$/, '')));
