@@ -6,6 +6,7 @@ import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../ap
 import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { quantityValue } from '../api/quantities.ts';
 import { StatusError } from '../api/status.ts';
+import { isTokenVolume } from '../api/token-volume.ts';
 import { rawDisk } from '../linux/devices.ts';
 import { makeDirectories, nodeAt, place } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
@@ -102,7 +103,7 @@ function refusal(
 
 /** The volume with the Pod's token is mounted anyway. */
 function mountToken({ sim, name, volumes, workers }: WorkerContext, pod: DeepReadonly<Pod>): void {
-  const own = pod.spec.volumes?.filter((volume) => volume.name.startsWith('kube-api-access-')) ?? [];
+  const own = pod.spec.volumes?.filter(isTokenVolume) ?? [];
   const isOver = (): boolean => workers.get(pod.metadata.uid ?? '')?.terminating !== false;
   sim.spawn(`${name} token of ${objectKey(pod)}`, async () => {
     if (!isOver()) await volumes.waitForMounts({ ...pod, spec: { ...pod.spec, volumes: own } }, isOver);

@@ -6,6 +6,7 @@ import type { Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { rootCaConfigMap } from '../api/root-ca.ts';
 import { StatusError } from '../api/status.ts';
+import { isTokenVolume, tokenIn } from '../api/token-volume.ts';
 import { file, makeDirectories, nodeAt } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { podDirectory, volumePath } from './container-config.ts';
@@ -36,7 +37,7 @@ fe00::2\tip6-allrouters
 
 function writeApiAccess({ sim, name, volumes }: WorkerContext, pod: DeepReadonly<Pod>): void {
   const token = volumes.tokens.get(pod.metadata.uid ?? '')?.status.token;
-  const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
+  const volume = pod.spec.volumes?.find(isTokenVolume);
   if (!token || !volume) return;
   const target = makeDirectories(diskOf(sim, name.slice('kubelet/'.length)), volumePath(pod, volume.name));
   const written = nodeAt(target, '/token');
@@ -57,8 +58,7 @@ export async function rotateToken(context: WorkerContext, pod: DeepReadonly<Pod>
   const { sim, volumes } = context;
   const { uid = '' } = pod.metadata;
   const issued = volumes.tokens.get(uid);
-  const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
-  const wanted = volume?.projected?.sources?.[0]?.serviceAccountToken;
+  const wanted = tokenIn(pod.spec.volumes);
   if (!issued || !wanted || !isOld(sim.now - issued.at, wanted.expirationSeconds)) return;
   try {
     const status = await volumes.requestToken(pod, wanted);

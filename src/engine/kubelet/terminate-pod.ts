@@ -5,6 +5,7 @@
 import type { Pod, PodStatus } from '../api/core-v1.ts';
 import { CriError } from '../api/cri-v1.ts';
 import { type DeepReadonly, deepCopy, objectKey } from '../api/object.ts';
+import { isTokenVolume, tokenIn } from '../api/token-volume.ts';
 import { podDirectory } from './container-config.ts';
 import { isTerminal, isTrue, NO_TIMES } from './full-status.ts';
 import { removeContainers, removeFromDisk } from './garbage.ts';
@@ -62,9 +63,9 @@ function remount(context: WorkerContext, pod: DeepReadonly<Pod>): void {
   const { sim, name, volumes } = context;
   const { uid = '' } = pod.metadata;
   volumes.mounted.set(uid, new Set());
-  const volume = pod.spec.volumes?.find((each) => each.name.startsWith('kube-api-access-'));
-  const token = volume?.projected?.sources?.[0]?.serviceAccountToken;
-  if (!token) return;
+  const volume = pod.spec.volumes?.find(isTokenVolume);
+  const token = tokenIn(pod.spec.volumes);
+  if (!volume || !token) return;
   sim.spawn(`${name} volumes of ${objectKey(pod)}`, async () => {
     await succeeds(volumes.requestToken(pod, token));
     const isOver = (): boolean =>

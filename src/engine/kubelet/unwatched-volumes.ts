@@ -4,6 +4,7 @@
  */
 import type { Pod, Volume } from '../api/core-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
+import { tokenIn } from '../api/token-volume.ts';
 import { millis } from '../sim/time.ts';
 import { retry } from './mount-retries.ts';
 import { containersOf } from './restart-rules.ts';
@@ -57,8 +58,7 @@ export function mountWithoutNetwork(context: WorkerContext, worker: Worker): voi
     isOver() || wanted.map((volume) => tryUnwatched(context, pod, volume)).every(Boolean);
   sim.spawn(`${name} volumes of ${objectKey(pod)}`, async () => {
     await sim.sleep(FIRST_TRY_MICROS);
-    const token = wanted.find((volume) => volume.name.startsWith('kube-api-access-'))?.projected?.sources?.[0]
-      ?.serviceAccountToken;
+    const token = tokenIn(wanted);
     if (token && !isOver()) await succeeds(volumes.requestToken(pod, token));
     if (!(await tryAll())) await retry(sim, tryAll, isOver);
   });

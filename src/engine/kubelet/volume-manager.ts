@@ -5,6 +5,7 @@
  */
 import type { Pod, ServiceAccountTokenProjection, Volume } from '../api/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../api/object.ts';
+import { tokenIn } from '../api/token-volume.ts';
 import { millis } from '../sim/time.ts';
 import type { IssuedToken, WorkerContext } from './worker-context.ts';
 
@@ -55,8 +56,7 @@ export class VolumeManager {
     const { sim, emit } = this.#context;
     const plugins = () => sim.load(() => import('./volume-plugins.ts'));
     // This volume's files are written when a program can read them (pod-files.ts).
-    const token =
-      volume.name.startsWith('kube-api-access-') && volume.projected?.sources?.[0]?.serviceAccountToken;
+    const token = tokenIn([volume]);
     try {
       if (token)
         this.tokens.set(pod.metadata.uid ?? '', { status: await this.requestToken(pod, token), at: sim.now });

@@ -1,0 +1,12 @@
+/** The volume with a service account's token, which admission adds to a Pod. */
+import type { ServiceAccountTokenProjection, Volume } from './core-v1.ts';
+import type { DeepReadonly } from './object.ts';
+
+export const isTokenVolume = (volume: DeepReadonly<Volume>): boolean =>
+  volume.name.startsWith('kube-api-access-');
+
+/** The token that the kubelet requests for that volume, if it's among these. */
+export const tokenIn = (
+  volumes: readonly DeepReadonly<Volume>[] | undefined,
+): DeepReadonly<ServiceAccountTokenProjection> | undefined =>
+  volumes?.find(isTokenVolume)?.projected?.sources?.[0]?.serviceAccountToken;
