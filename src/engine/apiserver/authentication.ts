@@ -6,30 +6,32 @@
 import type { ApiRequest } from '../api/client.ts';
 import { StatusError } from '../api/status.ts';
 import type { UserInfo } from '../plugin-api/authorization/user-info.ts';
+import { onDemand } from '../sim/on-demand.ts';
 import { anonymous } from './authenticators/anonymous.ts';
 import type { Authenticator, Connection, Credentials } from './authenticators/authenticator.ts';
 import { bearerToken } from './authenticators/authenticator.ts';
 import { x509 } from './authenticators/x509.ts';
 
 /** The engine's own clients have certificates. */
-const serviceAccountToken: Authenticator = async (request, connection, credentials) => {
-  if (bearerToken(request) === undefined) return undefined;
-  const loaded = await credentials.sim.load(() => import('./authenticators/service-account-token.ts'));
-  return loaded.serviceAccountToken(request, connection, credentials);
-};
+const tokens = onDemand(() => import('./authenticators/service-account-token.ts'));
+
+const serviceAccountToken: Authenticator = (request, connection, credentials) =>
+  bearerToken(request) === undefined
+    ? undefined
+    : tokens().serviceAccountToken(request, connection, credentials);
 
 const authenticators: readonly Authenticator[] = [x509, serviceAccountToken];
 
-/** Rejects with a 401. */
-export async function authenticate(
+/** Throws a 401. It may miss a part (sim/on-demand.ts). */
+export function authenticate(
   request: ApiRequest,
   connection: Connection,
   credentials: Credentials,
-): Promise<UserInfo> {
+): UserInfo {
   // region: authenticate
   let isInvalid = false;
   for (const authenticator of authenticators) {
-    const user = await authenticator(request, connection, credentials);
+    const user = authenticator(request, connection, credentials);
     if (user === 'invalid') isInvalid = true;
     else if (user) return withGroup(user, 'system:authenticated');
   }

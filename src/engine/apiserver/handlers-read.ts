@@ -16,13 +16,15 @@ import { storageKey } from './storage.ts';
 import { external } from './stored-resource.ts';
 import type { WatchStart } from './watch-cache.ts';
 
+type Query = Readonly<Record<string, string>>;
+
 export async function get(
   context: RequestContext,
   resource: Resource,
 ): Promise<{ status: number; body: unknown }> {
   const { server, info, request } = context;
   const present = await presenter(context, resource);
-  if (request.query?.resourceVersion) await revisionFrom(server, request.query.resourceVersion, '');
+  if (request.query && revisionFrom(request.query) === undefined) await refuseRevision(server, request.query);
   const object = await context.storage.get(
     resource,
     info.namespace,
@@ -37,22 +39,20 @@ export async function list(
   resource: Resource,
 ): Promise<{ status: number; body: unknown }> {
   const { server, info, request } = context;
-  const form = await negotiate(request, resource, server.sim);
+  const form = request.headers?.accept ? await negotiate(request, resource, server.sim) : undefined;
   const query = request.query ?? {};
-  await checkListOptions(server, query, false);
-  const matches = await selection(server, resource, query);
+  if (hasListOptions(query)) (await listOptions(server)).checkListOptions(query, false);
+  const selects = query.labelSelector || query.fieldSelector;
+  const matches = selects ? await selection(server, resource, query) : everything;
   integer(query.timeoutSeconds);
   // Revision 0 is answered from the cache, which has no pages.
   const limit = query.resourceVersion === '0' ? 0 : Math.max(integer(query.limit) ?? 0, 0);
   const { from, revision } = query.continue ? (await paging(server)).pageStart(query) : {};
-  const wanted = query.resourceVersion
-    ? await revisionFrom(server, query.resourceVersion, 'invalid resource version: ')
-    : 0;
+  const wanted = revisionFrom(query) ?? (await refuseRevision(server, query, 'invalid resource version: '));
   if (wanted > server.storage.revision)
     throw (await paging(server)).tooLargeRevision(wanted, server.storage.revision);
   const isExact = (query.resourceVersionMatch || (limit && wanted ? 'Exact' : '')) === 'Exact';
   const at = revision ?? (isExact ? wanted : undefined);
-  const selects = query.labelSelector || query.fieldSelector;
   const page = await context.storage.list(resource, info.namespace, {
     from,
     limit: selects ? 0 : limit,
@@ -96,13 +96,14 @@ export async function watch(
   const { server, info, request, user } = context;
   const present = await presenter(context, resource);
   const query = request.query ?? {};
-  await checkListOptions(server, query, true);
+  if (hasListOptions(query)) (await listOptions(server)).checkListOptions(query, true);
   const isTyped = request.typed || query.allowWatchBookmarks !== 'true';
   const printBookmark = isTyped
     ? (object: KubeObject) => object
     : await (await server.sim.load(() => import('./bookmarks.ts'))).bookmarkPrinter(context, resource);
   const id = server.nextWatch();
-  const matches = await selection(server, resource, query, info.name);
+  const selects = query.labelSelector || query.fieldSelector || info.name;
+  const matches = selects ? await selection(server, resource, query, info.name) : everything;
   const cache = context.storage.cache(resource);
   const close = (): void => {
     stop();
@@ -119,7 +120,7 @@ export async function watch(
     watcher: user.name,
     resourceVersion: query.resourceVersion ?? '',
   });
-  const start = await watchStart(server, query);
+  const start = watchStart(query, revisionFrom(query) ?? (await refuseRevision(server, query)));
   const stop = cache.watch(
     {
       id,
@@ -127,7 +128,7 @@ export async function watch(
       prefix: storageKey(resource, info.namespace, ''),
       matches,
       trigger: triggerIn(resource, query),
-      present: (object) => present(object) as KubeObject,
+      present: present as (object: KubeObject) => KubeObject,
       view: `${groupVersion(resource)}\n${request.headers?.accept}\n${query.includeObject}\n${request.managedFields ?? !request.typed}`,
       events,
       bookmark: query.allowWatchBookmarks === 'true' ? printBookmark : undefined,
@@ -140,10 +141,7 @@ export async function watch(
 }
 
 /** The value of the resource's trigger field that a fieldSelector asks for. */
-function triggerIn(
-  { trigger }: Resource,
-  { fieldSelector = '' }: Readonly<Record<string, string>>,
-): string | undefined {
+function triggerIn({ trigger }: Resource, { fieldSelector = '' }: Query): string | undefined {
   const asked =
     trigger &&
     parseFieldSelector(fieldSelector).find(
@@ -152,8 +150,7 @@ function triggerIn(
   return asked?.value;
 }
 
-async function watchStart(server: Server, query: Readonly<Record<string, string>>): Promise<WatchStart> {
-  const revision = query.resourceVersion ? await revisionFrom(server, query.resourceVersion, '') : 0;
+function watchStart(query: Query, revision: number): WatchStart {
   if (query.sendInitialEvents === 'true')
     return { kind: 'current', endBookmark: query.allowWatchBookmarks === 'true' };
   if (query.sendInitialEvents === 'false' && revision === 0) return { kind: 'now' };
@@ -165,14 +162,15 @@ function listed({ kind: _, apiVersion: __, ...rest }: KubeObject): KubeObject {
   return Object.freeze(rest) as KubeObject;
 }
 
+const everything = (): boolean => true;
+
 /** What labelSelector and fieldSelector let pass, of objects as they are stored. */
 export async function selection(
   server: Server,
   resource: Resource,
-  query: Readonly<Record<string, string>>,
+  query: Query,
   name = '',
 ): Promise<(object: KubeObject) => boolean> {
-  if (!(query.labelSelector || query.fieldSelector || name)) return () => true;
   let labels: Selector | undefined;
   let fields: ReturnType<typeof parseFieldSelector> = [];
   try {
@@ -214,19 +212,19 @@ export async function selection(
 }
 
 /** Few ask for these. */
-async function checkListOptions(
-  { sim }: Server,
-  query: Readonly<Record<string, string>>,
-  watching: boolean,
-): Promise<void> {
-  if (query.resourceVersionMatch === undefined && query.sendInitialEvents === undefined) return;
-  (await sim.load(() => import('./decoding/list-options.ts'))).checkListOptions(query, watching);
-}
+const hasListOptions = (query: Query): boolean =>
+  query.resourceVersionMatch !== undefined || query.sendInitialEvents !== undefined;
+
+const listOptions = ({ sim }: Server): Promise<typeof import('./decoding/list-options.ts')> =>
+  sim.load(() => import('./decoding/list-options.ts'));
 
 const paging = ({ sim }: Server): Promise<typeof import('./paging.ts')> =>
   sim.load(() => import('./paging.ts'));
 
-async function revisionFrom(server: Server, text: string, prefix: string): Promise<number> {
-  if (/^\d{1,19}$/.test(text)) return Number(text);
-  throw (await paging(server)).wrongRevision(text, prefix);
+/** The resourceVersion that's asked for: 0 if there's none, and undefined if it isn't a number. */
+const revisionFrom = ({ resourceVersion = '' }: Query): number | undefined =>
+  /^\d{0,19}$/.test(resourceVersion) ? Number(resourceVersion) : undefined;
+
+async function refuseRevision(server: Server, { resourceVersion = '' }: Query, prefix = ''): Promise<never> {
+  throw (await paging(server)).wrongRevision(resourceVersion, prefix);
 }

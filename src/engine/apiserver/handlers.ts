@@ -64,7 +64,8 @@ export async function handleRequest(
     response = refusal(error, context.warnings);
   }
   let encoded = response;
-  if (/yaml|protobuf/.test(request.headers?.accept ?? '')) {
+  const accept = request.headers?.accept;
+  if (accept && /yaml|protobuf/.test(accept)) {
     const { inAcceptedType } = await server.sim.load(() => import('./media-types.ts'));
     ({ plain: response, encoded } = inAcceptedType(request, response));
   }
@@ -85,10 +86,9 @@ export async function handleWatch(
   );
   try {
     await pass(context);
-    const { resource } = await route(context, await find(context));
+    const { resource } = await route(context, find(context) ?? (await findMore(context)));
     const events = new Channel<WatchEvent>(server.sim, `watch ${request.path}`);
-    const opened = await watch(context, resource, events);
-    return opened;
+    return await watch(context, resource, events);
   } catch (error) {
     const status = toStatus(error);
     sent(context, respond(status.code, status));
@@ -121,12 +121,13 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
   return context;
 }
 
-async function pass(context: RequestContext): Promise<void> {
-  for (const link of context.server.isStartingUp ? [authentication] : handlerChain) {
-    const done = link(context);
-    if (done) await done;
+function pass(context: RequestContext, from = 0): Promise<void> {
+  const links = context.server.isStartingUp ? [authentication] : handlerChain;
+  for (let index = from; index < links.length; index++) {
+    const done = links[index]?.(context);
+    if (done) return done.then(() => pass(context, index + 1));
   }
-  await context.server.sim.spend(CHAIN_MICROS);
+  return context.server.sim.spend(CHAIN_MICROS);
 }
 
 function requestReceived({ emit, info, request }: RequestContext): void {
@@ -165,7 +166,7 @@ const reads: readonly string[] = ['get', 'list', 'watch'];
 async function serve(
   context: RequestContext,
 ): Promise<{ status: number; body: unknown; contentType?: string }> {
-  const known = await find(context);
+  const known = find(context) ?? (await findMore(context));
   if (!known) {
     const { nonResource } = await context.server.sim.load(() => import('./discovery/non-resource.ts'));
     return nonResource(context);
@@ -174,7 +175,8 @@ async function serve(
   context.step = 8;
   if (!context.request.typed && !reads.includes(context.info.verb))
     context.codec = await codecFor(context.request, context.server.sim);
-  else if (named(context.info) === 'pods/status') context.codec = podStatusCodec;
+  else if (context.info.resource === 'pods' && context.info.subresource === 'status')
+    context.codec = podStatusCodec;
   const { connect } = subresource ?? resource;
   if (connect) return connect(context, resource);
   switch (context.info.verb) {
@@ -203,13 +205,11 @@ async function serve(
 }
 
 /** The resource that the path names. Other paths are answered for elsewhere, if only by a 404. */
-function find(context: RequestContext): Resource | undefined | Promise<Resource | undefined> {
-  const { info, server } = context;
-  if (!info.isResourceRequest) return undefined;
-  return (
-    findResource(info.group, info.resource) ??
-    server.sim.load(() => import('./resources/more-kinds.ts')).then((part) => part.findMore(context))
-  );
+const find = ({ info }: RequestContext): Resource | undefined => findResource(info.group, info.resource);
+
+async function findMore(context: RequestContext): Promise<Resource | undefined> {
+  if (!context.info.isResourceRequest) return undefined;
+  return (await context.server.sim.load(() => import('./resources/more-kinds.ts'))).findMore(context);
 }
 
 /** Refuses what the resource has no method for. */
@@ -230,26 +230,21 @@ async function route(
   if (info.subresource && !subresource) throw noSuchPath();
   if (info.path.includes('%') || !info.path.endsWith(info.subresource))
     (await server.sim.load(() => import('./odd-paths.ts'))).checkPath(info);
-  const verbs = subresource ? subresourceVerbs(subresource) : info.name ? onObject : onCollection;
-  if (!verbs.includes(info.verb) || (resource.verbs && !resource.verbs.includes(info.verb)))
-    throw methodNotAllowed();
+  const hasVerb = subresource
+    ? answers(subresource, info.verb)
+    : (info.name ? onObject : onCollection).includes(info.verb);
+  if (!hasVerb || (resource.verbs && !resource.verbs.includes(info.verb))) throw methodNotAllowed();
   return { resource, subresource };
 }
 
 const onCollection = ['list', 'create', 'deletecollection', 'watch'];
 const onObject = ['get', 'update', 'patch', 'delete', 'watch', 'list'];
 
-const subresourceVerbs = ({
-  create: post,
-  update: put,
-  get: read,
-  connect,
-}: Subresource): readonly string[] => [
-  ...(post ? ['create'] : []),
-  ...(put ? ['get', 'update', 'patch'] : []),
-  ...(read ? ['get'] : []),
-  ...(connect ? ['get', 'create'] : []),
-];
+function answers({ create: post, update: put, get: read, connect }: Subresource, verb: string): boolean {
+  if (verb === 'get') return !!(read ?? put ?? connect);
+  if (verb === 'create') return !!(post ?? connect);
+  return !!put && (verb === 'update' || verb === 'patch');
+}
 
 function sent(context: RequestContext, response: ApiResponse): void {
   if (context.server.isStartingUp) return;

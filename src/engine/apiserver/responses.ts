@@ -67,14 +67,11 @@ export function respond(
   warnings: readonly string[] = [],
   contentType = 'application/json',
 ): ApiResponse {
-  return {
-    status,
-    headers: {
-      ...(contentType && { 'content-type': contentType }),
-      ...(warnings.length > 0 && { warning: warningHeaders(warnings) }),
-    },
-    body,
-  };
+  const headers: Record<string, string | readonly string[]> = contentType
+    ? { 'content-type': contentType }
+    : {};
+  if (warnings.length > 0) headers.warning = warningHeaders(warnings);
+  return { status, headers, body };
 }
 
 /** The answer of a refusal. */

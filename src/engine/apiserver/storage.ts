@@ -6,7 +6,7 @@
 import type { KeyValue } from '../api/key-value.ts';
 import { deepEqual, deepFreeze, type KubeObject } from '../api/object.ts';
 import { alreadyExists, notFound, StatusError } from '../api/status.ts';
-import { type Etcd, type EtcdError, prefixEnd, type RangeResponse } from '../etcd/etcd.ts';
+import { type Etcd, type EtcdError, prefixEnd } from '../etcd/etcd.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Emit } from '../trace/trace.ts';
 import type { Ownership } from './managed-fields/ownership.ts';
@@ -87,7 +87,8 @@ export class Storage {
 
   /** All of a namespace, or with `''` all there are, as the watch cache knows them. */
   cachedList(resource: StoredResource, namespace: string, trigger?: string): KubeObject[] {
-    return this.cache(resource).list(storageKey(resource, namespace, ''), trigger);
+    const cache = this.cache(resource);
+    return cache.isEmpty ? [] : cache.list(storageKey(resource, namespace, ''), trigger);
   }
 
   /** Puts an object that existed before time began. In the middle of a run, pass the current revision, so that it doesn't jump. */
@@ -116,14 +117,17 @@ export class Storage {
     resource: StoredResource,
     namespace: string,
     page: { from?: string | undefined; limit?: number; revision?: number; cached?: boolean } = {},
-  ): Promise<RangeResponse & { objects: readonly KubeObject[] }> {
+  ): Promise<{ revision: number; count: number; objects: readonly KubeObject[] }> {
     const prefix = storageKey(resource, namespace, '');
-    const response = await this.#etcd.range({
-      key: page.from === undefined ? prefix : prefix + page.from,
+    const { from = '', limit = 0, revision = 0, cached } = page;
+    const found = await this.#etcd.range({
+      key: prefix + from,
       rangeEnd: prefixEnd(prefix),
-      ...page,
+      limit,
+      revision,
+      cached,
     });
-    return { ...response, objects: response.kvs.map((kv) => this.#decode(kv)) };
+    return { revision: found.revision, count: found.count, objects: found.kvs.map((kv) => this.#decode(kv)) };
   }
 
   async create(
@@ -233,7 +237,7 @@ export class Storage {
     const known = this.#decoded.get(value as object);
     if (known?.revision === modRevision) return known.object;
     const stored = value as KubeObject;
-    const metadata = metadataInOrder({ ...stored.metadata, resourceVersion: String(modRevision) });
+    const metadata = metadataInOrder(stored.metadata, String(modRevision));
     const object = Object.freeze({ ...stored, metadata: Object.freeze(metadata) });
     this.setOwnership(object, this.ownership(stored));
     this.#decoded.set(stored, { revision: modRevision, object });

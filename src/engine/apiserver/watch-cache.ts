@@ -112,6 +112,10 @@ export class WatchCache {
     );
   }
 
+  get isEmpty(): boolean {
+    return this.#objects.size === 0;
+  }
+
   /** The cached state of a key; it may lag behind etcd. */
   get(key: string): KubeObject | undefined {
     return this.#objects.get(key);
@@ -204,7 +208,7 @@ export class WatchCache {
   #concerned({ object, before }: Change): Iterable<Watcher> {
     const triggerOf = this.#triggerOf;
     if (!triggerOf || this.#triggered.size === 0) return this.#untriggered;
-    const values = new Set([object, before].flatMap((state) => (state ? [triggerOf(state)] : [])));
+    const values = new Set([object, before].filter((state) => !!state).map(triggerOf));
     const concerned = [...this.#untriggered];
     for (const value of values) concerned.push(...(this.#triggered.get(value) ?? []));
     return concerned.sort((one, other) => one.turn - other.turn);

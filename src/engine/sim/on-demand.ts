@@ -31,17 +31,15 @@ export function onDemand<T>(importPart: () => Promise<T>): OnDemand<T> {
   return Object.assign(get, { provide });
 }
 
-/** What `work` returns, once every part that it needs is there. */
-export async function complete<T>(
+/** What `work` returns, once every part that it needs is there. It's only a promise if a part has to load. */
+export function complete<T>(
   work: () => T,
   load: (importPart: () => Promise<void>) => Promise<void> = (importPart) => importPart(),
-): Promise<T> {
-  for (;;) {
-    try {
-      return work();
-    } catch (error) {
-      if (!(error instanceof NotLoaded)) throw error;
-      await load(error.load);
-    }
+): T | Promise<T> {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof NotLoaded)) throw error;
+    return load(error.load).then(() => complete(work, load));
   }
 }

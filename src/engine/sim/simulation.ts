@@ -418,7 +418,7 @@ export class Simulation {
   }
 
   /** Calls a function that may miss parts of the engine (on-demand.ts). They load as `load` loads them. */
-  complete<T>(work: () => T): Promise<T> {
+  complete<T>(work: () => T): T | Promise<T> {
     return complete(work, (importPart) => this.load(importPart));
   }
 

@@ -108,8 +108,10 @@ export class Network {
     };
     // endregion
     return {
-      roundTrip: (request) =>
-        this.#sim.inStep(request.step ?? this.#sim.step, async () => {
+      roundTrip: async (request) => {
+        const { step } = this.#sim;
+        this.#sim.step = request.step ?? step;
+        try {
           const sent = await send(request);
           const response = await this.#server.handle(sent, connection);
           await this.#sim.spend(ONE_WAY_MICROS);
@@ -117,7 +119,10 @@ export class Network {
           if (away) await away;
           emit('response.received', { request: sent.id, status: response.status });
           return response;
-        }),
+        } finally {
+          this.#sim.step = step;
+        }
+      },
       watch: async <T extends KubeObject>(request: ApiRequest) => {
         const watch = await this.#server.watch<T>(await send(request), connection);
         watch.events.delay = arrival;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../../src/engine/api/client.ts';
 import { StatusError } from '../../../src/engine/api/status.ts';
-import { authenticate } from '../../../src/engine/apiserver/authentication.ts';
+import { authenticate as authenticateNow } from '../../../src/engine/apiserver/authentication.ts';
 import { attributesOf } from '../../../src/engine/apiserver/authorization.ts';
 import { classify } from '../../../src/engine/apiserver/flow-control.ts';
 import { notAuthorized } from '../../../src/engine/apiserver/not-authorized.ts';
@@ -36,6 +36,8 @@ const certificate = (commonName: string, ...organizations: string[]) => ({
   certificate: { commonName, organizations },
 });
 const nobody = { id: 1, certificate: undefined };
+const authenticate = async (...given: Parameters<typeof authenticateNow>) =>
+  given[2].sim.complete(() => authenticateNow(...given));
 
 test('a certificate of a stranger, or one that has expired, is no good, and does not make its owner anonymous', async () => {
   const { certificate: jane } = certificate('jane');

@@ -24,7 +24,7 @@ export type Authenticator = (
   request: ApiRequest,
   connection: Connection,
   credentials: Credentials,
-) => UserInfo | 'invalid' | undefined | Promise<UserInfo | 'invalid' | undefined>;
+) => UserInfo | 'invalid' | undefined;
 
 /** `Authorization: Bearer TOKEN`. */
 export function bearerToken({ headers }: ApiRequest): string | undefined {

@@ -2,7 +2,8 @@
 import { authenticate } from '../authentication.ts';
 import type { RequestContext } from '../request-context.ts';
 
-export async function authentication(context: RequestContext): Promise<void> {
-  context.user = await authenticate(context.request, context.connection, context.server);
-  context.emit('request.authenticated', { user: context.user.name, groups: context.user.groups });
-}
+export const authentication = (context: RequestContext): void | Promise<void> =>
+  context.server.sim.complete(() => {
+    context.user = authenticate(context.request, context.connection, context.server);
+    context.emit('request.authenticated', { user: context.user.name, groups: context.user.groups });
+  });
