@@ -2,6 +2,7 @@
  * Quantities: `100m`, `1.5Gi`, `2`, `1e3`. Read exactly, without floating point, and rounded up to whole units as
  * `Value` and `MilliValue` do. Source: k8s.io/apimachinery/pkg/api/resource.
  */
+import { memoized } from '../sim/memoized.ts';
 import type { Quantity } from './object.ts';
 
 /** Binary suffixes, the smallest first. */
@@ -30,10 +31,10 @@ export const decimalExponents: Readonly<Record<string, number>> = {
 const form = /^([+-]?)(\d*)(?:\.(\d*))?(?:([KMGTPE]i)|([numkMGTPE])|[eE]([+-]?\d+))?$/;
 
 /** Converts a quantity to a whole number, rounded up. Throws an Error if the text isn't a quantity. */
-export const quantityValue = (quantity: Quantity | number): number => scaled(quantity, 0);
+export const quantityValue = (quantity: Quantity | number): number => inUnits(String(quantity));
 
 /** Converts a quantity to thousandths, rounded up. It's used for CPU: `100m` is 100, and `2` is 2000. */
-export const quantityMillis = (quantity: Quantity | number): number => scaled(quantity, 3);
+export const quantityMillis = (quantity: Quantity | number): number => inMillis(String(quantity));
 
 /** Whether a text is a quantity, such as `100m`, `1.5Gi` or `3e2`. */
 export function isQuantity(text: string): boolean {
@@ -41,9 +42,11 @@ export function isQuantity(text: string): boolean {
   return part !== null && (part[2] !== '' || (part[3] ?? '') !== '');
 }
 
-/** `quantity` times ten to the `power`, rounded up. */
-function scaled(quantity: Quantity | number, power: number): number {
-  const text = String(quantity);
+const inUnits = memoized((text) => scaled(text, 0));
+const inMillis = memoized((text) => scaled(text, 3));
+
+/** The quantity times ten to the `power`, rounded up. */
+function scaled(text: Quantity, power: number): number {
   const part = form.exec(text);
   if (!part || !isQuantity(text)) {
     throw new Error(

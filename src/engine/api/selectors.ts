@@ -1,7 +1,8 @@
 /** Label selectors. Source: k8s.io/apimachinery/pkg/labels and pkg/apis/meta/v1 `LabelSelectorAsSelector`. */
 
+import { memoized } from '../sim/memoized.ts';
 import type { LabelSelector } from './core-v1.ts';
-import type { DeepReadonly } from './object.ts';
+import { type DeepReadonly, deepFreeze } from './object.ts';
 
 /** An object's labels. */
 export type Labels = Readonly<Record<string, string>>;
@@ -90,7 +91,7 @@ const fieldTerm = /^((?:\\.|[^\\=!])*)(!=|==?)((?:[^\\=]|\\[\\,=])*)$/;
  * Parses `metadata.name=nginx,status.phase!=Failed`. Throws a SelectorError; field-selector-fault.ts says why.
  * Source: k8s.io/apimachinery/pkg/fields/selector.go, `ParseSelector`.
  */
-export function parseFieldSelector(text: string): readonly FieldRequirement[] {
+export const parseFieldSelector: (text: string) => readonly FieldRequirement[] = memoized((text) => {
   const requirements: FieldRequirement[] = [];
   for (const term of splitTerms(text)) {
     if (term === '') continue;
@@ -103,8 +104,8 @@ export function parseFieldSelector(text: string): readonly FieldRequirement[] {
       value: value.replace(/\\([\\,=])/g, '$1'),
     });
   }
-  return requirements;
-}
+  return deepFreeze(requirements);
+});
 
 /** Terms are parted by commas that no backslash protects. */
 export function splitTerms(text: string): string[] {

@@ -3,6 +3,7 @@
  * Source: k8s.io/apiserver/pkg/endpoints/request/requestinfo.go.
  */
 import type { ApiRequest } from '../api/client.ts';
+import { memoized } from '../sim/memoized.ts';
 
 export interface RequestInfo {
   /** Whether the path is one of /api/v1/… or /apis/GROUP/VERSION/…; else only `path` and `verb` count. */
@@ -30,13 +31,12 @@ const verbs: Readonly<Record<string, string>> = {
   PATCH: 'patch',
   DELETE: 'delete',
 };
+const selectingVerbs = ['list', 'watch', 'deletecollection'];
 /** Parts of a namespace, where others have a resource inside it. */
 const namespaceSubresources = ['status', 'finalize'];
 
 export function requestInfo({ method, path, query = {} }: ApiRequest): RequestInfo {
-  const all = path.split('/');
-  const trimmed = all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1);
-  const parts = path.includes('%') ? trimmed.map(unescaped) : trimmed;
+  const parts = partsOf(path);
   const [apiPrefix = ''] = parts;
   const grouped = apiPrefix === 'apis';
   if (parts.length < (grouped ? 4 : 3) || (!grouped && apiPrefix !== 'api')) return nonResource(method, path);
@@ -75,9 +75,14 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
     resource,
     subresource,
     name,
-    fieldSelector: ['list', 'watch', 'deletecollection'].includes(verb) ? (query.fieldSelector ?? '') : '',
+    fieldSelector: selectingVerbs.includes(verb) ? (query.fieldSelector ?? '') : '',
   };
 }
+
+const partsOf = memoized((path): readonly string[] => {
+  const all = path.split('/');
+  return all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1).map(unescaped);
+});
 
 const nonResource = (method: string, path: string): RequestInfo => ({
   isResourceRequest: false,

@@ -4,6 +4,7 @@
  */
 
 import type { AuthConfig, Image } from '../api/cri-v1.ts';
+import { memoized } from '../sim/memoized.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { micros, millis } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -81,8 +82,8 @@ export class ImageStore {
       await sim.spend(micros(FOUND_MICROS_MIN + sim.random('pulls').below(FOUND_SPREAD_MICROS)));
       return image;
     }
-    const index: Index = JSON.parse(await this.#fetch(image, 'manifests', image.index));
-    const manifest: Manifest = JSON.parse(await this.#fetch(image, 'manifests', index.manifests[0]));
+    const index: Index = parsed(await this.#fetch(image, 'manifests', image.index));
+    const manifest: Manifest = parsed(await this.#fetch(image, 'manifests', index.manifests[0]));
     await this.#fetch(image, 'blobs', manifest.config);
     const missing = manifest.layers.filter(({ digest }) => !this.snapshots.has(digest));
     await this.#fetchLayers(image, [...missing]);
@@ -148,6 +149,9 @@ export class ImageStore {
     this.puller.emit('layer.unpacked', { digest, bytes: size, micros: span });
   }
 }
+
+/** Every node reads the same documents. */
+const parsed = memoized(JSON.parse);
 
 type Index = { readonly manifests: readonly [Descriptor] };
 type Manifest = Pick<RegistryImage, 'config' | 'layers'>;

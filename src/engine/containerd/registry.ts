@@ -6,8 +6,10 @@
  * Index, manifest and config are short forms of the OCI documents, and each digest is the SHA-256 of its content. A layer is one line of
  * text that stands for the archive, so sizes are those of the real blobs (docs/decisions/082).
  */
+
 import { hexadecimal, sha256 } from '../api/sha256.ts';
 import { utf8 } from '../api/utf8.ts';
+import { memoized } from '../sim/memoized.ts';
 
 /** How one OCI document points to another, or to a layer. */
 export interface Descriptor {
@@ -49,7 +51,7 @@ export interface ImageReference {
 }
 
 /** A name as containerd normalizes it, without its digest. Source: github.com/distribution/reference, `ParseDockerRef`. */
-export function parseReference(name: string): ImageReference {
+export const parseReference: (name: string) => ImageReference = memoized((name) => {
   const [, registry = 'docker.io', repository = '', tag = 'latest'] =
     /^(?:(localhost|[^/]*[.:][^/]*)\/)?([^:@]*)(?::([^@]*))?/.exec(name) ?? [];
   return {
@@ -57,7 +59,7 @@ export function parseReference(name: string): ImageReference {
     repository: registry === 'docker.io' && !repository.includes('/') ? `library/${repository}` : repository,
     tag,
   };
-}
+});
 
 export const formatReference = ({ registry, repository, tag }: ImageReference): string =>
   `${registry}/${repository}:${tag}`;
@@ -181,13 +183,9 @@ function build(name: string, reference: ImageReference): BuiltImage {
 }
 
 /** Every node hashes the same content, so the results are kept. */
-const digests = new Map<string, string>();
-
-export function digestOf(content: string): string {
-  const digest = digests.get(content) ?? `sha256:${hexadecimal(sha256(utf8(content)))}`;
-  digests.set(content, digest);
-  return digest;
-}
+export const digestOf: (content: string) => string = memoized(
+  (content) => `sha256:${hexadecimal(sha256(utf8(content)))}`,
+);
 
 const repositoryOf = ({ registry, repository }: ImageReference): string => `${registry}/${repository}`;
 

@@ -131,7 +131,8 @@ export class Runc {
   /** Makes system calls in their order; the time passes where one process hands over to another. */
   async #make({ id }: RunningContainer, calls: readonly SystemCall[], span: Micros): Promise<void> {
     const handOvers = calls.filter((call, index) => call.process !== calls[index + 1]?.process).length;
-    for (const [index, call] of calls.entries()) {
+    for (let index = 0; index < calls.length; index++) {
+      const call = calls[index] as SystemCall;
       this.#emit('runc.syscall', { container: id, ...call }, { aside: true });
       if (span > 0 && call.process !== calls[index + 1]?.process)
         await this.sim.spend(micros(Math.floor(span / handOvers)));

@@ -3,6 +3,7 @@
  * recording (golden/story/runc.json). Repeats are folded into one line with an ellipsis: one mount a kind, one device
  * node. Numbers of descriptors are left out. The recorded node has cgroup v1, and these calls are for v2.
  */
+import { memoized } from '../sim/memoized.ts';
 import type { OciNamespace, OciSpec } from './oci-spec.ts';
 
 /** A system call. `process` is the name that `ps` shows. `result` is left out if the call returned 0. */
@@ -41,14 +42,14 @@ const fifo = (id: string): string => `${stateDirectory(id)}/exec.fifo`;
 const quoted = (words: readonly string[]): string =>
   `[${words.map((word) => JSON.stringify(word)).join(', ')}]`;
 
-const cloneFlag = (type: OciNamespace['type']): string =>
-  `CLONE_NEW${type.replace('mount', 'ns').replace('work', '').toUpperCase()}`;
+const cloneFlag = memoized(
+  (type) => `CLONE_NEW${type.replace('mount', 'ns').replace('work', '').toUpperCase()}`,
+);
 /** In this order strace names the flags of one unshare. */
 const unshareOrder: readonly OciNamespace['type'][] = ['mount', 'cgroup', 'uts', 'ipc', 'pid', 'network'];
 
 /** The first two of a list of flags. */
-const some = (flags: readonly string[]): string =>
-  [...flags.slice(0, 2), ...(flags[2] ? ['…'] : [])].join('|');
+const some = (flags: readonly string[]): string => flags.slice(0, 2).join('|') + (flags[2] ? '|…' : '');
 
 function calls(
   process: SystemCall['process'],
@@ -65,7 +66,8 @@ function calls(
 }
 
 /** Everything up to the wait in open() of the exec FIFO. */
-export function createCalls({ id, bundle, spec, pids, ...details }: RuncContainer): SystemCall[] {
+export function createCalls(container: RuncContainer): SystemCall[] {
+  const { id, bundle, spec, pids } = container;
   const { process, linux } = spec;
   const cgroup = `/sys/fs/cgroup${linux.cgroupsPath}`;
   const joined = linux.namespaces.filter((namespace) => namespace.path);
@@ -82,7 +84,7 @@ export function createCalls({ id, bundle, spec, pids, ...details }: RuncContaine
       ...unified,
     }),
     dropped = ['CAP_DAC_READ_SEARCH', 'CAP_LINUX_IMMUTABLE', '…'],
-  } = details;
+  } = container;
   // The filter needs no_new_privs or CAP_SYS_ADMIN: without the first it goes in before capabilities are dropped.
   const seccomp = linux.seccomp && 'seccomp(SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW)';
   return [

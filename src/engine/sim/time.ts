@@ -1,5 +1,6 @@
 /** Virtual time and durations. The engine counts in whole microseconds since the run began. */
 import { civilDate, daysSince1970 } from './civil-date.ts';
+import { memoized } from './memoized.ts';
 
 /** Microseconds on the cluster's clock: a time since the start of the run, or the length of something. */
 export type Micros = number & { readonly unit: 'us' };
@@ -23,7 +24,10 @@ const unitMicros: Readonly<Record<string, number>> = {
 
 /** Reads a length of time as Go does, such as `1m30s` or `1.5h`. Throws an Error if it can't. */
 export function parseDuration(duration: Duration): Micros {
-  if (typeof duration === 'number') return duration;
+  return typeof duration === 'number' ? duration : lengthOf(duration);
+}
+
+const lengthOf = memoized((duration): Micros => {
   const sign = duration.startsWith('-') ? -1 : 1;
   let rest = duration.replace(/^[+-]/, '');
   if (rest === '0') return 0 as Micros;
@@ -40,7 +44,7 @@ export function parseDuration(duration: Duration): Micros {
     rest = rest.slice(part.length);
   } while (rest !== '');
   return micros(sign * total);
-}
+});
 
 /** Formats a length of time as Go does: `315ms`, `1.5s`, `1m30s`, `2h0m0s`. */
 export function formatDuration(span: Micros): string {
@@ -72,13 +76,19 @@ export function rfc3339Micro(at: Micros): string {
   return `${civil(EPOCH_SECONDS + Math.floor(at / 1_000_000))}.${fraction}Z`;
 }
 
+/** The second that was printed last. Most calls ask for the same one again. */
+let printed = { unixSeconds: 0, text: '1970-01-01T00:00:00' };
+
 /** Seconds since 1970 as `YYYY-MM-DDTHH:MM:SS`. */
 function civil(unixSeconds: number): string {
+  if (unixSeconds === printed.unixSeconds) return printed.text;
   const days = Math.floor(unixSeconds / 86_400);
   const { year, month, day } = civilDate(days);
   const rest = unixSeconds - days * 86_400;
   const two = (n: number): string => String(n).padStart(2, '0');
-  return `${year}-${two(month)}-${two(day)}T${two(Math.floor(rest / 3_600))}:${two(Math.floor((rest % 3_600) / 60))}:${two(rest % 60)}`;
+  const text = `${year}-${two(month)}-${two(day)}T${two(Math.floor(rest / 3_600))}:${two(Math.floor((rest % 3_600) / 60))}:${two(rest % 60)}`;
+  printed = { unixSeconds, text };
+  return text;
 }
 
 /** Seconds since 1970 of an RFC 3339 time in UTC as the API prints it, or undefined when it is none. */

@@ -1,18 +1,20 @@
 /** What form a body has. Source: k8s.io/apiserver/pkg/endpoints/handlers/negotiation, Go's mime.ParseMediaType. */
 import type { ApiRequest } from '../../api/client.ts';
 import { StatusError } from '../../api/status.ts';
+import { memoized } from '../../sim/memoized.ts';
 
 const token = "[!#$%&'*+.^_`|~0-9A-Za-z-]+";
+const mediaType = new RegExp(`^${token}(?:/${token})?$`);
 const parameter = new RegExp(`^\\s*${token}\\s*=\\s*(?:${token}|"(?:[^"\\\\]|\\\\.)*")\\s*$`);
 
 /** The media type in small letters, or undefined if the header cannot be read. */
-export function parseMediaType(header: string): string | undefined {
+export const parseMediaType: (header: string) => string | undefined = memoized((header) => {
   const [type = '', ...parameters] = header.split(';');
   const bare = type.trim().toLowerCase();
-  if (!new RegExp(`^${token}(?:/${token})?$`).test(bare)) return undefined;
+  if (!mediaType.test(bare)) return undefined;
   if (parameters.length > 0 && parameters.at(-1)?.trim() === '') parameters.pop();
   return parameters.every((text) => parameter.test(text)) ? bare : undefined;
-}
+});
 
 const hasType =
   (type: string) =>

@@ -1,0 +1,16 @@
+/** Clients choose the texts, so both their number and their length have a limit. */
+const TEXTS_MAX = 500;
+const TEXT_LENGTH_MAX = 4_096;
+
+/** Remembers the results of a pure function of a text. Callers share the results, so they mustn't change them. */
+export function memoized<T>(compute: (text: string) => T): (text: string) => T {
+  const results = new Map<string, T>();
+  return (text) => {
+    let result = results.get(text);
+    if (result !== undefined) return result;
+    result = compute(text);
+    if (results.size === TEXTS_MAX) results.clear();
+    if (text.length <= TEXT_LENGTH_MAX) results.set(text, result);
+    return result;
+  };
+}
