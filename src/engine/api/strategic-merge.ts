@@ -19,6 +19,7 @@ export interface PatchSchema {
 
 const SET_ELEMENT_ORDER = '$setElementOrder/';
 const DELETE_FROM_PRIMITIVES = '$deleteFromPrimitiveList/';
+const directives = /^.(patch$|retainKeys$|setElementOrder\/|deleteFromPrimitiveList\/)/;
 
 /** Returns the merged object; shares with `original` what does not change. Throws a PatchError. */
 export function applyStrategicMergePatch(original: unknown, patch: unknown, schema: PatchSchema): unknown {
@@ -33,14 +34,17 @@ function mergeMap(original: JsonMap, patch: JsonMap, schema: PatchSchema): JsonM
   if (directive !== undefined)
     throw new PatchError(`unknown patch type: ${go(directive)} in map: ${go(patch)}`);
   const merged = retainKeys(original, patch);
-  const rest: JsonMap = { ...patch };
-  for (const key in patch) {
-    if (key.startsWith(SET_ELEMENT_ORDER))
-      mergeOrdered(merged, rest, key.slice(SET_ELEMENT_ORDER.length), patch[key], schema);
+  const keys = Object.keys(patch);
+  const done = ['$retainKeys'];
+  for (const key of keys) {
+    if (!key.startsWith(SET_ELEMENT_ORDER)) continue;
+    const field = key.slice(SET_ELEMENT_ORDER.length);
+    done.push(key);
+    if (mergeOrdered(merged, patch, field, patch[key], schema)) done.push(field);
   }
-  for (const key in rest) {
-    if (key === '$retainKeys' || key.startsWith(SET_ELEMENT_ORDER)) continue;
-    const value = rest[key];
+  for (const key of keys) {
+    if (done.includes(key)) continue;
+    const value = patch[key];
     if (key.startsWith(DELETE_FROM_PRIMITIVES)) {
       const field = key.slice(DELETE_FROM_PRIMITIVES.length);
       if (Array.isArray(merged[field]) && Array.isArray(value)) {
@@ -75,14 +79,14 @@ function retainKeys(original: JsonMap, patch: JsonMap): JsonMap {
   return Object.fromEntries(Object.entries(original).filter(([key]) => retained.includes(key)));
 }
 
-/** A list whose patch comes with the order of all its elements. */
+/** A list whose patch comes with the order of all its elements. Returns false if the field isn't a list. */
 function mergeOrdered(
   merged: JsonMap,
   patch: JsonMap,
   field: string,
   order: unknown,
   schema: PatchSchema,
-): void {
+): boolean {
   const original = merged[field];
   const changes = patch[field];
   if (!Array.isArray(order)) throw new PatchError(`invalid patch format of setElementOrder list`);
@@ -90,8 +94,8 @@ function mergeOrdered(
     (original !== undefined && !Array.isArray(original)) ||
     (changes !== undefined && !Array.isArray(changes))
   )
-    return;
-  if (original === undefined && changes === undefined) return;
+    return false;
+  if (original === undefined && changes === undefined) return false;
   const mergeKey = schema.mergeKey(field) ?? '';
   if (changes) validateOrder(changes, order, mergeKey);
   let list: unknown[];
@@ -99,7 +103,7 @@ function mergeOrdered(
   else if (!original) list = withoutDirectives(changes) as unknown[];
   else list = mergeValue(original, changes, schema, field) as unknown[];
   merged[field] = normalizeElementOrder(list, order, original ?? [], mergeKey);
-  delete patch[field];
+  return true;
 }
 
 function mergeSlice(
@@ -147,30 +151,20 @@ function normalizeElementOrder(
 ): unknown[] {
   const position = (list: readonly unknown[], item: unknown): number =>
     list.findIndex((other) => sameElement(other, item, mergeKey));
-  const sorted = (items: unknown[], order: readonly unknown[]): unknown[] =>
-    items.sort((a, b) => position(order, a) - position(order, b));
-  const right = sorted(
-    merged.filter((item) => position(patchOrder, item) >= 0),
-    patchOrder,
-  );
-  const left = sorted(
-    merged.filter((item) => position(patchOrder, item) < 0),
-    serverOrder,
-  );
+  const placed = merged.map((item) => ({
+    item,
+    inPatch: position(patchOrder, item),
+    onServer: position(serverOrder, item),
+  }));
+  const right = placed.filter(({ inPatch }) => inPatch >= 0).sort((a, b) => a.inPatch - b.inPatch);
+  const left = placed.filter(({ inPatch }) => inPatch < 0).sort((a, b) => a.onServer - b.onServer);
   const result: unknown[] = [];
-  for (const item of right) {
-    const at = position(serverOrder, item);
-    while (
-      at >= 0 &&
-      left.length > 0 &&
-      position(serverOrder, left[0]) >= 0 &&
-      position(serverOrder, left[0]) < at
-    ) {
-      result.push(left.shift());
-    }
+  for (const { item, onServer } of right) {
+    while (left[0] && left[0].onServer >= 0 && left[0].onServer < onServer) result.push(left.shift()?.item);
     result.push(item);
   }
-  return [...result, ...left];
+  for (const { item } of left) result.push(item);
+  return result;
 }
 
 function validateOrder(patch: readonly unknown[], order: readonly unknown[], mergeKey: string): void {
@@ -199,12 +193,7 @@ function withoutDirectives(value: unknown): unknown {
   const plain: JsonMap = {};
   for (const key in value) {
     const item = value[key];
-    const directive =
-      key === '$patch' ||
-      key === '$retainKeys' ||
-      key.startsWith(SET_ELEMENT_ORDER) ||
-      key.startsWith(DELETE_FROM_PRIMITIVES);
-    if (!directive && item !== null) plain[key] = withoutDirectives(item);
+    if (item !== null && !(key[0] === '$' && directives.test(key))) plain[key] = withoutDirectives(item);
   }
   return plain;
 }

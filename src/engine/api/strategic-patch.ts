@@ -14,12 +14,13 @@ export function createStatusPatch(before: unknown, after: unknown): Json {
 
 function difference(before: Json, after: Json): Json {
   const patch: Json = {};
-  for (const key in { ...before, ...after }) {
+  for (const key in before) if (after[key] === undefined) patch[key] = null;
+  for (const key in after) {
     const old = before[key];
     const wanted = after[key];
+    if (wanted !== undefined && deepEqual(old, wanted)) continue;
     const mergeKey = statusMergeKeys[key];
     if (wanted === undefined) patch[key] = null;
-    else if (deepEqual(old, wanted)) continue;
     else if (mergeKey && Array.isArray(old) && Array.isArray(wanted))
       patchList(patch, key, mergeKey, old, wanted);
     else if (isObject(old) && isObject(wanted)) patch[key] = difference(old, wanted);
@@ -30,17 +31,21 @@ function difference(before: Json, after: Json): Json {
 
 /** Changed and new items in the order wanted, then the deleted ones; `$setElementOrder` names the whole order. */
 function patchList(patch: Json, key: string, mergeKey: string, before: Json[], after: Json[]): void {
-  const items = after.flatMap((item) => {
+  const named = (item: Json, fields: Json = {}): Json => {
+    fields[mergeKey] = item[mergeKey];
+    return fields;
+  };
+  const items: Json[] = [];
+  for (const item of after) {
     const old = before.find((candidate) => candidate[mergeKey] === item[mergeKey]);
-    if (!old) return [item];
-    const changes = difference(old, item);
-    return Object.keys(changes).length > 0 ? [sorted({ ...changes, [mergeKey]: item[mergeKey] })] : [];
-  });
-  const deleted = before
-    .filter((old) => !after.some((item) => item[mergeKey] === old[mergeKey]))
-    .map((old) => ({ $patch: 'delete', [mergeKey]: old[mergeKey] }));
-  patch[`$setElementOrder/${key}`] = after.map((item) => ({ [mergeKey]: item[mergeKey] }));
-  if (items.length + deleted.length > 0) patch[key] = [...items, ...deleted];
+    const changes = old && difference(old, item);
+    if (!changes) items.push(item);
+    else if (Object.keys(changes).length > 0) items.push(sorted(named(item, changes)));
+  }
+  for (const old of before)
+    if (!after.some((item) => item[mergeKey] === old[mergeKey])) items.push(named(old, { $patch: 'delete' }));
+  patch[`$setElementOrder/${key}`] = after.map((item) => named(item));
+  if (items.length > 0) patch[key] = items;
 }
 
 function sorted(object: Json): Json {

@@ -6,7 +6,8 @@ import type { ApiResponse } from '../api/client.ts';
 import type { EventData } from '../trace/events.ts';
 import type { RequestContext } from './request-context.ts';
 
-type AuditEvent = Omit<EventData['request.audited'], 'request'>;
+type Audited = Omit<EventData['request.audited'], 'request'>;
+type AuditEvent = { -readonly [K in keyof Audited]: Audited[K] };
 
 export function audit(context: RequestContext): void | Promise<void> {
   const { auditPolicy, sim } = context.server;
@@ -19,10 +20,9 @@ export function audit(context: RequestContext): void | Promise<void> {
       });
   }
   const event = context.auditor?.('RequestReceived');
-  context.emit('request.audited', {
-    ...auditEvent(context, 'RequestReceived'),
-    ...(event && { event }),
-  });
+  const data = auditEvent(context, 'RequestReceived');
+  if (event) data.event = event;
+  context.emit('request.audited', data);
 }
 
 /** A watch answers at once and goes on: its stage is ResponseStarted. */
@@ -31,22 +31,19 @@ export function auditResponse(context: RequestContext, response: ApiResponse): v
   const { status } = response;
   const stage = context.info.verb === 'watch' && status < 400 ? 'ResponseStarted' : 'ResponseComplete';
   const event = context.auditor?.(stage, response);
-  context.emit('request.audited', {
-    ...auditEvent(context, stage),
-    code: status,
-    annotations: { ...context.auditAnnotations },
-    ...(event && { event }),
-  });
+  const data = auditEvent(context, stage);
+  data.code = status;
+  data.annotations = { ...context.auditAnnotations };
+  if (event) data.event = event;
+  context.emit('request.audited', data);
 }
 
 function auditEvent({ user, impersonator, info }: RequestContext, stage: string): AuditEvent {
   const { verb, resource, subresource, name, path, isResourceRequest } = info;
-  return {
-    stage,
-    user: (impersonator ?? user).name,
-    ...(impersonator && { impersonatedUser: user.name }),
-    verb,
-    resource: isResourceRequest ? (subresource ? `${resource}/${subresource}` : resource) : path,
-    ...(name && { name }),
-  };
+  const target = isResourceRequest ? (subresource ? `${resource}/${subresource}` : resource) : path;
+  const data: AuditEvent = impersonator
+    ? { stage, user: impersonator.name, impersonatedUser: user.name, verb, resource: target }
+    : { stage, user: user.name, verb, resource: target };
+  if (name) data.name = name;
+  return data;
 }

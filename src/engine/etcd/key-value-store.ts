@@ -128,7 +128,7 @@ export class KeyValueStore {
       } else if (operation.type === 'put') {
         const event = this.#put(operation.key, operation.value, operation.lease, revision);
         events.push(event);
-        responses.push({ type: 'put', ...(event.prevKv && { prevKv: event.prevKv }) });
+        responses.push(event.prevKv ? { type: 'put', prevKv: event.prevKv } : { type: 'put' });
       } else {
         const found = this.#keysIn(operation).map((key) => this.get(key));
         const deleted = found.filter((kv) => kv !== undefined);
@@ -143,16 +143,13 @@ export class KeyValueStore {
 
   #put(key: string, value: unknown, lease: number | undefined, modRevision: number): StoreEvent {
     const prevKv = this.get(key);
-    const kv: KeyValue = {
-      key,
-      value,
-      createRevision: prevKv?.createRevision ?? modRevision,
-      modRevision,
-      version: (prevKv?.version ?? 0) + 1,
-      ...(lease && { lease }),
-    };
+    const createRevision = prevKv?.createRevision ?? modRevision;
+    const version = (prevKv?.version ?? 0) + 1;
+    const kv: KeyValue = lease
+      ? { key, value, createRevision, modRevision, version, lease }
+      : { key, value, createRevision, modRevision, version };
     this.#append(kv);
-    return { type: 'PUT', kv, ...(prevKv && { prevKv }) };
+    return prevKv ? { type: 'PUT', kv, prevKv } : { type: 'PUT', kv };
   }
 
   #delete(prevKv: KeyValue, modRevision: number): StoreEvent {
@@ -195,22 +192,18 @@ export class KeyValueStore {
     return this.keys.slice(this.#keyIndex(key), this.#keyIndex(rangeEnd));
   }
 
+  /** Where a key is, or where it would go. */
   #keyIndex(key: string): number {
-    return lowerBound(this.keys.length, (index) => (this.keys[index] as string) < key);
+    let low = 0;
+    let high = this.keys.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.keys[middle] as string) < key) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 }
 
 export const inRange = (key: string, range: KeyRange): boolean =>
   range.rangeEnd === undefined ? key === range.key : key >= range.key && key < range.rangeEnd;
-
-/** The first index of 0..length for which `less` no longer holds. */
-function lowerBound(length: number, less: (index: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (less(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}

@@ -172,10 +172,19 @@ const maskedPaths = [
 ];
 const readonlyPaths = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'];
 
+const specTexts = new WeakMap<object, string>();
+
+/** A spec as JSON, which is the quickest way to look for a field at any depth. */
+export function specText(spec: DeepReadonly<Pod['spec']>): string {
+  const text = specTexts.get(spec) ?? JSON.stringify(spec);
+  specTexts.set(spec, text);
+  return text;
+}
+
 /** Whether the Pod may need more than `sandboxConfig` gives it. `sandbox-wishes.ts` adds the rest. */
 export const hasSandboxWishes = ({ spec }: DeepReadonly<Pod>): boolean =>
   spec.dnsPolicy !== 'ClusterFirst' ||
-  /"(host|share|subdomain|dnsConfig|(securityContext|resources)":{")/.test(JSON.stringify(spec));
+  /"(host|share|subdomain|dnsConfig|(securityContext|resources)":{")/.test(specText(spec));
 
 /** For a container that requests nothing. `linux-resources.ts` works out all others. */
 const bestEffort: LinuxContainerResources = { cpuPeriod: '100000', cpuShares: '2' };

@@ -4,6 +4,7 @@ import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Cancel } from '../sim/simulation.ts';
 import { millis } from '../sim/time.ts';
+import { specText } from './container-config.ts';
 import type { PullBackOff } from './image-failures.ts';
 import { PodRuntime } from './pod-runtime.ts';
 import type { PodWatch } from './pod-watch.ts';
@@ -112,7 +113,7 @@ export class PodWorker implements Worker<PodWatch> {
       this.#context.networkError !== undefined ||
       (metadata.generation ?? 1) > 1 ||
       !status.conditions ||
-      (!this.#synced && unusualFields.test(JSON.stringify([spec, status]))) ||
+      (!this.#synced && unusualFields.test(specText(spec) + JSON.stringify(status))) ||
       [...sandboxes, ...containers].some(({ state }) => !/_(READY|RUNNING)/.test(state))
     );
   }

@@ -64,7 +64,7 @@ export class Framework {
   readonly #sim: Simulation;
   readonly #nominated: Handle['nominatedPods'];
   readonly #readers = new Set<string>();
-  readonly #weights = new Map<string, number>();
+  readonly #byName = new Map<string, ProfilePlugin>();
   #filters!: readonly FilterStep[];
   readonly #byPoint = new Map<keyof AnyPlugin, readonly AnyPlugin[]>();
   readonly #waiting = new Map<string, PermitWait>();
@@ -97,10 +97,11 @@ export class Framework {
     this.#order = order;
     this.plugins = plugins;
     this.#signers = undefined;
-    for (const known of [this.#byPoint, this.#weights, this.#readers]) known.clear();
-    for (const { plugin, weight, builtIn } of plugins) {
-      this.#weights.set(plugin.name, weight);
-      if (!builtIn) this.#readers.add(plugin.name);
+    for (const known of [this.#byPoint, this.#byName, this.#readers]) known.clear();
+    for (const each of plugins) {
+      const { name } = each.plugin;
+      this.#byName.set(name, each);
+      if (!each.builtIn) this.#readers.add(name);
     }
     this.#filters = this.#at('filter').map((plugin) => ({ plugin, known: undefined }));
   }
@@ -117,7 +118,7 @@ export class Framework {
 
   /** What a plugin's normalized score is multiplied by. */
   weightOf(plugin: string): number {
-    return this.#weights.get(plugin) ?? 1;
+    return this.#byName.get(plugin)?.weight ?? 1;
   }
 
   has(point: keyof AnyPlugin): boolean {
@@ -595,11 +596,8 @@ export class Framework {
     if (!plugins) {
       const extensionPoint = extensionPointOf[point];
       const ordered = extensionPoint && this.#order?.get(extensionPoint);
-      const all = this.plugins.map(({ plugin }) => plugin);
-      const here = ordered
-        ? ordered.flatMap((name) => all.find((plugin) => plugin.name === name) ?? [])
-        : all;
-      plugins = here.filter((plugin): plugin is Having<K> => plugin[point] !== undefined);
+      const here = (ordered ?? [...this.#byName.keys()]).map((name) => this.#byName.get(name)?.plugin);
+      plugins = here.filter((plugin): plugin is Having<K> => plugin?.[point] !== undefined);
       this.#byPoint.set(point, plugins);
     }
     return plugins as readonly Having<K>[];

@@ -121,6 +121,11 @@ export class SchedulingQueue {
     return this.#active.length > 0 || this.#backoff.length > 0;
   }
 
+  /** Whether a change in the cluster could help a pod: one has been refused, or is being tried. */
+  get hasWaitingPods(): boolean {
+    return this.#unschedulable.size > 0 || this.#inFlight.size > 0;
+  }
+
   get backingOff(): number {
     return this.#backoff.length + this.#errorBackoff.length;
   }
@@ -255,7 +260,7 @@ export class SchedulingQueue {
     after?: DeepReadonly<KubeObject>,
     concerns: (pod: ReadonlyPod) => boolean = () => true,
   ): void {
-    if (!this.#isOfInterest(event)) return;
+    if (!this.hasWaitingPods || !this.#isOfInterest(event)) return;
     this.#move(
       [...this.#unschedulable.values()].filter(({ pod }) => concerns(pod)),
       event,

@@ -367,6 +367,7 @@ export class Scheduler {
   #assignedChanged(before: ReadonlyPod | undefined, after: ReadonlyPod): void {
     this.#cache.addPod(after);
     if (!before) return this.#queue.moveAll(assignedPodAdded, undefined, after);
+    if (!this.#queue.hasWaitingPods) return;
     for (const event of podUpdateEvents(before, after)) this.#queue.moveAll(event, before, after);
   }
 

@@ -4,23 +4,23 @@
  * splitmix32 from the run's seed and the FNV-1a hash of the stream's name.
  */
 export class RandomStream {
-  readonly #state: Uint32Array;
+  readonly #state: number[];
 
   constructor(seed: number, name: string) {
     let hash = 0x811c9dc5;
     for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
     let mix = (seed ^ hash) >>> 0;
-    this.#state = new Uint32Array(4).map(() => {
+    this.#state = [0, 0, 0, 0].map(() => {
       mix = (mix + 0x9e3779b9) >>> 0;
       let z = Math.imul(mix ^ (mix >>> 16), 0x85ebca6b);
       z = Math.imul(z ^ (z >>> 13), 0xc2b2ae35);
-      return (z ^ (z >>> 16)) >>> 0;
+      return z ^ (z >>> 16);
     });
   }
 
   /** The next 32 bits, as an unsigned integer. */
   bits(): number {
-    const s = this.#state as unknown as [number, number, number, number];
+    const s = this.#state as [number, number, number, number];
     const product = Math.imul(s[1], 5);
     const result = Math.imul((product << 7) | (product >>> 25), 9) >>> 0;
     const shifted = s[1] << 9;
@@ -57,8 +57,8 @@ export class RandomStream {
 
   /** A version 4 UUID (RFC 9562). */
   uuid(): string {
-    const digits = this.hex(32);
-    const variant = '89ab'[this.below(4)];
-    return `${digits.slice(0, 8)}-${digits.slice(8, 12)}-4${digits.slice(13, 16)}-${variant}${digits.slice(17, 20)}-${digits.slice(20)}`;
+    const start = `${this.hex(8)}-${this.hex(4)}-4${this.hex(4).slice(1)}`;
+    const end = `${this.hex(4).slice(1)}-${this.hex(12)}`;
+    return `${start}-${'89ab'[this.below(4)]}${end}`;
   }
 }

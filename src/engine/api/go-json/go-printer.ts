@@ -15,8 +15,10 @@ export function printedAs(type: GoType, value: unknown, form: 'draft' | 'whole')
   }
   if (type.kind !== 'struct') return value;
   const out: Record<string, unknown> = {};
+  // Most fields are absent, and an object is slow to look up a key that it doesn't have.
+  const present = Object.keys(value ?? out);
   for (const field of type.fields.values()) {
-    const own = (value as Record<string, unknown> | undefined)?.[field.name];
+    const own = present.includes(field.name) ? (value as Record<string, unknown>)[field.name] : undefined;
     if (own !== undefined && !(own === null && field.pointer))
       out[field.name] = printedAs(field.type, own, form);
     else if (field.pointer) {

@@ -4,6 +4,7 @@
  * that there is nothing in them to find fault with: those are taken as they are.
  */
 import type { ApiRequest, PatchType } from '../../api/client.ts';
+import type { Pod } from '../../api/core-v1.ts';
 import { deepCopy, type KubeObject } from '../../api/object.ts';
 import { metadataInOrder } from '../metadata.ts';
 import type { FieldValidation, GivenDeleteOptions, WriteRequestOptions } from './options.ts';
@@ -76,10 +77,10 @@ export const typedCodec: Codec = {
   finished: (draft, kind) => kind.printAlways?.(draft) ?? draft,
 };
 
-function withSameSpec(object: unknown): KubeObject {
-  const { spec } = object as { spec: object };
-  return Object.assign(copied({ ...(object as object), spec: 0 }), { spec });
+function topCopied(object: unknown): Pod {
+  const pod = object as Pod;
+  return { ...pod, metadata: metadataInOrder(pod.metadata), status: { ...pod.status } };
 }
 
-/** For a kubelet that writes a Pod's status. The stored spec stays as it is, so it isn't copied. */
-export const podStatusCodec: Codec = { ...typedCodec, patched: withSameSpec, draft: withSameSpec };
+/** For a kubelet that writes a Pod's status. The server only sets fields of `metadata` and `status`, so the rest is shared. */
+export const podStatusCodec: Codec = { ...typedCodec, patched: topCopied, draft: topCopied };

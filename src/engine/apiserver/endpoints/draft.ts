@@ -38,14 +38,12 @@ export function wipeSystemMetadata({ metadata }: KubeObject): void {
 
 /** A uid, a creation time, and a name if it is to be generated. Source: `rest.FillObjectMetaSystemFields`. */
 export function metadataFor(server: Server, metadata: ObjectMeta): ObjectMeta {
-  const { name, generateName } = metadata;
-  return metadataInOrder({
-    ...metadata,
-    resourceVersion: '',
-    ...(!name && generateName && { name: generateName.slice(0, 58) + server.random.suffix() }),
-    uid: metadata.uid ?? server.random.uuid(),
-    creationTimestamp: metadata.creationTimestamp ?? rfc3339(server.sim.now),
-  });
+  const filled = { ...metadata };
+  if (!filled.name && filled.generateName)
+    filled.name = filled.generateName.slice(0, 58) + server.random.suffix();
+  filled.uid ??= server.random.uuid();
+  filled.creationTimestamp ??= rfc3339(server.sim.now);
+  return metadataInOrder(filled, '');
 }
 
 /** An update cannot change what the server keeps. Source: `rest.BeforeUpdate`. */

@@ -70,9 +70,9 @@ async function shownToPatch(
 
 /** A JSON patch is a list, which has the name in a path. */
 const namesManagedFields = (body: unknown): boolean =>
-  JSON.stringify(Array.isArray(body) ? body : ((body as KubeObject).metadata ?? '')).includes(
-    'managedFields',
-  );
+  Array.isArray(body)
+    ? JSON.stringify(body).includes('managedFields')
+    : (body as Partial<KubeObject>).metadata?.managedFields !== undefined;
 
 async function patchTypeOf(
   { request: { headers }, server: { sim } }: RequestContext,

@@ -1,4 +1,4 @@
-import type { ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/core-v1.ts';
+import type { ContainerState, ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/core-v1.ts';
 import { type DeepReadonly, deepCopy, deepEqual, type KubeObject, type Time } from '../../api/object.ts';
 import { qosClass } from '../../api/qos-class.ts';
 import { defaultPod, optionalFields } from '../defaults/pod.ts';
@@ -83,18 +83,18 @@ function selectable({ spec, status }: DeepReadonly<Partial<Pod>>): Readonly<Reco
 
 /** Times that JSON shows even if nobody has set them: of a condition's probe, of a container that never ran. */
 function withTimes(draft: KubeObject): KubeObject {
-  const { status, ...rest } = draft as Pod;
-  const conditions = status?.conditions?.map(({ type, status, lastProbeTime, ...others }) => ({
-    type,
-    status,
-    lastProbeTime: (lastProbeTime ?? null) as Time,
-    ...others,
-  }));
-  const ofContainers = (['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses'] as const)
-    .filter((list) => status?.[list] !== undefined)
-    .map((list) => [list, status[list]?.map(withEndTimes)]);
-  const times = { ...(conditions && { conditions }), ...Object.fromEntries(ofContainers) };
-  return { ...rest, status: { ...status, ...times } } as KubeObject;
+  const status = { ...(draft as Pod).status };
+  status.conditions &&= status.conditions.map(withProbeTime);
+  status.initContainerStatuses &&= status.initContainerStatuses.map(withEndTimes);
+  status.containerStatuses &&= status.containerStatuses.map(withEndTimes);
+  status.ephemeralContainerStatuses &&= status.ephemeralContainerStatuses.map(withEndTimes);
+  return { ...draft, status } as KubeObject;
+}
+
+function withProbeTime(condition: PodCondition): PodCondition {
+  if (condition.lastProbeTime !== undefined) return condition;
+  const { type, status, lastProbeTime: _, ...others } = condition;
+  return { type, status, lastProbeTime: null as unknown as Time, ...others };
 }
 
 function withEndTimes(container: ContainerStatus): ContainerStatus {

@@ -3,6 +3,7 @@
  * the latter; the rest of them loads when a request asks for one. All other kinds are in built-in-kinds.ts.
  */
 
+import { groupVersion } from '../../api/group-version.ts';
 import type { Resource } from '../resource.ts';
 import { events, newEvents } from './events.ts';
 import { leases } from './leases.ts';
@@ -30,8 +31,8 @@ admissionregistration.k8s.io/v1 *MutatingAdmissionPolicy *MutatingAdmissionPolic
 export const resources: readonly Resource[] = [
   ...inEveryRun,
   ...others.split('\n').flatMap((line) => {
-    const [groupVersion = '', ...kinds] = line.split(' ');
-    const [version = '', group = ''] = groupVersion.split('/').reverse();
+    const [apiVersion = '', ...kinds] = line.split(' ');
+    const [version = '', group = ''] = apiVersion.split('/').reverse();
     return kinds.map((text): Resource => {
       const [, star, kind = '', storagePrefix] = /^(\*?)(\w+):?(.*)/.exec(text) ?? [];
       const singular = kind.toLowerCase();
@@ -64,7 +65,4 @@ export const findResource = (group: string, resource: string): Resource | undefi
 
 /** By apiVersion and kind. */
 export const findKind = (apiVersion: string, kind: string): Resource | undefined =>
-  resources.find(
-    (known) =>
-      known.kind === kind && apiVersion === (known.group ? `${known.group}/${known.version}` : known.version),
-  );
+  resources.find((known) => known.kind === kind && apiVersion === groupVersion(known));
