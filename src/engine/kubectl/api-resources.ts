@@ -1,6 +1,6 @@
 /** `kubectl api-resources` and `api-versions`. Source: k8s.io/kubectl/pkg/cmd/apiresources. */
 
-import { cachedGroups, refreshedGroups, type ServedType, servedTypes } from './discovery.ts';
+import { cachedGroups, readKubeconfig, refreshedGroups, type ServedType, servedTypes } from './discovery.ts';
 import { CommandError, usageError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { printerFor } from './output.ts';
@@ -110,6 +110,7 @@ const apiResource = ({
 
 export async function apiVersions(session: Session): Promise<void> {
   refuseArguments(session);
+  readKubeconfig(session);
   const groups = await wrapped("couldn't get available api versions from server: ", refreshedGroups(session));
   const names = groups.flatMap(({ metadata, versions = [] }) =>
     versions.map(({ version }) => (metadata?.name ? `${metadata.name}/${version}` : version)),

@@ -67,20 +67,21 @@ export async function applyOnServer(session: Session, manifest: Manifest, query:
   const attempt = (what: string, work: Promise<KubeObject>): Promise<KubeObject | undefined> =>
     work.catch((error: unknown) => {
       if (!isFailure(error)) throw error;
-      session.stderr += `Warning: ${what} Server-Side Apply. This is non-fatal and will be retried next time you apply. Error: ${error.message}\n`;
+      session.stderr += `Warning: ${what}. This is non-fatal and will be retried next time you apply. Error: ${error.message}\n`;
       return undefined;
     });
   const kept = await attempt(
-    `failed to migrate ${LAST_APPLIED} for`,
+    `failed to migrate ${LAST_APPLIED} for Server-Side Apply`,
     keepAnnotation(session, manifest, object, query),
   );
-  if (!kept) return object;
-  return (
-    (await attempt(
-      'server rejected managed fields migration to',
-      migrated(session, manifest, kept, query),
-    )) ?? kept
+  if (!kept || annotators(kept, 'Update').length === 0) return kept ?? object;
+  const moved = await attempt(
+    'server rejected managed fields migration to Server-Side Apply',
+    migrated(session, manifest, kept, query),
   );
+  if (!moved) return kept;
+  const again = 'failed to re-apply configuration after performing Server-Side Apply migration';
+  return (await attempt(again, sendApply(session, manifest, query))) ?? moved;
 }
 
 /** The managers that own the annotation of client-side apply. */
@@ -116,7 +117,7 @@ async function keepAnnotation(
 }
 
 /** Takes over the fields of an earlier client-side apply. Otherwise, leaving one out of the manifest wouldn't remove it. */
-async function migrated(
+function migrated(
   session: Session,
   manifest: Manifest,
   object: KubeObject,
@@ -124,7 +125,6 @@ async function migrated(
 ): Promise<KubeObject> {
   const fieldManager = managerOf(session);
   const old = annotators(object, 'Update');
-  if (old.length === 0) return object;
   const { managedFields = [], resourceVersion } = object.metadata;
   const heir =
     managedFields.find(
@@ -142,6 +142,5 @@ async function migrated(
     { op: 'replace', path: '/metadata/managedFields', value },
     { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
   ];
-  await patched(session, manifest, 'application/json-patch+json', operations, { ...query, fieldManager });
-  return sendApply(session, manifest, query);
+  return patched(session, manifest, 'application/json-patch+json', operations, { ...query, fieldManager });
 }

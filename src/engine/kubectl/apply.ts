@@ -145,7 +145,7 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
       outcome: 'serverside-applied',
     };
   }
-  const current = await liveObject(session, manifest);
+  const current = await currentOf(session, manifest);
   if (!current) {
     const body = withoutNulls(withLastApplied(object));
     return {
@@ -167,11 +167,12 @@ function withoutNulls<T>(value: T): T {
   return Object.fromEntries(entries.map(([key, each]) => [key, withoutNulls(each)])) as T;
 }
 
-export async function liveObject(session: Session, manifest: Manifest): Promise<KubeObject | undefined> {
+export const liveObject = (session: Session, manifest: Manifest): Promise<KubeObject | undefined> =>
+  ifFound(getNamed<KubeObject>(session, { method: 'GET', path: pathOf(manifest) }, manifest.namespace));
+
+async function currentOf(session: Session, manifest: Manifest): Promise<KubeObject | undefined> {
   try {
-    return await ifFound(
-      getNamed<KubeObject>(session, { method: 'GET', path: pathOf(manifest) }, manifest.namespace),
-    );
+    return await liveObject(session, manifest);
   } catch (error) {
     throw withSource(
       error,
@@ -189,7 +190,7 @@ export async function applied(
 ): Promise<KubeObject> {
   if (session.flags.on('server-side'))
     return (await serverSide(session)).sendApply(session, manifest, queryOf(session, 'server'));
-  if (!live) return createdBy(session, manifest, manifest.object, 'server');
+  if (!live) return createdBy(session, { ...manifest, source: '' }, manifest.object, 'server');
   // The annotation itself is no difference.
   const { metadata } = manifest.object;
   const { [LAST_APPLIED]: _, ...annotations } = metadata.annotations ?? {};
@@ -244,7 +245,8 @@ async function patchedBy(
   const info = infoOf(type, current);
   const failure = (error: unknown, text: string): unknown => {
     const doing = `applying patch:\n${text}\nto:\n${described(manifest)}\nfor:`;
-    return withSource(withSource(error, 'patching', source), doing, source);
+    const failed = withSource(error, 'patching', source);
+    return session.command === 'kubectl diff' ? failed : withSource(failed, doing, source);
   };
   const conflict = flags.changed('overwrite') && !flags.on('overwrite') && conflictOf(patch, current, schema);
   if (conflict) {

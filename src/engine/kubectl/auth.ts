@@ -3,7 +3,7 @@
 import type { KubeObject } from '../api/object.ts';
 import type { PolicyRule } from '../api/rbac-v1.ts';
 import { StatusError } from '../api/status.ts';
-import { withTypes } from './discovery.ts';
+import { readKubeconfig, withTypes } from './discovery.ts';
 import { CommandError, ExitError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { apiPathOf } from './open-api-client.ts';
@@ -107,6 +107,7 @@ const knownVerbs =
 /** Undefined, with a warning, for what the server does not serve. */
 async function typeOf(session: Session, word: string): Promise<ResourceType | undefined> {
   if (word === '*') return undefined;
+  readKubeconfig(session);
   try {
     return await withTypes(session, (types) => findType(word, types), 2);
   } catch (error) {

@@ -11,6 +11,7 @@ import type { FlagSpecs } from './flags.ts';
 import { listError, listed } from './lists.ts';
 import { manifestsOf, visitManifests } from './manifests.ts';
 import { checkNamed, getNamed, labelSelectorOf } from './named-object.ts';
+import { PrintedError } from './printed-error.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import type { Session } from './session.ts';
 
@@ -91,7 +92,7 @@ export async function* visitTargets(
       for (const object of await readTarget(session, target, namespaceOf(target), every))
         yield infoOf(target.type, object);
     } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
+      if (!(error instanceof StatusError || error instanceof PrintedError)) throw error;
       errors.push(error);
     }
   }

@@ -1,10 +1,11 @@
 /** `kubectl config use-context`, `set-context` and the others that change a kubeconfig. Source: k8s.io/kubectl/pkg/cmd/config. */
 
 import { base64 } from '../api/base64.ts';
+import { readBase64 } from '../api/go-json/own-forms.ts';
 import { changeableConfig } from './clientcmd/config-changes.ts';
 import type { AuthInfo, ClusterEntry, Config, ExecConfig } from './clientcmd/config-file.ts';
 import { absolute, Files } from './clientcmd/loader.ts';
-import { CommandError } from './errors.ts';
+import { CommandError, usageError } from './errors.ts';
 import { boolOf, type FlagSpecs, type Flags, quote } from './flags.ts';
 import { parsePairs } from './pairs.ts';
 import type { Session } from './session.ts';
@@ -39,11 +40,15 @@ export const setCredentialsFlags: FlagSpecs = {
 
 /** The words behind the command, of which there have to be so many. */
 async function wordsOf(session: Session, count: number): Promise<readonly string[]> {
-  const { flags, command } = session;
-  if (flags.args.length === count) return flags.args;
+  const { args } = session.flags;
+  if (args.length === count) return args;
+  await showHelp(session);
+  throw new CommandError(`Unexpected args: [${args.join(' ')}]`);
+}
+
+async function showHelp(session: Session): Promise<void> {
   const { helpOf } = await session.environment.sim.load(() => import('./help.ts'));
-  session.stdout += helpOf(command.split(' ').slice(1));
-  throw new CommandError(`Unexpected args: [${flags.args.join(' ')}]`);
+  session.stdout += helpOf(session.command.split(' ').slice(1));
 }
 
 const withEntry = <T>(entries: ReadonlyMap<string, T>, name: string, entry: T): ReadonlyMap<string, T> =>
@@ -67,12 +72,12 @@ export async function useContext(session: Session): Promise<void> {
 
 export async function setContext(session: Session): Promise<void> {
   const { flags } = session;
-  const { config, write } = await changeableConfig(session);
   const [given] = await wordsOf(session, Math.min(flags.args.length, 1));
   if (!given && !flags.on('current'))
     throw new CommandError('you must specify a non-empty context name or --current');
   if (given && flags.on('current'))
     throw new CommandError('you cannot specify both a context name and --current');
+  const { config, write } = await changeableConfig(session);
   const name = given ?? config.currentContext;
   if (!name) throw new CommandError('no current context is set');
   const entry = { ...config.contexts.get(name) };
@@ -87,7 +92,7 @@ function fileFields(session: Session, field: string): Readonly<Record<string, st
   const { flags, environment } = session;
   if (!flags.changed(field)) return {};
   const path = flags.get(field);
-  if (!flags.on('embed-certs')) return { [field]: path && absolute(path), [`${field}-data`]: '' };
+  if (!flags.on('embed-certs')) return { [field]: absolute(path), [`${field}-data`]: '' };
   const files = new Files(environment.files);
   if (!files.has(path))
     throw new CommandError(`could not stat ${field} file ${path}: stat ${path}: no such file or directory`);
@@ -97,12 +102,13 @@ function fileFields(session: Session, field: string): Readonly<Record<string, st
 export async function setCluster(session: Session): Promise<void> {
   const { flags } = session;
   const [name = ''] = await wordsOf(session, 1);
+  if (!name) throw new CommandError('you must specify a non-empty cluster name');
   if (flags.on('insecure-skip-tls-verify') && flags.get('certificate-authority'))
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
-  const { config, write } = await changeableConfig(session);
   if (flags.on('embed-certs') && !flags.get('certificate-authority'))
     throw new CommandError('you must specify a --certificate-authority to embed');
   const authority = fileFields(session, 'certificate-authority');
+  const { config, write } = await changeableConfig(session);
   const entry: ClusterEntry = {
     ...config.clusters.get(name),
     ...(flags.changed('server') && { server: flags.get('server'), 'tls-server-name': '' }),
@@ -123,17 +129,25 @@ export async function setCluster(session: Session): Promise<void> {
 export async function setCredentials(session: Session): Promise<void> {
   const { flags } = session;
   const [name = ''] = await wordsOf(session, 1);
+  if (!name) throw new CommandError('you must specify a non-empty user name');
   const [token, username, password] = [flags.get('token'), flags.get('username'), flags.get('password')];
   if (token && (username || password))
     throw new CommandError(
       'you cannot specify more than one authentication method at the same time: --token, --username/--password',
     );
+  if (flags.on('embed-certs') && !flags.get('client-certificate') && !flags.get('client-key'))
+    throw new CommandError('you must specify a --client-certificate or --client-key to embed');
+  const files = { ...fileFields(session, 'client-certificate'), ...fileFields(session, 'client-key') };
+  if (
+    flags.changed('exec-interactive-mode') &&
+    !/^(IfAvailable|Never|Always)$/.test(flags.get('exec-interactive-mode'))
+  )
+    throw new CommandError('invalid interactive mode type, can be only IfAvailable, Never, Always');
   const { config, write } = await changeableConfig(session);
   const before = config.users.get(name);
   const entry: AuthInfo = {
     ...before,
-    ...fileFields(session, 'client-certificate'),
-    ...fileFields(session, 'client-key'),
+    ...files,
     ...(token && { token, username: '', password: '' }),
     ...(username && { username, token: '' }),
     ...(password && { password, token: '' }),
@@ -195,8 +209,12 @@ function pluginOf(flags: Flags, before: ExecConfig = {}): AuthInfo {
 export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Session) => Promise<void> {
   const list = `${kind}s` as const;
   return async (session) => {
-    const [name = ''] = await wordsOf(session, 1);
     const { config, path, write } = await changeableConfig(session);
+    const [name, ...more] = session.flags.args;
+    if (name === undefined || more.length > 0) {
+      if (kind === 'user') throw usageError(session.command, 'user to delete is required');
+      return showHelp(session);
+    }
     if (!config[list].has(name)) throw new CommandError(`cannot delete ${kind} ${name}, not in ${path}`);
     if (kind === 'context' && config.currentContext === name)
       session.stderr +=
@@ -268,13 +286,10 @@ function withProperty(config: Config, property: string, value: string | undefine
 export async function setProperty(session: Session): Promise<void> {
   const [property = '', value = ''] = await wordsOf(session, 2);
   const { config, write } = await changeableConfig(session);
-  write(
-    withProperty(
-      config,
-      property,
-      property.endsWith('-data') && session.flags.on('set-raw-bytes') ? base64(value) : value,
-    ),
-  );
+  const [isData, isRaw] = [property.endsWith('-data'), session.flags.on('set-raw-bytes')];
+  const fault = isData && !isRaw && readBase64(value).fault;
+  if (fault) throw new CommandError(`error decoding input value: ${fault.message}`);
+  write(withProperty(config, property, isData && isRaw ? base64(value) : value));
   session.stdout += `Property ${quote(property)} set.\n`;
 }
 

@@ -104,8 +104,8 @@ async function runAt(
   const pod = await session.request<Pod>({ method: 'GET', path });
   refuseEnded(pod, 'exec into');
   // A download shows the messages of `exec` on stdout.
-  const notes = { stderr: '', flags: session.flags };
-  const container = containerOf(notes, pod, session.flags.get('container'), command[0] === 'test');
+  const notes = { stderr: '' };
+  const container = containerOf(session, pod, session.flags.get('container'), command[0] === 'test', notes);
   session[stdin ? 'stderr' : 'stdout'] += notes.stderr;
   const stream = await upgrade<ProcessStream>(session, {
     path: `${path}/exec`,

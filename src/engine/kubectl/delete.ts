@@ -94,7 +94,7 @@ export async function deleteResources(session: Session): Promise<void> {
     for (const subject of deleted) await untilGone(session, subject, deadline);
   } catch (error) {
     // Someone who may delete an object may not be allowed to look at it.
-    if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
+    if (!(error instanceof StatusError) || ![403, 405].includes(error.status.code)) throw error;
   }
 }
 

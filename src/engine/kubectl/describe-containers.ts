@@ -13,12 +13,13 @@ import type {
   ResourceRequirements,
   Toleration,
   TopologySpreadConstraint,
-  Volume,
 } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { environmentLines } from './describe-environment.ts';
 import { annotationLines, labelLines, longTime } from './describe-object.ts';
-import { selectorText, setText } from './selector-text.ts';
+import { volumeLines } from './describe-volumes.ts';
+import { escaped } from './path-segment.ts';
+import { selectorText } from './selector-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 /** What an object with a `spec.template` will make. */
@@ -72,8 +73,9 @@ function describeContainer(
   };
   ports('Port', ({ containerPort }) => containerPort);
   ports('Host Port', ({ hostPort = 0 }) => hostPort);
-  if (container.securityContext?.seccompProfile)
-    line('SeccompProfile', container.securityContext.seccompProfile.type);
+  const seccomp = container.securityContext?.seccompProfile;
+  if (seccomp) line('SeccompProfile', seccomp.type);
+  if (seccomp?.localhostProfile) text.line(3, `LocalhostProfile:\t${seccomp.localhostProfile}`);
   for (const [title, words] of [
     ['Command', container.command],
     ['Args', container.args],
@@ -110,8 +112,8 @@ function describeContainer(
     text.line(3, `${mountPath} from ${name} (${readOnly ? 'ro' : 'rw'}${path})`);
   }
   if (container.volumeDevices?.length) text.line(2, mounts.length > 0 ? 'Devices:' : 'Devices:\t<none>');
-  for (const { devicePath, name } of container.volumeDevices ?? [])
-    text.line(3, `${devicePath} from ${name}`);
+  const devices = container.volumeDevices?.toSorted((a, b) => (a.devicePath < b.devicePath ? -1 : 1));
+  for (const { devicePath, name } of devices ?? []) text.line(3, `${devicePath} from ${name}`);
 }
 
 function stateLines(text: TabbedText, title: string, state: DeepReadonly<ContainerState> | undefined): void {
@@ -162,136 +164,17 @@ function probeText(probe: DeepReadonly<Probe>): string {
   if (probe.httpGet) {
     const { scheme = 'HTTP', host = '', port, path = '' } = probe.httpGet;
     // Go takes a query for a part of the path.
-    const escaped = encodeURI(path.replace(/^(?=[^/])/, '/')).replace(/[?#]/g, encodeURIComponent);
-    return `http-get ${scheme.toLowerCase()}://${host}:${port}${escaped} ${attributes}`;
+    const rest = path
+      .replace(/^(?=[^/])/, '/')
+      .split('/')
+      .map(escaped)
+      .join('/');
+    return `http-get ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${rest} ${attributes}`;
   }
   if (probe.tcpSocket)
     return `tcp-socket ${probe.tcpSocket.host ?? ''}:${probe.tcpSocket.port} ${attributes}`;
   if (probe.grpc) return `grpc <pod>:${probe.grpc.port} ${probe.grpc.service ?? ''} ${attributes}`;
   return `unknown ${attributes}`;
-}
-
-/** The attributes of a CSI volume, one per line. */
-export const attributesText = (attributes: Readonly<Record<string, string>> = {}): string =>
-  Object.keys(attributes)
-    .sort()
-    .map((key) => `    ${key}=${attributes[key]}`)
-    .join('\n        \t') || '<none>';
-
-export function volumeLines(
-  text: TabbedText,
-  volumes: readonly DeepReadonly<Volume>[] | undefined,
-  indent = '',
-): void {
-  if (!volumes?.length) return text.line(0, `${indent}Volumes:\t<none>`);
-  text.line(0, `${indent}Volumes:`);
-  for (const volume of volumes) {
-    text.line(1, `${indent && ' '}${volume.name}:`);
-    for (const [title, value] of sourceOf(volume)) text.line(2, `${title}:\t${value}`);
-    if (volume.downwardAPI) text.line(2, 'Items:');
-    for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI?.items ?? [])
-      text.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`);
-    if (volume.ephemeral) claimTemplateLines(text, volume.ephemeral);
-    if (volume.csi) text.line(2, `VolumeAttributes:\t${attributesText(volume.csi.volumeAttributes)}`);
-  }
-}
-
-function claimTemplateLines(
-  text: TabbedText,
-  { volumeClaimTemplate }: NonNullable<DeepReadonly<Volume>['ephemeral']>,
-): void {
-  const { metadata, spec } = volumeClaimTemplate ?? {};
-  text.line(2, `StorageClass:\t${spec?.storageClassName ?? ''}`);
-  text.line(2, `Volume:\t${spec?.volumeName ?? ''}`);
-  text.line(2, `Labels:\t    ${setText(metadata?.labels)}`);
-  text.line(2, `Annotations:\t    ${setText(metadata?.annotations)}`);
-  text.line(2, 'Capacity:\t');
-  text.line(2, 'Access Modes:\t');
-  text.line(2, `VolumeMode:\t${spec?.volumeMode ?? ''}`);
-}
-
-/** What a volume is made from, by title. */
-export function sourceOf(volume: DeepReadonly<Volume>): [string, unknown][] {
-  const { emptyDir, hostPath, secret, configMap, persistentVolumeClaim, projected, downwardAPI, nfs, csi } =
-    volume;
-  if (hostPath)
-    return [
-      ['Type', 'HostPath (bare host directory volume)'],
-      ['Path', hostPath.path],
-      ['HostPathType', hostPath.type ?? '<none>'],
-    ];
-  if (emptyDir)
-    return [
-      ['Type', "EmptyDir (a temporary directory that shares a pod's lifetime)"],
-      ['Medium', emptyDir.medium ?? ''],
-      ['SizeLimit', emptyDir.sizeLimit ?? '<unset>'],
-    ];
-  if (secret)
-    return [
-      ['Type', 'Secret (a volume populated by a Secret)'],
-      ['SecretName', secret.secretName],
-      ['Optional', secret.optional ?? false],
-    ];
-  if (configMap)
-    return [
-      ['Type', 'ConfigMap (a volume populated by a ConfigMap)'],
-      ['Name', configMap.name],
-      ['Optional', configMap.optional ?? false],
-    ];
-  if (persistentVolumeClaim)
-    return [
-      ['Type', 'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)'],
-      ['ClaimName', persistentVolumeClaim.claimName],
-      ['ReadOnly', persistentVolumeClaim.readOnly ?? false],
-    ];
-  if (nfs)
-    return [
-      ['Type', 'NFS (an NFS mount that lasts the lifetime of a pod)'],
-      ['Server', nfs.server],
-      ['Path', nfs.path],
-      ['ReadOnly', nfs.readOnly ?? false],
-    ];
-  if (csi)
-    return [
-      ['Type', 'CSI (a Container Storage Interface (CSI) volume source)'],
-      ['Driver', csi.driver],
-      ['FSType', csi.fsType ?? ''],
-      ['ReadOnly', csi.readOnly ?? false],
-    ];
-  if (downwardAPI) return [['Type', 'DownwardAPI (a volume populated by information about the pod)']];
-  if (volume.ephemeral)
-    return [
-      [
-        'Type',
-        'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
-      ],
-    ];
-  if (volume.image)
-    return [
-      ['Type', 'Image (a container image or OCI artifact)'],
-      ['Reference', volume.image.reference],
-      ['PullPolicy', volume.image.pullPolicy],
-    ];
-  if (!projected) return [['Type', '<unknown>']];
-  return [
-    ['Type', 'Projected (a volume that contains injected data from multiple sources)'],
-    ...(projected.sources ?? []).flatMap((source): [string, unknown][] => {
-      if (source.secret)
-        return [
-          ['SecretName', source.secret.name],
-          ['Optional', source.secret.optional ?? false],
-        ];
-      if (source.downwardAPI) return [['DownwardAPI', true]];
-      if (source.configMap)
-        return [
-          ['ConfigMapName', source.configMap.name],
-          ['Optional', source.configMap.optional ?? false],
-        ];
-      return source.serviceAccountToken
-        ? [['TokenExpirationSeconds', source.serviceAccountToken.expirationSeconds]]
-        : [];
-    }),
-  ];
 }
 
 export function tolerationLines(

@@ -39,13 +39,9 @@ export function environmentLines(
   }
 }
 
-/** Only metadata: kubectl doesn't work out fields of the spec and the status. Source: pkg/fieldpath. */
-function fieldOf(pod: DeepReadonly<Pod> | undefined, path: string): string {
-  const [, field, key] = /^metadata\.(\w+)(?:\['(.*)'\])?$/.exec(path) ?? [];
-  const { name, namespace, uid, labels, annotations } = pod?.metadata ?? {};
-  if (key !== undefined) return (field === 'labels' ? labels : annotations)?.[key] ?? '';
-  return { name, namespace, uid }[field ?? ''] ?? '';
-}
+/** kubectl only works out these two fields. Source: `DefaultMetaV1FieldSelectorConversion`. */
+const fieldOf = (pod: DeepReadonly<Pod> | undefined, path: string): string =>
+  ({ 'metadata.name': pod?.metadata.name, 'metadata.namespace': pod?.metadata.namespace })[path] ?? '';
 
 /** A whole number of the divisor, rounded up. Without a limit, the container may use all that the node has. */
 function amountOf(

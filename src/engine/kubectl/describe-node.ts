@@ -7,6 +7,7 @@ import { age } from '../api/tables.ts';
 import { longTime } from './describe-object.ts';
 import { type Described, tableLines } from './describer.ts';
 import { podResources, type ResourceList, sumOf } from './pod-resources.ts';
+import { unlessFailed } from './printed-error.ts';
 
 interface Lease extends KubeObject {
   readonly spec?: {
@@ -30,10 +31,12 @@ export async function describeNode(about: Described): Promise<void> {
   const { metadata, spec = {}, status = {} } = node;
   const { name = '' } = metadata;
   const alive = `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`;
-  const pods = await about.list<Pod>('/api/v1/pods', { fieldSelector: alive });
+  const pods = await about.list<Pod>('/api/v1/pods', { fieldSelector: alive }).catch((error: unknown) => {
+    if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
+  });
   // The controllers give a node's uid for it in events, and the kubelet gives its name.
   const events = (await about.events())?.concat((await about.events(name)) ?? []) ?? null;
-  const slices = await orNothing(
+  const slices = await unlessFailed(
     about.listWhole<ResourceSlice>('/apis/resource.k8s.io/v1/resourceslices', {
       fieldSelector: `spec.nodeName=${name}`,
     }),
@@ -76,7 +79,8 @@ export async function describeNode(about: Described): Promise<void> {
   if (spec.podCIDR) about.line('PodCIDR', spec.podCIDR);
   if (spec.podCIDRs?.length) about.line('PodCIDRs', spec.podCIDRs.join(','));
   if (spec.providerID) about.line('ProviderID', spec.providerID);
-  podLines(about, pods, status.allocatable ?? status.capacity ?? {});
+  if (pods) podLines(about, pods, status.allocatable ?? status.capacity ?? {});
+  else about.line('Pods', 'not authorized');
   about.eventLines(events);
 }
 
@@ -118,16 +122,6 @@ async function leaseLines(about: Described, name: string): Promise<void> {
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     about.line('Lease', `Failed to get lease: ${error.message}`);
-  }
-}
-
-/** A server may not know the resource. */
-async function orNothing<T>(request: Promise<T>): Promise<T | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if (error instanceof StatusError) return undefined;
-    throw error;
   }
 }
 

@@ -2,11 +2,13 @@
 import type { Event } from '../api/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import { age } from '../api/tables.ts';
+import { utf8 } from '../api/utf8.ts';
 import { type Micros, parseRfc3339 } from '../sim/time.ts';
+import { textUpTo } from './cut-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
-const ANNOTATION_CHARS_MAX = 140;
+const ANNOTATION_BYTES_MAX = 140;
 
 /** `Labels:`, a label a line, in the order of the keys. */
 export function labelLines(
@@ -33,7 +35,7 @@ export function annotationLines(
   keys.forEach((key, index) => {
     const head = index === 0 ? `${title}:` : '';
     const value = (annotations?.[key] ?? '').replace(/\n$/, '');
-    if (value.length + key.length + 2 <= ANNOTATION_CHARS_MAX && !value.includes('\n')) {
+    if (utf8(`${key}: ${value}`).length <= ANNOTATION_BYTES_MAX && !value.includes('\n')) {
       text.line(0, `${head}\t${key}: ${value}`);
       return;
     }
@@ -42,8 +44,10 @@ export function annotationLines(
   });
 }
 
-const shortened = (line: string): string =>
-  line.length > ANNOTATION_CHARS_MAX - 2 ? `${line.slice(0, ANNOTATION_CHARS_MAX - 2)}...` : line;
+function shortened(line: string): string {
+  const [bytes, max] = [utf8(line), ANNOTATION_BYTES_MAX - 2];
+  return bytes.length > max ? `${textUpTo(bytes, max)}...` : line;
+}
 
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

@@ -3,14 +3,9 @@ import type { Container, ContainerStatus, Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { age } from '../api/tables.ts';
 import type { Micros } from '../sim/time.ts';
-import {
-  containerLines,
-  resourceLines,
-  spreadLines,
-  tolerationLines,
-  volumeLines,
-} from './describe-containers.ts';
+import { containerLines, resourceLines, spreadLines, tolerationLines } from './describe-containers.ts';
 import { annotationLines, labelLines, longTime } from './describe-object.ts';
+import { volumeLines } from './describe-volumes.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 export function describePod(text: TabbedText, pod: DeepReadonly<Pod>, now: Micros): void {

@@ -4,11 +4,12 @@ import type { EndpointSlice } from '../api/discovery-v1.ts';
 import type { Endpoints } from '../api/endpoints-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { type Described, tableLines } from './describer.ts';
+import { unlessFailed } from './printed-error.ts';
 import { setText } from './selector-text.ts';
 
 export async function describeService(about: Described): Promise<void> {
   const { metadata, spec = {}, status = {} } = about.object as unknown as Service;
-  const slices = await slicesOf(about, metadata.name ?? '');
+  const slices = (await unlessFailed(slicesOf(about, metadata.name ?? ''))) ?? [];
   const events = await about.events();
   const given = (title: string, value: unknown): void => {
     if (value) about.line(title, value);
@@ -57,17 +58,26 @@ export function endpointText(slices: readonly DeepReadonly<EndpointSlice>[], por
   if (slices.length === 0) return '<none>';
   const all = slices.flatMap((slice) => {
     const ports = slice.ports ?? [];
-    const ready = (slice.endpoints ?? [])
-      .filter(({ conditions }) => conditions?.ready !== false)
-      .map(({ addresses }) => addresses[0] ?? '');
     // A headless Service can have endpoints without a port.
-    if (ports.length === 0) return ready;
-    return ports
-      .filter(({ name = '' }) => name === portName)
-      .flatMap(({ port }) => ready.map((ip) => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`));
+    const ends =
+      ports.length === 0
+        ? ['']
+        : ports.filter(({ name = '' }) => name === portName).map(({ port }) => `:${port}`);
+    return ends.flatMap((end) =>
+      (slice.endpoints ?? []).map(({ addresses: [ip = ''], conditions }) => ({
+        address: (end && ip.includes(':') ? `[${ip}]` : ip) + end,
+        isReady: conditions?.ready !== false,
+      })),
+    );
   });
-  const more = all.length - ENDPOINTS_SHOWN_MAX;
-  return all.slice(0, ENDPOINTS_SHOWN_MAX).join(',') + (more > 0 ? ` + ${more} more...` : '');
+  const ready = all.filter(({ isReady }) => isReady);
+  const shown = ready.slice(0, ENDPOINTS_SHOWN_MAX);
+  // Even an endpoint that isn't ready makes kubectl say that there are more.
+  const hasMore = shown.length === ENDPOINTS_SHOWN_MAX && shown.at(-1) !== all.at(-1);
+  return (
+    shown.map(({ address }) => address).join(',') +
+    (hasMore ? ` + ${ready.length - shown.length} more...` : '')
+  );
 }
 
 export async function describeEndpoints(about: Described): Promise<void> {

@@ -11,8 +11,8 @@ import { isDefaultClass } from '../api/default-class.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { CSINode, StorageClass } from '../api/storage-v1.ts';
 import { age } from '../api/tables.ts';
-import { attributesText, sourceOf } from './describe-containers.ts';
 import { longTime } from './describe-object.ts';
+import { attributesText, sourceLines, sourceOf } from './describe-volumes.ts';
 import { type Described, yesOrNo } from './describer.ts';
 import { setText } from './selector-text.ts';
 
@@ -67,7 +67,7 @@ export async function describePersistentVolume(about: Described): Promise<void> 
   });
   about.line('Message', status?.message ?? '');
   text.line(0, 'Source:');
-  for (const [title, value] of persistentSourceOf(spec)) text.line(2, `${title}:\t${value}`);
+  sourceLines(text, persistentSourceOf(spec));
   about.eventLines(events);
 }
 

@@ -26,6 +26,8 @@ export const describeFlags: FlagSpecs = {
   'show-events': { kind: 'bool', initial: 'true' },
 };
 
+const MIRROR = 'kubernetes.io/config.mirror';
+
 export async function describe(session: Session): Promise<void> {
   const { flags } = session;
   const words = flags.args;
@@ -98,7 +100,9 @@ async function described(
   else {
     if (type.kind === 'Pod') describePod(text, object as unknown as Pod, sim.now);
     else describeObject(text, { ...object, kind: type.kind });
-    about.eventLines(await about.events());
+    // The kubelet's events about a static Pod have the kubelet's own UID for it.
+    const mirrored = type.kind === 'Pod' ? object.metadata.annotations?.[MIRROR] : undefined;
+    about.eventLines(await about.events(mirrored));
   }
   return text.toString();
 }

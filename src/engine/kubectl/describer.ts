@@ -5,7 +5,7 @@ import type { DeepReadonly, KubeList, KubeObject } from '../api/object.ts';
 import type { Micros } from '../sim/time.ts';
 import { annotationLines, eventLines, labelLines } from './describe-object.ts';
 import { listed } from './lists.ts';
-import { isFailure } from './printed-error.ts';
+import { unlessFailed } from './printed-error.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
 import type { TabbedText } from './tabbed-text.ts';
@@ -94,10 +94,7 @@ export class Described {
       .map(([field, value]) => `${field}=${value}`)
       .join(',');
     const path = namespace ? `/api/v1/namespaces/${namespace}/events` : '/api/v1/events';
-    return this.list<Event>(path, { fieldSelector }).catch((error: unknown) => {
-      if (!isFailure(error)) throw error;
-      return [];
-    });
+    return (await unlessFailed(this.list<Event>(path, { fieldSelector }))) ?? [];
   }
 
   eventLines(events: readonly DeepReadonly<Event>[] | null): void {

@@ -80,6 +80,9 @@ export const servedTypes = (groups: readonly GroupDiscovery[]): ServedType[] =>
     ),
   );
 
+/** Throws the kubeconfig's faults, so they aren't mistaken for those of discovery. */
+export const readKubeconfig = (session: Session): void => void session.config;
+
 /** What a command has learned from the server. It doesn't ask again. */
 const fresh = new WeakMap<Session, readonly GroupDiscovery[]>();
 
@@ -133,6 +136,7 @@ export async function withTypes<T>(
     return read(types);
   } catch (error) {
     if (!(error instanceof UnknownTypeError)) throw error;
+    if (!fresh.has(session)) verbose(session, 5, 'discovery.go:214', 'Invalidating discovery information');
     return read(await typesNow(session));
   }
 }
@@ -141,7 +145,11 @@ export async function withTypes<T>(
 const LOOKUPS = 4;
 
 /** The types and names behind a verb. */
-export async function targetsOf(session: Session, args: readonly string[]): Promise<Target[]> {
+export async function targetsOf(
+  session: Session,
+  args: readonly string[],
+  lookups?: number,
+): Promise<Target[]> {
   if (args.length === 0) return [];
   if (/^ev(\/|$)/.test(args[0] ?? ''))
     session.stderr +=
@@ -151,7 +159,7 @@ export async function targetsOf(session: Session, args: readonly string[]): Prom
   return withTypes(
     session,
     (types) => parseTargets(args, types),
-    args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1,
+    lookups ?? (args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1),
   );
 }
 

@@ -90,12 +90,12 @@ async function selectorOf(session: Session): Promise<Readonly<Record<string, str
   if (!text) return {};
   if (!text.includes('/')) throw new CommandError('--for must be in resource/name form');
   if (text.endsWith('/')) return {};
-  const [target] = await targetsOf(session, [text]).catch(withoutPrefix);
+  const [target] = await targetsOf(session, [text], 2).catch(withoutPrefix);
   if (!target) return {};
   const { kind, group, version } = target.type;
   const terms = {
-    'involvedObject.apiVersion': group ? `${group}/${version}` : version,
     'involvedObject.kind': kind,
+    'involvedObject.apiVersion': group ? `${group}/${version}` : version,
     'involvedObject.name': target.name,
   };
   return {

@@ -10,6 +10,7 @@ import { listError } from './lists.ts';
 import { checkNamed, getNamed } from './named-object.ts';
 import { outputFlags, printerFor } from './output.ts';
 import type { Printable, Printer } from './printable.ts';
+import { isFailure, isNotFound } from './printed-error.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
@@ -57,6 +58,8 @@ export async function get(session: Session): Promise<void> {
   const output = flags.get('output') || flags.get('template');
   if (output && output !== 'wide') {
     const fetched = await fetchAll<KubeObject | KubeList>(session, targets, accept.json, {});
+    if (fetched.answers.length === 0 && flags.on('ignore-not-found') && fetched.errors.length > 0)
+      throw aggregate(fetched.errors);
     // An unknown format is refused only now: the real one asks the server first, too.
     const printer = (await printerFor(session, { forGet: true, sorted: true })) as Printer;
     const expectsTable = flags.on('server-print') && !/custom-columns|json|^yaml$/.test(flags.get('output'));
@@ -142,9 +145,10 @@ async function fetchAll<T>(
     try {
       fetched.answers.push({ type: target.type, pages: await fetchPages<T>(session, target, kind, query) });
     } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      if (error.status.code === 404 && session.flags.on('ignore-not-found')) continue;
-      fetched.errors.push(target.name === undefined ? listError(session, target.type, error) : error);
+      if (!isFailure(error)) throw error;
+      if (isNotFound(error) && session.flags.on('ignore-not-found')) continue;
+      const isList = target.name === undefined && error instanceof StatusError;
+      fetched.errors.push(isList ? listError(session, target.type, error) : error);
     }
   }
   return fetched;

@@ -11,10 +11,22 @@ export function jsonPatched(document: unknown, operations: unknown): unknown {
     throw new CommandError(
       `json: cannot unmarshal ${jsonKind(operations)} into Go value of type jsonpatch.Patch`,
     );
+  const odd = operations.findIndex((each) => each !== null && jsonKind(each) !== 'object');
+  if (odd >= 0)
+    throw new CommandError(
+      `json: cannot unmarshal ${jsonKind(operations[odd])} into Patch.${odd} of type jsonpatch.Operation`,
+    );
   const incomplete = operations.find((each) => ['add', 'replace'].includes(each?.op) && !('value' in each));
   if (incomplete)
     throw new CommandError(
       `invalid operation ${goJson(incomplete, '', true)}: failed to decode 'value': operation, missing value field: missing value`,
+    );
+  const lost = operations.find(
+    (each) => /^(add|replace|remove|move|copy|test)$/.test(each?.op) && !('path' in each),
+  );
+  if (lost)
+    throw new CommandError(
+      `invalid operation ${goJson(lost, '', true)}: failed to decode 'path': operation missing path field: missing value`,
     );
   return operations.reduce((current, operation: PatchOperation) => {
     if (operation?.op === 'move' || operation?.op === 'copy') requireSource(current, operation);

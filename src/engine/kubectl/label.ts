@@ -35,18 +35,24 @@ type Values = Readonly<Record<string, string>>;
 async function change(session: Session, field: Field): Promise<void> {
   const { flags } = session;
   const word = field.slice(0, -1);
+  const example = field === 'labels' ? 'pod' : 'rsrc';
   const { resources, pairs } = resourcesAndPairs(flags.args, word);
   const wanted = field === 'labels' ? labelPairs(pairs) : annotationPairs(pairs);
   if (flags.on('list') && flags.get('output'))
     throw new CommandError('--list and --output may not be specified together');
   if (flags.on('all') && flags.get('selector'))
     throw new CommandError('cannot set --all and --selector at the same time');
+  if (flags.on('all') && flags.get('field-selector'))
+    throw new CommandError('cannot set --all and --field-selector at the same time');
+  if (flags.on('local') && resources.length === 0 && !namesFiles(session))
+    throw new CommandError(
+      `one or more files must be specified as -f ${example}.yaml or --filename=${example}.json`,
+    );
   if (resources.length === 0 && !namesFiles(session))
     throw new CommandError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
   if (flags.on('local') && resources.length > 0) {
-    const example = field === 'labels' ? 'pod' : 'rsrc';
     throw new CommandError(
       `can only use local files by -f ${example}.yaml or --filename=${example}.json when --local=true is set`,
     );
@@ -59,10 +65,11 @@ async function change(session: Session, field: Field): Promise<void> {
     throw new CommandError('--resource-version may only be used with a single resource');
   await forEach(found.infos, found.errors, async (info) => {
     const before = info.object.metadata[field] ?? {};
-    if (!flags.on('overwrite')) refuseOverwrites(before, wanted.changes, field);
-    for (const key of field === 'labels' ? wanted.removed : []) {
+    const writes = dryRun !== 'client' && !flags.on('list') && !flags.on('local');
+    for (const key of field === 'labels' && writes ? wanted.removed : []) {
       if (!(key in before)) session.stdout += `label ${quote(key)} not found.\n`;
     }
+    if (!flags.on('overwrite')) refuseOverwrites(before, wanted.changes, field);
     const changes = differencesOf(before, wanted);
     const version = flags.get('resource-version');
     const patch = { metadata: { [field]: changes, ...(version && { resourceVersion: version }) } };

@@ -85,7 +85,7 @@ export async function logs(session: Session): Promise<void> {
   );
   for (const follower of followers) await sim.join(follower);
   if (failures.length > 0) throw failures[0];
-  if (session.interrupted) throw new ExitError(130);
+  if (session.interrupted) throw new ExitError(1);
 }
 
 async function named(session: Session, word: string): Promise<readonly Pod[]> {
@@ -171,6 +171,7 @@ async function follow(session: Session, log: Log, query: Readonly<Record<string,
       session.stderr += `${error.message}\n`;
     }
     await sim.sleep('1s');
+    if (session.interrupted) return;
   }
   throw new CommandError('context deadline exceeded');
 }

@@ -6,10 +6,11 @@
 import { DecodeFault, decodeAs, jsonKind } from '../api/go-json/go-decoder.ts';
 import { goType } from '../api/go-types/every-type.ts';
 import { goJson } from '../api/go-values.ts';
-import type { KubeObject } from '../api/object.ts';
+import type { KubeList, KubeObject } from '../api/object.ts';
 import { CommandError } from './errors.ts';
 import { quote } from './flags.ts';
-import { cacheOldOpenApi, cacheOpenApi } from './open-api-client.ts';
+import { klog } from './klog.ts';
+import { cacheOldOpenApi, cacheOpenApi, oldOpenApi } from './open-api-client.ts';
 import { isFailure, wrapped } from './printed-error.ts';
 import { apiVersionOf, resourceTypes } from './resources.ts';
 import { accept } from './rest/media-types.ts';
@@ -31,7 +32,12 @@ export function checkKind(source: string, value: unknown, validates: boolean): v
   }
   const isList = fields?.apiVersion === 'v1' && fields.kind === 'List';
   const objects = !isList ? [value] : Array.isArray(fields.items) ? fields.items : [null];
-  const faults = [...new Set(objects.flatMap(typeFaults))];
+  refuse(source, objects.flatMap(typeFaults));
+}
+
+/** Throws a CommandError if there are any faults. */
+function refuse(source: string, all: readonly string[]): void {
+  const faults = [...new Set(all)];
   if (faults.length === 0) return;
   const what = faults.length > 1 ? `[${faults.join(', ')}]` : faults[0];
   throw new CommandError(`error validating ${quote(source)}: error validating data: ${what}; ${hint}`);
@@ -62,28 +68,46 @@ export function checkMetadata(source: string, object: unknown): void {
 const undecodable = (source: string, why: string): CommandError =>
   new CommandError(`unable to decode ${quote(source)}: ${why}`);
 
+const NO_DOCUMENT = 'failed to download openapi: ';
+const UNCHECKED =
+  'cannot perform warn validation if server-side field validation is unsupported, skipping validation';
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
-/** The server checks the fields. kubectl only looks in the OpenAPI document to see that the server can. */
-export async function checkSupport(
+/** The server checks the fields, if its OpenAPI document says that it can. For a list it can't, so kubectl does. */
+export async function checkFields(
   session: Session,
   source: string,
-  { apiVersion, kind }: KubeObject,
+  object: KubeObject,
+  isStrict: boolean,
 ): Promise<void> {
-  const builtIn = resourceTypes.filter((type) => apiVersionOf(type) === apiVersion);
+  let faults: readonly string[] = [];
   try {
-    const isServed = kind === 'List' ? undefined : await cacheOpenApi(session, apiVersion);
-    if (isServed && (builtIn.length === 0 || builtIn.some((type) => type.kind === kind))) return;
-    const old = () => wrapped('failed to download openapi: ', cacheOldOpenApi(session));
-    if (isServed !== false) await old();
-    if (kind === 'List' || (isServed === undefined && builtIn.some((type) => type.kind === kind))) return;
-    const definitions = session.request({ method: 'GET', path: DEFINITIONS, accept: accept.json });
-    await wrapped('failed to check CRD: failed to list CRDs: ', definitions);
-    await old();
+    if (object.kind !== 'List' && (await serverChecks(session, object))) return;
+    if (!isStrict) klog(session, 'W', 'schema.go:145', UNCHECKED);
+    else if (object.kind.endsWith('List')) faults = await faultsOfList(session, object);
   } catch (error) {
     if (!isFailure(error)) throw error;
-    throw new CommandError(
-      `error validating ${quote(source)}: error validating data: ${error.message}; ${hint}`,
-    );
+    faults = [error.message];
   }
+  refuse(source, faults);
+}
+
+async function serverChecks(session: Session, { apiVersion, kind }: KubeObject): Promise<boolean> {
+  const builtIn = resourceTypes.filter((type) => apiVersionOf(type) === apiVersion);
+  const isBuiltIn = builtIn.some((type) => type.kind === kind);
+  const isServed = await cacheOpenApi(session, apiVersion);
+  if (isServed && (builtIn.length === 0 || isBuiltIn)) return true;
+  const old = () => wrapped(NO_DOCUMENT, cacheOldOpenApi(session));
+  if (isServed !== false) await old();
+  if (isServed === undefined && isBuiltIn) return true;
+  const definitions = session.request({ method: 'GET', path: DEFINITIONS, accept: accept.json });
+  await wrapped('failed to check CRD: failed to list CRDs: ', definitions);
+  await old();
+  return false;
+}
+
+async function faultsOfList(session: Session, list: KubeObject): Promise<readonly string[]> {
+  const document = await wrapped(NO_DOCUMENT, oldOpenApi(session));
+  const { schemaFaults } = await session.environment.sim.load(() => import('./schema-faults.ts'));
+  return schemaFaults(document, list.kind === 'List' ? (list as unknown as KubeList).items : [list]);
 }

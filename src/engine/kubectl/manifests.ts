@@ -13,7 +13,7 @@ import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { forEach } from './for-each.ts';
 import { labelSelectorOf } from './named-object.ts';
-import { isFailure, wrapped } from './printed-error.ts';
+import { isFailure, PrintedError, wrapped } from './printed-error.ts';
 import { type ResourceType, resourcePath, resourceTypes, UnknownTypeError } from './resources.ts';
 import type { Session } from './session.ts';
 import { sorted } from './sorted.ts';
@@ -65,7 +65,7 @@ export async function* visitManifests(
   const { namespace } = session;
   const selector = await selectorOf(session);
   const { valuesOf } = await sim.load(() => import('./documents.ts'));
-  const { checkKind, checkMetadata, checkSupport } = await sim.load(() => import('./manifest-checks.ts'));
+  const { checkKind, checkMetadata, checkFields } = await sim.load(() => import('./manifest-checks.ts'));
   const faults: Error[] = [];
   const note = (error: unknown): undefined => {
     if (!(error instanceof CommandError)) throw error;
@@ -82,9 +82,11 @@ export async function* visitManifests(
         if (value === null) continue;
         checkKind(source, value, validates);
         if (validates && objectsOf(value as KubeObject).length > 0)
-          await checkSupport(session, source, value as KubeObject);
+          await checkFields(session, source, value as KubeObject, fieldValidation(session) !== 'Warn');
         for (const object of objectsOf(value as KubeObject)) {
-          const found = await read(source, object).catch(note);
+          const found = await read(source, object).catch((error: unknown) =>
+            note(object === value ? error : asListItem(error)),
+          );
           if (found && (selector?.matches(found.object.metadata.labels ?? {}) ?? true)) yield found;
         }
       }
@@ -135,6 +137,12 @@ async function selectorOf(session: Session): Promise<Selector | undefined> {
     throw new CommandError(`the provided selector ${quote(text)} is not valid: ${error.message}`);
   }
 }
+
+/** kubectl says less about an unknown kind in a list. */
+const asListItem = (error: unknown): unknown =>
+  error instanceof UnknownTypeError
+    ? new PrintedError(`unable to recognize ${/no matches for kind.*/.exec(error.message)}`)
+    : error;
 
 /** The object, or those of a list, which is anything with `items`. They don't have to say what they are if the list does. */
 function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly unknown[] {

@@ -59,6 +59,9 @@ export async function cacheOpenApi(session: Session, apiVersion: string): Promis
 export async function cacheOldOpenApi(session: Session): Promise<void> {
   const { hasOpenApi, responses } = cacheOf(session);
   const isReachable = answers.get(session)?.has('/openapi/v3') ?? true;
-  if (!isReachable || (!hasOpenApi && !responses.has('/openapi/v2')))
-    await fetched(session, '/openapi/v2', 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf');
+  if (!isReachable || (!hasOpenApi && !responses.has('/openapi/v2'))) await oldOpenApi(session);
 }
+
+/** The document of version 2, as bytes. */
+export const oldOpenApi = (session: Session): Promise<unknown> =>
+  fetched(session, '/openapi/v2', 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf');

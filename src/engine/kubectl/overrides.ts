@@ -30,7 +30,7 @@ export function overridden(built: Json, flags: Flags): Json {
   const { kind } = built as unknown as KubeObject;
   try {
     const patched = patch(built, type, flags.get('overrides'), kind) as Partial<KubeObject>;
-    const struct = structOf(patched);
+    const struct = structOf(jsonKind(patched) === 'object' ? inOrderOf(built, patched) : patched);
     const printed = printedAs(struct, decodeAs(struct, patched).value, 'whole') as Json;
     return {
       ...(withEmptyLists(printed, patched) as Json),
@@ -53,6 +53,17 @@ function withEmptyLists(printed: unknown, given: unknown): unknown {
   ]);
   return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
 }
+
+/** A patch leaves the fields where they were. */
+const inOrderOf = (built: Json, patched: object): object =>
+  Object.assign(
+    Object.fromEntries(
+      Object.keys(built)
+        .filter((key) => key in patched)
+        .map((key) => [key, null]),
+    ),
+    patched,
+  );
 
 function structOf(object: Partial<KubeObject>): GoType {
   if (jsonKind(object) !== 'object') throw new CommandError(noKindIn(object));

@@ -9,6 +9,7 @@ import type { Labels } from '../api/selectors.ts';
 import { targetsOf } from './discovery.ts';
 import { CommandError, ExitError, INTERRUPTED, usageError } from './errors.ts';
 import { quote } from './flags.ts';
+import { verbose } from './klog.ts';
 import { getNamed } from './named-object.ts';
 import { resourcePath } from './resources.ts';
 import { accept } from './rest/media-types.ts';
@@ -107,23 +108,33 @@ const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The container that's asked for, else the Pod's default one, else its first, which stderr mentions if it has others. */
 export function containerOf(
-  session: Pick<Session, 'flags' | 'stderr'>,
+  session: Session,
   pod: Pod,
   asked: string,
   quiet: boolean = session.flags.on('quiet'),
+  notes: { stderr: string } = session,
 ): string {
   const { spec, metadata } = pod;
   const all = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
   const preferred = metadata.annotations?.[DEFAULT_CONTAINER];
-  const wanted = asked || all.find(({ name }) => name === preferred)?.name;
-  if (preferred && !wanted && !quiet)
-    session.stderr += `Default container name ${quote(preferred)} not found in pod ${metadata.name}\n`;
-  if (wanted && !all.some(({ name }) => name === wanted))
+  const has = (name: string): boolean => all.some((container) => container.name === name);
+  // `logs` has its own code for this. It logs nothing, and passes over a default that the Pod doesn't have.
+  const isLogs = session.command === 'kubectl logs';
+  let wanted = asked || preferred;
+  if (!asked && preferred && !isLogs)
+    verbose(session, 4, 'podcmd.go:67', `Attempting default container name from annotation ${preferred}`);
+  if (!asked && preferred && isLogs && !has(preferred)) {
+    notes.stderr += `Default container name ${quote(preferred)} not found in pod ${metadata.name}\n`;
+    wanted = '';
+  }
+  if (wanted && !has(wanted))
     throw new CommandError(
       `container ${wanted} is not valid for pod ${metadata.name} out of: ${containerNames(pod)}`,
     );
-  const name = wanted || (spec.containers[0]?.name ?? '');
-  if (!wanted && all.length > 1 && !quiet)
-    session.stderr += `Defaulted container ${quote(name)} out of: ${containerNames(pod)}\n`;
+  if (wanted) return wanted;
+  const name = spec.containers[0]?.name ?? '';
+  if (all.length > 1 && !quiet)
+    notes.stderr += `Defaulted container ${quote(name)} out of: ${containerNames(pod)}\n`;
+  if (!isLogs) verbose(session, 4, 'podcmd.go:84', `Using the first container in a pod: ${name}`);
   return name;
 }

@@ -35,6 +35,16 @@ export async function ifFound<T>(work: Promise<T>): Promise<T | undefined> {
   }
 }
 
+/** The result of `work`, or undefined if it fails. */
+export async function unlessFailed<T>(work: Promise<T>): Promise<T | undefined> {
+  try {
+    return await work;
+  } catch (error) {
+    if (isFailure(error)) return undefined;
+    throw error;
+  }
+}
+
 export const isNotFound = (error: unknown): boolean =>
   error instanceof StatusError && error.status.code === 404;
 

@@ -88,7 +88,7 @@ async function removed(session: Session, errors: Error[]): Promise<readonly Mani
   const { flags } = session;
   const { manifests, errors: faults } = await manifestsOf(session, 'replace', false);
   errors.push(...faults);
-  for (const manifest of manifests) await remove(session, manifest);
+  await forEach(manifests, [], (manifest) => remove(session, manifest));
   const patience = patienceUntil(session, flags.micros('timeout'));
   if (flags.on('wait') || flags.int('grace-period') === 0)
     for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), patience);
@@ -115,7 +115,12 @@ async function remove(session: Session, manifest: Manifest): Promise<void> {
   const { type, namespace, object } = manifest;
   const { name } = object.metadata;
   const body = deleteOptions(session, 'none', flags.int('grace-period') || 1);
-  if (!(await ifFound(session.request({ method: 'DELETE', path: pathOf(manifest), body })))) return;
+  const deleted = await ifFound(session.request({ method: 'DELETE', path: pathOf(manifest), body })).catch(
+    (error: unknown) => {
+      throw withSource(error, 'deleting', manifest.source);
+    },
+  );
+  if (!deleted) return;
   if (flags.get('output') === 'name') session.stdout += `${kindName(type)}/${name}\n`;
   else
     session.stdout += `${kindName(type)} "${name}" deleted${namespace && ` from ${namespace} namespace`}\n`;

@@ -8,7 +8,9 @@ import type { ApiRequest, ApiResponse } from '../api/client.ts';
 import { goJson } from '../api/go-values.ts';
 import { requestBody, requestTarget } from '../api/request-text.ts';
 import { statusText } from '../api/status-text.ts';
+import { utf8 } from '../api/utf8.ts';
 import { formatDuration, type Micros } from '../sim/time.ts';
+import { textUpTo } from './cut-text.ts';
 import { quote } from './flags.ts';
 import { logged, verbose } from './klog.ts';
 import { accept } from './rest/media-types.ts';
@@ -16,7 +18,10 @@ import { parseServer } from './rest/server-url.ts';
 import type { KubectlRequest, Session } from './session.ts';
 
 /** How much of a body is shown, by level. */
-const BODY_CHARS_MAX: Readonly<Record<number, number>> = { 8: 1_024, 9: 10_240 };
+const BODY_BYTES_MAX: Readonly<Record<number, number>> = { 8: 1_024, 9: 10_240 };
+
+/** The transport adds these headers after the request is logged. */
+const addedBelow = /^(Accept-Encoding|Kubectl-\w+|Connection|Upgrade|Sec-Websocket-(Key|Version)):/;
 
 /** Logs a request, and returns what logs its response, or that there was none. */
 export function logRequest(session: Session, request: ApiRequest): (response?: ApiResponse) => void {
@@ -24,7 +29,9 @@ export function logRequest(session: Session, request: ApiRequest): (response?: A
   const level = flags.int('v');
   const url = parseServer(config.server).origin + requestTarget(request);
   const what = `verb="${request.method}" url=${quote(url)}`;
-  const headers = headerLines({ ...request.headers, ...request.repeatedHeaders });
+  const headers = headerLines({ ...request.headers, ...request.repeatedHeaders }).filter(
+    (line) => !addedBelow.test(line),
+  );
   const curl = `curl -v -X${request.method} ${headers.map((line) => ` -H ${quote(line)}`).join('')} '${url}'\n`;
   verbose(
     session,
@@ -59,24 +66,29 @@ export function logRetry(session: Session, request: ApiRequest, delay: Micros, a
 }
 
 export function logRequestBody(session: Session, request: KubectlRequest, sent: ApiRequest): void {
+  // A request that switches protocols doesn't go through the REST client.
+  if (sent.headers?.upgrade) return;
   logBody(session, request, 'Request Body', sent.bodyBytes ?? requestBody(sent) ?? '');
 }
 
 export function logResponseBody(session: Session, request: KubectlRequest, { body }: ApiResponse): void {
   if (request.client === 'stream' || session.flags.int('v') < 8) return;
-  const end = request.path.startsWith('/openapi/') ? '' : '\n';
+  const [indent, end] =
+    request.path === '/version' ? ['  ', ''] : ['', request.path.startsWith('/openapi/') ? '' : '\n'];
   logBody(
     session,
     request,
     'Response Body',
-    typeof body === 'string' || body instanceof Uint8Array ? body : goJson(body, '', false) + end,
+    typeof body === 'string' || body instanceof Uint8Array ? body : goJson(body, indent, false) + end,
   );
 }
 
 function logBody(session: Session, request: KubectlRequest, title: string, body: string | Uint8Array): void {
+  const level = session.flags.int('v');
+  if (level < 8) return;
   const text = typeof body === 'string' ? body : hexDump(body);
-  const max = BODY_CHARS_MAX[session.flags.int('v')] ?? text.length;
-  const shown = text.length > max ? `${text.slice(0, max)} [truncated ${text.length - max} chars]` : text;
+  const [bytes, max = Infinity] = [utf8(text), BODY_BYTES_MAX[level]];
+  const shown = bytes.length > max ? `${textUpTo(bytes, max)} [truncated ${bytes.length - max} chars]` : text;
   verbose(session, 8, callerOf(session, request), `"${title}" body=${logged(shown)}`);
 }
 
@@ -97,12 +109,15 @@ function callerOf(
 ): string {
   const isList = method === 'GET' && path.replace(/^\/apis\/[^/]+/, '/api').split('/').length % 2 === 0;
   if (path.startsWith('/openapi/v3')) return path === '/openapi/v3' ? 'client.go:46' : 'groupversion.go:75';
-  // It waits with the dynamic client.
-  if (session.command === 'kubectl delete' && method === 'GET' && client !== 'discovery' && !isList)
-    return 'simple.go:242';
+  if (client === 'dynamic') return 'simple.go:242';
+  if (query?.allowWatchBookmarks && kind === accept.json) return 'simple.go:270';
+  if (path.endsWith('/scale') && session.command === 'kubectl scale') return 'client.go:232';
   if (client === 'discovery')
     return `discovery_client.go:${{ '/api': 255, '/apis': 318, '/version': 667 }[path] ?? 413}`;
   if (path.endsWith('/log')) return 'logs.go:497';
+  if (client === 'stream') return 'raw.go:84';
+  if (method === 'GET' && session.command === 'kubectl replace' && !session.flags.on('force'))
+    return 'helper.go:294';
   const [helper, generated] = callers[query?.watch ? 'WATCH' : isList ? 'LIST' : method] ?? [];
   return kind === accept.protobuf ? `type.go:${generated}` : `helper.go:${helper}`;
 }
@@ -123,11 +138,9 @@ function hexDump(bytes: Uint8Array): string {
 
 const block = (lines: readonly string[]): string => logged(lines.map((line) => `${line}\n`).join(''));
 
-/** Without what the transport below adds, and without a secret. */
+/** Without a secret. */
 function headerLines(headers: ApiResponse['headers']): string[] {
-  const hidden = ['accept-encoding', 'kubectl-command', 'kubectl-session'];
   return Object.entries(headers)
-    .filter(([name]) => !hidden.includes(name))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, values]) => {
       const title = name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());

@@ -16,7 +16,7 @@ import { typedWithLastApplied } from './last-applied.ts';
 import { escaped } from './path-segment.ts';
 import { containerOf } from './pod-targets.ts';
 import { nameOf, type Printable, type Printer } from './printable.ts';
-import { isFailure } from './printed-error.ts';
+import { isFailure, isNotFound } from './printed-error.ts';
 import { parseLabels, parsePort } from './run-values.ts';
 import type { Session } from './session.ts';
 import { untilPod } from './until-pod.ts';
@@ -119,7 +119,7 @@ async function follow(session: Session, { metadata }: Pod): Promise<void> {
       await printLog();
     }
   }
-  const restart = flags.get('restart');
+  const restart = flags.get('restart') || (flags.on('stdin') ? 'OnFailure' : 'Always');
   if (flags.on('leave-stdin-open') || !['Never', 'OnFailure'].includes(restart)) return;
   endAs(
     session,
@@ -155,7 +155,7 @@ async function remove(session: Session, { kind, metadata }: KubeObject): Promise
     if (!session.flags.on('quiet'))
       session.stdout += `${kind.toLowerCase()} "${name}" deleted from ${namespace} namespace\n`;
   } catch (error) {
-    if (!(error instanceof StatusError)) throw error;
-    if (error.status.code === 404) session.stdout += 'No resources found\n';
+    if (!isFailure(error)) throw error;
+    if (isNotFound(error)) session.stdout += 'No resources found\n';
   }
 }

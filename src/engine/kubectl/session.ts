@@ -32,8 +32,8 @@ export interface KubectlEnvironment extends CommandOptions {
 
 export interface KubectlRequest extends ApiRequest {
   readonly accept?: string;
-  /** Whose request it is, if it isn't about objects. Such a client doesn't decode what it gets. */
-  readonly client?: 'discovery' | 'stream';
+  /** Which of client-go's special clients sends it. Of these, only the dynamic one decodes objects. */
+  readonly client?: 'discovery' | 'stream' | 'dynamic';
 }
 
 /** Sends requests with everything that a kubeconfig can ask for (rest/rest-client.ts). */

@@ -12,9 +12,9 @@ export class TabbedText {
     this.#aligned = aligned;
   }
 
-  /** Each level is two spaces. */
+  /** Each level is two spaces. Characters that would control a terminal are spelled out. */
   line(level: number, text: string): void {
-    this.#lines.push('  '.repeat(level) + text);
+    this.#lines.push('  '.repeat(level) + text.replaceAll('\x1b', '^[').replaceAll('\r', '\\r'));
   }
 
   /** Lines from here on have columns of their own. */

@@ -4,6 +4,7 @@ import { BASE64_DIGITS } from '../api/base64.ts';
 import type { ApiRequest } from '../api/client.ts';
 import { StatusError } from '../api/status.ts';
 import { CommandError } from './errors.ts';
+import { verbose } from './klog.ts';
 import { logStream } from './logged-streams.ts';
 import { wrapped } from './printed-error.ts';
 import type { Session } from './session.ts';
@@ -35,13 +36,19 @@ export async function upgrade<T>(
   const isCommand = webSocket === channels[0];
   const gate = env?.[`KUBECTL_${isCommand ? 'REMOTE_COMMAND' : 'PORT_FORWARD'}_WEBSOCKETS`];
   try {
-    if (gate?.toLowerCase() !== 'false')
-      return await send('GET', {
+    if (gate?.toLowerCase() !== 'false') {
+      const stream = await send('GET', {
         upgrade: 'websocket',
         'sec-websocket-key': `${sim.random('kubectl websocket').text(21, BASE64_DIGITS)}A==`,
         'sec-websocket-protocol': webSocket,
         'sec-websocket-version': '13',
       });
+      if (isCommand) {
+        verbose(session, 4, 'websocket.go:134', `"Subprotocol negotiated" protocol="${webSocket}"`);
+        verbose(session, 5, 'websocket.go:269', '"Websocket read starts" deadline="1m1s"');
+      }
+      return stream;
+    }
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     // For exec and attach, such an error comes through a WebSocket that's already open.

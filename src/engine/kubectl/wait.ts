@@ -126,16 +126,15 @@ function conditionOf(text: string): Condition | 'delete' | 'create' {
 /** The status of a condition that is not older than the object's spec. */
 function conditionStatus(object: KubeObject, type: string): string | undefined {
   const { status } = object as {
-    status?: { conditions?: { type: string; status: string; observedGeneration?: number }[] };
+    status?: {
+      observedGeneration?: number;
+      conditions?: { type: string; status: string; observedGeneration?: number }[];
+    };
   };
   const found = status?.conditions?.find((condition) => condition.type.toLowerCase() === type.toLowerCase());
   const { generation } = object.metadata;
-  if (
-    found?.observedGeneration !== undefined &&
-    generation !== undefined &&
-    found.observedGeneration < generation
-  )
-    return undefined;
+  const observed = found?.observedGeneration ?? status?.observedGeneration;
+  if (observed !== undefined && generation !== undefined && observed < generation) return undefined;
   return found?.status;
 }
 
@@ -148,7 +147,7 @@ function jsonPathCondition(input: string): Condition {
   }
   if (expression === '') throw new CommandError('jsonpath expression cannot be empty');
   const template = relaxed(expression);
-  if (expected === '') {
+  if (expected !== undefined && /^['"]*$/.test(expected)) {
     throw new CommandError(
       "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
     );
@@ -203,7 +202,11 @@ async function untilMet(
   deadline: Patience | undefined,
 ): Promise<KubeObject> {
   if (deadline === undefined) {
-    const now = await session.request<KubeObject>({ method: 'GET', path: pathOf(subject) });
+    const now = await session.request<KubeObject>({
+      method: 'GET',
+      path: pathOf(subject),
+      client: 'dynamic',
+    });
     if (condition(now)) return now;
     throw new CommandError(`condition not met for ${shown(subject)}`);
   }
@@ -225,7 +228,10 @@ export async function untilGone(
 ): Promise<void> {
   const isOther = (now: KubeObject): boolean => subject.uid !== undefined && now.metadata.uid !== subject.uid;
   try {
-    if (isOther(await session.request<KubeObject>({ method: 'GET', path: pathOf(subject) }))) return;
+    if (
+      isOther(await session.request<KubeObject>({ method: 'GET', path: pathOf(subject), client: 'dynamic' }))
+    )
+      return;
   } catch (error) {
     if (error instanceof StatusError && error.status.code === 404) return;
     throw error;

@@ -299,6 +299,43 @@ objects:
           }
         - { name: host, hostPath: { path: /a, type: Directory } }
     status: { nominatedNodeName: node-1, podIPs: [{ ip: 10.244.0.2 }, { ip: "fd00::2" }], podIP: 10.244.0.2 }
+  mirror:
+    <<: *running
+    metadata:
+      name: nginx
+      labels: { app: web }
+      annotations:
+        kubernetes.io/config.mirror: 0123abcd
+        note: "a\tb \e[1m\r ééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééé"
+    spec:
+      <<: *spec
+      automountServiceAccountToken: false
+      containers:
+        - <<: *nginx
+          securityContext: { seccompProfile: { type: Localhost, localhostProfile: a.json } }
+          livenessProbe: { httpGet: { port: 80, host: "::1", path: "/a b/(c)*!;d=é" } }
+          env:
+            - { name: APP, valueFrom: { fieldRef: { fieldPath: "metadata.labels['app']" } } }
+            - { name: UID, valueFrom: { fieldRef: { fieldPath: metadata.uid } } }
+            - { name: SPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+      volumes:
+        - { name: none, emptyDir: { sizeLimit: "0" } }
+        - name: scratch
+          ephemeral:
+            volumeClaimTemplate:
+              metadata: { labels: { a: b, c: d }, annotations: { e: f, g: h } }
+              spec:
+                accessModes: [ReadWriteOnce]
+                resources: { requests: { storage: 1Gi } }
+                dataSource: { kind: PersistentVolumeClaim, name: data }
+        - { name: git, gitRepo: { repository: a } }
+        - { name: aws, awsElasticBlockStore: { volumeID: a } }
+        - { name: gce, gcePersistentDisk: { pdName: a } }
+        - { name: iscsi, iscsi: { targetPortal: a, iqn: "iqn.2001-04.com.example:a", lun: 0 } }
+        - { name: fc, fc: { targetWWNs: [a, b], lun: 1 } }
+  misled:
+    <<: *running
+    metadata: { name: nginx, annotations: { kubectl.kubernetes.io/default-container: nope } }
   gated: { <<: *pod, spec: { schedulingGates: [{ name: a }, { name: b }], containers: [*nginx] } }
   others:
     - { <<: *running, metadata: { name: web, labels: { app: web, env: prod } } }
@@ -323,6 +360,17 @@ objects:
       metadata: { name: nginx },
       spec: { type: NodePort, selector: { run: nginx }, ports: [{ port: 80 }] },
     }
+  endpoints:
+    apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+    metadata: { name: nginx-2, labels: { kubernetes.io/service-name: nginx } }
+    addressType: IPv4
+    ports: [{ port: 80 }]
+    endpoints:
+      - { addresses: [10.244.0.2] }
+      - { addresses: [10.244.0.3] }
+      - { addresses: [10.244.0.4] }
+      - { addresses: [10.244.0.5], conditions: { ready: false } }
   settings:
     - { apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { color: blue, text: "a\nb\n" } }
     - { apiVersion: v1, kind: Secret, metadata: { name: login }, stringData: { user: jane } }

@@ -43,6 +43,8 @@ export function keyPairFault(certificate: string, key: string): string | undefin
   if (!subject && /^key *=/.test(certificate))
     return 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched';
   if (!subject && !isPem(certificate)) return 'tls: failed to find any PEM data in certificate input';
+  if (/^subject *=/.test(key))
+    return 'tls: found a certificate rather than a key in the PEM for the private key';
   const [owner = subject] = attributes(/^key *=(.+)$/m.exec(key)?.[1] ?? '', 'CN');
   return owner === subject ? undefined : 'tls: private key does not match public key';
 }

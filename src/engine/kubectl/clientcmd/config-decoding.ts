@@ -7,6 +7,7 @@ import { goType } from '../../api/go-types/every-type.ts';
 import { goText } from '../../api/go-values.ts';
 import { CommandError } from '../errors.ts';
 import { quote } from '../flags.ts';
+import { sorted } from '../sorted.ts';
 import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -35,8 +36,15 @@ export const noKindIn = (value: unknown): string =>
 
 function configOf(value: unknown): Config {
   if (jsonKind(value ?? {}) !== 'object') throw new Error(noKindIn(value));
+  for (const field of ['apiVersion', 'kind']) {
+    const kind = jsonKind((value as Json | null)?.[field] ?? '');
+    if (kind !== 'string')
+      throw new Error(
+        `couldn't get version/kind; json parse error: json: cannot unmarshal ${kind} into Go struct field .${field} of type string`,
+      );
+  }
   const type = goType('clientcmd.Config');
-  const file = printedAs(type, decodeAs(type, value).value, 'whole') as Json;
+  const file = printedAs(type, decodeAs(type, sorted(value)).value, 'whole') as Json;
   const {
     apiVersion = 'v1',
     kind = 'Config',

@@ -40,12 +40,12 @@ export const pathFields: readonly string[] = [
   'tokenFile',
 ];
 
-/** An entry with absolute paths. In a kubeconfig, they start from its folder. */
+/** An entry with absolute paths. In a kubeconfig, they start from its folder, and `~` means nothing special. */
 export function resolved({ names, configs }: Loaded, kind: 'clusters' | 'users', name: string): object {
   const at = configs.findIndex((config) => config[kind].has(name));
   const folder = absolute(`${names[at]}/..`);
   const fields = Object.entries(configs[at]?.[kind].get(name) ?? {}).map(([field, value]) => {
-    if (pathFields.includes(field)) return [field, absolute(value, folder)];
+    if (pathFields.includes(field)) return [field, absolute(value.replace(/^~/, './~'), folder)];
     const isPath = field === 'exec' && value.command.includes('/');
     return [field, isPath ? { ...value, command: absolute(value.command, folder) } : value];
   });

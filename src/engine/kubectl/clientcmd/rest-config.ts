@@ -90,8 +90,9 @@ function timeoutOf(text: string): Micros {
 
 /** With a scheme. */
 function serverOf(host: string): string {
-  const bare = host.replace(/\/+$/, '');
-  if (/^[a-z]+:\/\/[^/ ]+(\/|$)/.test(bare)) return host;
-  if (/[/ ]/.test(bare)) throw new CommandError(`host must be a URL or a host:port pair: ${quote(host)}`);
-  return `http://${bare}`;
+  const [, scheme = '', rest = ''] = /^([a-z]+:\/\/)?(.*)$/is.exec(host) ?? [];
+  const [, address = '', path = ''] = /^(?:[^/?#]*@)?([^/?#]*)(.*)$/s.exec(rest) ?? [];
+  if (!/^(\[.*\]|[^ :]+)(:\d*)?$|^:\d+$/.test(address) || (!scheme && /^\/+[^/]/.test(path)))
+    throw new CommandError(`host must be a URL or a host:port pair: ${quote(host)}`);
+  return scheme ? scheme.toLowerCase() + rest : `http://${rest.replace(/\/+$/, '')}`;
 }

@@ -48,7 +48,7 @@ export class RestClient implements Client {
       unexpected?.printWarnings(session, outcome);
       const body = await this.#decoded(outcome.body);
       const isObject = (body as KubeObject | undefined)?.kind && (body as ApiStatus).status !== 'Failure';
-      if (outcome.status < 300 && (isObject || request.client)) return body;
+      if (outcome.status < 300 && (isObject || (request.client && request.client !== 'dynamic'))) return body;
       // A plugin gets the chance to log in again, for the next request.
       if (outcome.status === 401)
         this.#credentials = await session.config.credentials?.().catch(() => undefined);
@@ -169,7 +169,8 @@ export class RestClient implements Client {
     };
     const response = await this.#send({ ...request, headers: { ...request.headers, ...conditions } });
     if (response.status === 200) responses.set(request.path, response);
-    return before && response.status === 304 ? before : response;
+    if (!before || response.status !== 304) return response;
+    return { ...before, headers: { ...before.headers, ...response.headers } };
   }
 
   async #send(request: ApiRequest): Promise<ApiResponse> {

@@ -17,7 +17,7 @@ export function parseServer(server: string): ServerUrl {
     /^([a-z\d]+:\/\/)?(?:([^/?#]*)@)?([^?#]*)/.exec(server) ?? [];
   const [, origin = '', scheme = 'http', host = '', port = scheme === 'https' ? '443' : '80', prefix = ''] =
     /^((?:([a-z\d]+):\/\/)?([^/]*?)(?::(\d+))?)(\/.*)?$/s.exec(start + rest) ?? [];
-  return { scheme, host, port, origin, userInfo, prefix: prefix.replace(/\/+$/, '') };
+  return { scheme, host, port, origin, userInfo, prefix: prefix.replace(/\/+$/, '').replaceAll(' ', '%20') };
 }
 
 /** The address that a server has after its name is looked up. */

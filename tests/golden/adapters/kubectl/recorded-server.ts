@@ -13,6 +13,7 @@ import { requestBody, requestTarget } from '../../../../src/engine/api/request-t
 import { TransportError } from '../../../../src/engine/api/transport-error.ts';
 import { builtIn } from '../../../../src/engine/apiserver/discovery/discovery.ts';
 import { Documents } from '../../../../src/engine/apiserver/open-api/documents.ts';
+import { toProtobuf } from '../../../../src/engine/apiserver/open-api/version-2-messages.ts';
 import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { endedStream } from '../ended-stream.ts';
@@ -146,14 +147,18 @@ export async function referenced(folder: string, ref: string): Promise<unknown> 
     .map((root) => join(root, ref))
     .find(existsSync);
   const key = path ?? ref;
-  if (!documents.has(key)) {
-    const name = /openapi-v3-(.*)\.json/.exec(ref)?.[1]?.replaceAll('-', '/');
-    documents.set(
-      key,
-      path ? json(readFileSync(path, 'utf8')) : name && (await new Documents(builtIn()).version3(name)),
-    );
-  }
+  if (!documents.has(key)) documents.set(key, path ? contentOf(path) : await ownDocument(ref));
   return documents.get(key);
+}
+
+const contentOf = (path: string): unknown =>
+  path.endsWith('.pb') ? new Uint8Array(readFileSync(path)) : json(readFileSync(path, 'utf8'));
+
+async function ownDocument(ref: string): Promise<unknown> {
+  const own = new Documents(builtIn());
+  const name = /openapi-v3-(.*)\.json/.exec(ref)?.[1]?.replaceAll('-', '/');
+  if (name) return own.version3(name);
+  return ref.endsWith('.pb') ? toProtobuf(await own.version2()) : undefined;
 }
 
 function json(text: string): unknown {
