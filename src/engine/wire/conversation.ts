@@ -75,6 +75,8 @@ function requestStep(request: ApiRequest, log: ConnectionLog): RequestStep {
     target: requestTarget(request),
     headers: pairs({ ...defaults, ...request.headers, ...request.repeatedHeaders, ...versions }),
     body: request.bodyBytes ?? bytesOf(requestBody(request) ?? ''),
+    // Only `--raw` sends a file without saying what's in it.
+    isStreamed: log.client === 'kubectl' && Boolean(request.bodyText) && !request.headers?.['content-type'],
   };
 }
 

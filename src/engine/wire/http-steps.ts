@@ -10,6 +10,8 @@ export interface RequestStep {
   readonly target: string;
   readonly headers: readonly Header[];
   readonly body: Uint8Array;
+  /** The client sends the body as it reads it, so it can't say how long it is. */
+  readonly isStreamed?: boolean;
 }
 
 export interface ResponseStep {
@@ -58,7 +60,7 @@ export const isFile = ({ headers }: ResponseStep): boolean =>
   !headers.some(([name]) => name === 'content-encoding');
 
 /** Go leaves out the length of an empty body, unless the method usually has a body. */
-export const requestLength = ({ method, body }: RequestStep): Header[] =>
-  body.length > 0 || ['POST', 'PUT', 'PATCH'].includes(method)
+export const requestLength = ({ method, body, isStreamed }: RequestStep): Header[] =>
+  !isStreamed && (body.length > 0 || ['POST', 'PUT', 'PATCH'].includes(method))
     ? [['content-length', String(body.length)]]
     : [];

@@ -40,11 +40,12 @@ function request(step: RequestStep): Labeled {
   const headers: Header[] = [
     ['host', step.authority],
     ...named('user-agent'),
-    ...requestLength(step),
+    ...(step.isStreamed ? [['transfer-encoding', 'chunked'] as Header] : requestLength(step)),
     ...others,
     ...named('accept-encoding'),
   ];
-  return group('request', [head(`${step.method} ${step.target} HTTP/1.1`, headers), labeledBody(step.body)]);
+  const body = step.isStreamed ? [chunk(step.body), chunk(EMPTY)] : [labeledBody(step.body)];
+  return group('request', [head(`${step.method} ${step.target} HTTP/1.1`, headers), ...body]);
 }
 
 function response(step: ResponseStep): Labeled {

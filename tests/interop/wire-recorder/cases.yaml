@@ -35,3 +35,23 @@ cases:
   - { name: describe-long-pod, run: describe pod nginx, with: [rich] }
   - { name: run-other-ca, run: run nginx --image nginx, cluster: { certificate-authority: other-ca.crt } }
   - { name: run-wrong-name, run: run nginx --image nginx, cluster: { tls-server-name: other } }
+  - name: create-from-file
+    run: create configmap a1 --from-file=a.txt --from-file=k=b.txt
+    files: { a.txt: "hello\n", b.txt: "é\n" }
+  - name: create-raw
+    run: create --raw /api/v1/namespaces/default/configmaps -f m.json
+    files:
+      m.json: |
+        {"kind":"ConfigMap", "apiVersion":"v1","metadata":{"name":"a5"}}
+  - name: diff-changed
+    run: diff -f pod.yaml
+    with: [applied]
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata: { name: nginx, labels: { app: web } }
+        spec: { containers: [{ name: nginx, image: "nginx:1.29" }] }
+  - <<: *running
+    name: exec-binary
+    run: exec nginx -- printf '\377\376\000a'

@@ -159,7 +159,7 @@ export class Http2Session {
   }
 
   #request(stream: number, request: RequestStep): void {
-    const { authority, method, target, body } = request;
+    const { authority, method, target, body, isStreamed } = request;
     const headers: Header[] = [
       [':authority', authority],
       [':method', method],
@@ -171,7 +171,8 @@ export class Http2Session {
     ];
     this.#lastStream = stream;
     this.#headers('client', stream, headers, body.length === 0);
-    if (body.length > 0) this.#data('client', stream, body, true);
+    if (body.length > 0) this.#data('client', stream, body, !isStreamed);
+    if (isStreamed) this.#data('client', stream, EMPTY, true);
   }
 
   #response(stream: number, response: ResponseStep): void {

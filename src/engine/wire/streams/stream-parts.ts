@@ -1,6 +1,6 @@
 /** What the protocols of exec, attach and port-forward have in common. */
 import type { LoggedStreamEvent } from '../../api/stream-log.ts';
-import { bytesOf, chunks, field, type Labeled, textOf } from '../fields.ts';
+import { bytesOf, chunks, concat, field, type Labeled, textOf } from '../fields.ts';
 
 /** Go copies from one stream to another in pieces of this size. */
 const PIECE_BYTES = 32 * 1024;
@@ -24,7 +24,15 @@ export function withPings(
 }
 
 export const textPieces = (text: string): Labeled[] =>
-  text ? chunks(bytesOf(text), PIECE_BYTES).map((bytes) => field('text', bytes, preview(bytes))) : [];
+  text ? chunks(streamBytes(text), PIECE_BYTES).map((bytes) => field('text', bytes, preview(bytes))) : [];
+
+/** In a stream's text, a lone U+DC80 to U+DCFF stands for a byte that isn't UTF-8, as it does in Python. */
+const streamBytes = (text: string): Uint8Array =>
+  concat(
+    text
+      .split(/([\udc80-\udcff])/u)
+      .map((part, index) => (index % 2 ? Uint8Array.of(part.charCodeAt(0) & 0xff) : bytesOf(part))),
+  );
 
 const preview = (bytes: Uint8Array): string =>
   JSON.stringify(textOf(bytes.subarray(0, PREVIEW_BYTES)).replaceAll('\0', '')).slice(1, -1) +

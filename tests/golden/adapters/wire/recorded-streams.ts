@@ -1,4 +1,5 @@
 /** A container that does what the recorded one did, for exec, attach and port-forward. */
+import { isUtf8 } from 'node:buffer';
 import type { ApiResponse } from '../../../../src/engine/api/client.ts';
 import type { OutputPiece, PortForwarder } from '../../../../src/engine/api/pod-streams.ts';
 import type { ApiStatus } from '../../../../src/engine/api/status.ts';
@@ -11,14 +12,16 @@ import { micros } from '../../../../src/engine/sim/time.ts';
 import type { RecordedExchange } from './exchanges.ts';
 import { type StreamMessage, streamMessages } from './stream-messages.ts';
 
-/** All that one side sent on a lane. */
-export const textOn = (messages: readonly StreamMessage[], dir: string, lane: string): string =>
-  Buffer.from(
-    messages
-      .flatMap((each) => (each.isData && each.dir === dir && each.lane === lane ? each.text : []))
-      .join(''),
-    'latin1',
-  ).toString();
+/** All that one side sent on a lane. If that isn't UTF-8, it's in the form that wire/streams/stream-parts.ts describes. */
+export function textOn(messages: readonly StreamMessage[], dir: string, lane: string): string {
+  const latin1 = messages
+    .flatMap((each) => (each.isData && each.dir === dir && each.lane === lane ? each.text : []))
+    .join('');
+  const bytes = Buffer.from(latin1, 'latin1');
+  return isUtf8(bytes)
+    ? bytes.toString()
+    : latin1.replace(/[\x80-\xff]/g, (byte) => String.fromCharCode(0xdc00 + byte.charCodeAt(0)));
+}
 
 export function recordedProcess(sim: Simulation, { connection, response }: RecordedExchange): ApiResponse {
   const messages = streamMessages(connection).filter(({ dir, isData }) => dir === 'server' && isData);

@@ -1,9 +1,9 @@
 /** A recording doesn't include kubectl's kubeconfig, files or standard input, but its connections show what was in them. */
-import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import { unpackTar } from '../../../../src/engine/api/tar.ts';
 import { absolute } from '../../../../src/engine/kubectl/clientcmd/loader.ts';
 import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
-import { objectIn, type RecordedExchange } from './exchanges.ts';
+import type { RecordedExchange } from './exchanges.ts';
+import { inputFiles, valuesOf } from './input-files.ts';
 import { textOn } from './recorded-streams.ts';
 import { extensionOf, messageOf, type RecordedConnection, type WireRecording } from './recording.ts';
 import type { StandIns } from './stand-ins.ts';
@@ -11,7 +11,6 @@ import { streamMessages } from './stream-messages.ts';
 
 /** The record of a CertificateVerify. */
 const SIGNATURE_BYTES = 281;
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export interface Surroundings {
   readonly files: Readonly<Record<string, string>>;
@@ -39,27 +38,18 @@ export async function surroundingsOf(
   standIns: StandIns,
 ): Promise<Surroundings> {
   const { argv, connections } = recording;
-  const manifest = flagOf(argv, '-f') ?? flagOf(argv, '--filename');
-  const objects = manifest && !argv.includes('logs') ? await objectsOf(exchanges, standIns) : [];
-  const text = objects.map((object) => JSON.stringify(object)).join('\n');
+  const { '-': piped, ...files } = await inputFiles(argv, exchanges, standIns);
   const stdin = textOn(connections.flatMap(streamMessages), 'client', 'stdin');
   const source =
     argv.includes('cp') && argv.slice(argv.indexOf('cp') + 1).find((word) => !word.startsWith('-'));
   return {
-    stdin: manifest === '-' ? text : stdin,
+    stdin: piped ?? stdin,
     files: {
       ...kubeconfigFiles(recording, env, exchanges[0]),
-      ...(manifest && text && { [manifest]: text }),
+      ...files,
       ...(source && copiedFiles(source, stdin)),
     },
   };
-}
-
-/** The value of `--name=value` or `--name value`. */
-function flagOf(argv: readonly string[], name: string): string | undefined {
-  const words = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
-  const joined = words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
-  return joined ?? (words.includes(name) ? words[words.indexOf(name) + 1] : undefined);
 }
 
 function kubeconfigFiles(
@@ -67,7 +57,7 @@ function kubeconfigFiles(
   env: Readonly<Record<string, string>>,
   exchange: RecordedExchange | undefined,
 ): Record<string, string> {
-  const flag = (name: string) => flagOf(argv, `--${name}`);
+  const flag = (name: string) => valuesOf(argv, `--${name}`)[0];
   const names = {
     cluster: flag('cluster') ?? 'c',
     user: flag('user') ?? 'u',
@@ -127,27 +117,6 @@ function identityIn(exchange: RecordedExchange | undefined): object {
     'as-uid': headers['impersonate-uid'],
     'as-groups': allHeaders.flatMap(([name, value]) => (name === 'impersonate-group' ? value : [])),
   };
-}
-
-/** The objects of a manifest: as kubectl noted them in an annotation, as it sent them, or else as it named them. */
-async function objectsOf(exchanges: readonly RecordedExchange[], standIns: StandIns): Promise<KubeObject[]> {
-  const objects = new Map<string, KubeObject>();
-  for (const exchange of exchanges.filter(({ path }) => /^\/apis?\/.+\/.+/.test(path))) {
-    const { path, request, response } = exchange;
-    const [sent, got] = [objectIn<KubeObject>(request), objectIn<KubeObject>(response)];
-    const applied = (sent ?? got)?.metadata?.annotations?.[LAST_APPLIED];
-    const whole: KubeObject | undefined = applied
-      ? JSON.parse(applied)
-      : sent?.metadata?.name
-        ? sent
-        : undefined;
-    const isObject =
-      /^\/(api|apis\/[^/]+)\/[^/]+(\/namespaces\/[^/]+\/|\/(?!namespaces\/))[^/]+\/[^/]+$/.test(path);
-    const object = whole ?? (isObject ? await standIns.object(path, exchange) : undefined);
-    const key = `${object?.kind} ${object?.metadata.name}`;
-    if (object && (whole || !objects.has(key))) objects.set(key, object);
-  }
-  return [...objects.values()];
 }
 
 /** What `kubectl cp` packed. */

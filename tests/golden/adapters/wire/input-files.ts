@@ -1,0 +1,104 @@
+/** The files that a recorded command line names, worked out from what kubectl sent. */
+import { join } from 'node:path';
+import { applyMergePatch } from '../../../../src/engine/api/json-patch.ts';
+import type { KubeObject } from '../../../../src/engine/api/object.ts';
+import { patchSchema } from '../../../../src/engine/api/patch-schema.ts';
+import { readObject } from '../../../../src/engine/api/protobuf/envelope.ts';
+import { applyStrategicMergePatch } from '../../../../src/engine/api/strategic-merge.ts';
+import '../../../../src/engine/api/go-types/every-type.ts';
+import { LAST_APPLIED } from '../../../../src/engine/kubectl/last-applied.ts';
+import { objectIn, type RecordedExchange } from './exchanges.ts';
+import type { StandIns } from './stand-ins.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const OBJECT_PATH = /^\/(api|apis\/[^/]+)\/[^/]+(\/namespaces\/[^/]+\/|\/(?!namespaces\/))[^/]+\/[^/]+$/;
+
+/** The values of each `--name=value` or `--name value`. */
+export function valuesOf(argv: readonly string[], ...names: readonly string[]): string[] {
+  const words = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
+  return words.flatMap((word, index) => {
+    const [name = '', value = words[index + 1] ?? ''] = word.split(/=(.*)/s);
+    return names.includes(name) ? value : [];
+  });
+}
+
+/** By name. Standard input is `-`. */
+export async function inputFiles(
+  argv: readonly string[],
+  exchanges: readonly RecordedExchange[],
+  standIns: StandIns,
+): Promise<Files> {
+  const sent = exchanges.find(({ method }) => method !== 'GET')?.request.body ?? '';
+  const names = argv.includes('logs') ? [] : valuesOf(argv, '-f', '--filename');
+  const [verbatim] = valuesOf(argv, '--raw').length > 0 ? names : valuesOf(argv, '--patch-file');
+  if (verbatim) return { [verbatim]: sent };
+  if (names.length === 0) return dataFiles(argv, sent);
+  const objects = (await objectsOf(exchanges, standIns)).map((object) => JSON.stringify(object));
+  // One object for each file, and the rest for the last one.
+  const texts = names.map((_, index) =>
+    objects.slice(index, index + 1 < names.length ? index + 1 : undefined),
+  );
+  return Object.fromEntries(
+    names.flatMap((name, index) => (texts[index]?.length ? [[name, texts[index].join('\n')]] : [])),
+  );
+}
+
+/** What `--from-file` and `--from-env-file` put into a ConfigMap or a Secret. */
+function dataFiles(argv: readonly string[], sent: string): Files {
+  const [sources, variables] = [valuesOf(argv, '--from-file'), valuesOf(argv, '--from-env-file')];
+  if (sources.length + variables.length === 0 || !sent.startsWith('k8s\0')) return {};
+  const { kind, data = {} } = readObject(Buffer.from(sent)).object as KubeObject & { data?: Files };
+  const textOf = (key: string): string =>
+    Buffer.from(data[key] ?? '', kind === 'Secret' ? 'base64' : 'utf8').toString();
+  const lines = Object.keys(data).map((key) => `${key}=${textOf(key)}\n`);
+  const files = sources.map((source) => /^(?:(.*)=)?((?:.*\/)?(.*))$/.exec(source) ?? []);
+  const keys = files.map(([, key, , name]) => key ?? name);
+  const literals = valuesOf(argv, '--from-literal').map((literal) => literal.split('=')[0]);
+  const inFolder = Object.keys(data).filter((key) => ![...keys, ...literals].includes(key));
+  return Object.fromEntries([
+    ...variables.map((name, index) => [name, index === 0 ? lines.join('') : '']),
+    ...files.flatMap(([, , path = ''], index) => {
+      const key = keys[index] ?? '';
+      return key in data ? [[path, textOf(key)]] : inFolder.map((each) => [join(path, each), textOf(each)]);
+    }),
+  ]);
+}
+
+/** The objects of a manifest: as kubectl sent them, or else as it last applied or named them. */
+async function objectsOf(exchanges: readonly RecordedExchange[], standIns: StandIns): Promise<KubeObject[]> {
+  const objects = new Map<string, KubeObject>();
+  for (const exchange of exchanges.filter(({ path }) => /^\/apis?\/.+\/.+/.test(path))) {
+    const { method, path, request, response } = exchange;
+    const [sent, got] = [objectIn<KubeObject>(request), objectIn<KubeObject>(response)];
+    const applied = (sent ?? got)?.metadata?.annotations?.[LAST_APPLIED];
+    const whole: KubeObject | undefined = applied
+      ? JSON.parse(applied)
+      : sent?.metadata?.name
+        ? sent
+        : undefined;
+    const object = whole ?? (OBJECT_PATH.test(path) ? await standIns.object(path, exchange) : undefined);
+    if (!object) continue;
+    const key = `${object.kind} ${object.metadata.name}`;
+    const before = objects.get(key);
+    // `replace` asks for the version that its file doesn't have, and `diff` only sends the changes.
+    if (method === 'PUT' && before) objects.set(key, withoutVersion(object));
+    else if (method === 'PATCH' && sent && !whole) objects.set(key, patched(before ?? object, sent));
+    else if (whole || !before) objects.set(key, whole ?? named(object));
+  }
+  return [...objects.values()];
+}
+
+const named = ({ apiVersion, kind, metadata: { name = '', namespace } }: KubeObject): KubeObject => ({
+  apiVersion,
+  kind,
+  metadata: { name, ...(namespace && { namespace }) },
+});
+
+const withoutVersion = (object: unknown): KubeObject =>
+  applyMergePatch(object, { metadata: { resourceVersion: null } }) as KubeObject;
+
+function patched(object: KubeObject, patch: unknown): KubeObject {
+  const [version, group = ''] = object.apiVersion.split('/').reverse();
+  return withoutVersion(applyStrategicMergePatch(object, patch, patchSchema(group, object.kind, version)));
+}
