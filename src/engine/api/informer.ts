@@ -51,7 +51,7 @@ export class Informer<T extends KubeObject> {
     const stops = this.#stops;
     let resourceVersion = await this.#list();
     this.#watch = await this.#open(resourceVersion);
-    this.#sim.spawn(`informer ${this.#path}`, async () => {
+    this.#watch.events.spawnReceiver(`informer ${this.#path}`, async () => {
       while (stops === this.#stops) {
         resourceVersion = await this.#follow(resourceVersion);
         if (stops !== this.#stops) return;

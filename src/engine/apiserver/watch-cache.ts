@@ -104,12 +104,11 @@ export class WatchCache {
     this.#bookmark = options.bookmark;
     this.#revision = options.etcd.revision;
     this.#oldest = this.#revision;
-    const { responses } = options.etcd.watch({ key: this.prefix, rangeEnd: prefixEnd(this.prefix) }, () =>
-      this.#sim.spawn(`watch cache ${this.prefix}`, async () => {
-        for (let response = await responses.receive(); response; response = await responses.receive())
-          this.#take(response);
-      }),
-    );
+    const { responses } = options.etcd.watch({ key: this.prefix, rangeEnd: prefixEnd(this.prefix) });
+    responses.spawnReceiver(`watch cache ${this.prefix}`, async () => {
+      for (let response = await responses.receive(); response; response = await responses.receive())
+        this.#take(response);
+    });
   }
 
   get isEmpty(): boolean {

@@ -54,7 +54,6 @@ interface Watcher {
   /** It already has the changes up to this revision. */
   readonly after: number;
   readonly responses: Channel<WatchResponse>;
-  beforeFirst: (() => void) | undefined;
 }
 
 interface Lease {
@@ -133,13 +132,10 @@ export class Etcd {
   }
   // endregion
 
-  /**
-   * The writes to a range from now on.
-   * @param beforeFirst is called before the first of them is sent. Most ranges are never written to.
-   */
-  watch(range: KeyRange, beforeFirst?: () => void): EtcdWatch {
+  /** The writes to a range from now on. */
+  watch(range: KeyRange): EtcdWatch {
     const responses = new Channel<WatchResponse>(this.#sim, `watch of ${range.key}`);
-    this.#watchers.add({ range, responses, after: this.revision, beforeFirst });
+    this.#watchers.add({ range, responses, after: this.revision });
     return { responses };
   }
 
@@ -195,8 +191,6 @@ export class Etcd {
       let seen: StoreEvent[] | undefined;
       for (const event of events) if (inRange(event.kv.key, watcher.range)) (seen ??= []).push(event);
       if (!seen || revision <= watcher.after) continue;
-      watcher.beforeFirst?.();
-      watcher.beforeFirst = undefined;
       watcher.responses.send({ revision, events: seen, step });
     }
   }

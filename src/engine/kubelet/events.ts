@@ -28,7 +28,7 @@ export class EventRecorder {
   start(): void {
     if (this.#isStarted) return;
     this.#isStarted = true;
-    this.#context.sim.spawn(`${this.#context.name} events`, async () => {
+    this.#queue.spawnReceiver(`${this.#context.name} events`, async () => {
       for (let next = await this.#queue.receive(); next; next = await this.#queue.receive())
         await this.#post(...next);
     });

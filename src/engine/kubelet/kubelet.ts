@@ -106,7 +106,7 @@ export class Kubelet implements WorkerContext {
       await sim.sleep('10s');
       (await sim.load(() => import('./housekeeping.ts'))).keepHouse(this);
     });
-    sim.spawn(`${name} sync loop`, async () => {
+    updates.spawnReceiver(`${name} sync loop`, async () => {
       for (let update = await updates.receive(); update; update = await updates.receive())
         this.#handle(update);
     });

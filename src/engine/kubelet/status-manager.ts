@@ -44,7 +44,7 @@ export class StatusManager {
   }
 
   start(): void {
-    this.#context.sim.spawn(`${this.#context.name} status manager`, async () => {
+    this.#changed.spawnReceiver(`${this.#context.name} status manager`, async () => {
       for (let uid = await this.#changed.receive(); uid !== undefined; uid = await this.#changed.receive())
         await this.#sync(uid);
     });

@@ -1,5 +1,10 @@
 import type { Simulation } from './simulation.ts';
 
+interface Message<T> {
+  readonly value: T;
+  readonly cause: number | undefined;
+}
+
 /**
  * An unbounded queue between processes. A message carries the cause of its sender, and whoever receives it acts upon
  * that cause: so the trace knows why without anybody passing it along.
@@ -7,8 +12,8 @@ import type { Simulation } from './simulation.ts';
 export class Channel<T> {
   readonly #sim: Simulation;
   readonly #name: string;
-  #queue: { value: T; cause: number | undefined }[] = [];
-  #receivers: ((message: { value: T; cause: number | undefined } | undefined) => void)[] = [];
+  #queue: Message<T>[] = [];
+  #receivers: ((message: Message<T> | undefined) => void)[] = [];
   #closed = false;
   /** Asked with each message: a promise holds it and those behind it back. */
   delay: (() => Promise<void> | undefined) | undefined;
@@ -47,6 +52,20 @@ export class Channel<T> {
     if (delay) await delay;
     this.#sim.cause = message.cause;
     return message.value;
+  }
+
+  /**
+   * Spawns a process that begins by receiving from this channel, but only when there's a message or the channel closes.
+   * Most of a cluster's channels stay silent.
+   */
+  spawnReceiver(name: string, body: () => Promise<void>): void {
+    const { cause, step } = this.#sim;
+    const spawn = (message?: Message<T>): void => {
+      if (message) this.#queue.push(message);
+      Object.assign(this.#sim.spawn(name, body), { cause, step });
+    };
+    if (this.#queue.length > 0 || this.#closed) spawn();
+    else this.#receivers.push(spawn);
   }
 
   close(): void {
