@@ -2,7 +2,7 @@ import type { Service, ServicePort, ServiceSpec } from '../../api/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
-import { isExternal } from '../validation/service.ts';
+import { isExternal, validate, validateUpdate, warnings } from '../validation/service.ts';
 import { columnsOf, labelsText } from './column-texts.ts';
 import { allocateService } from './service-addresses.ts';
 import { keepStatus, statusSubresource } from './spec-and-status.ts';
@@ -33,7 +33,9 @@ export const services: Resource<Service> = {
   },
   prepareForUpdate: keepStatus,
   allocate: allocateService,
-  loadValidation: () => import('../validation/service.ts'),
+  validate,
+  validateUpdate,
+  warnings,
   fieldNames: ['spec.clusterIP', 'spec.type'],
   fields: ({ spec = {} }) => ({ 'spec.clusterIP': spec.clusterIP ?? '', 'spec.type': spec.type ?? '' }),
   columns: columnsOf('Name', 'Type', 'Cluster-IP', 'External-IP', 'Port(s)', 'Age', 'Selector+'),
