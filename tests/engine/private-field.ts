@@ -12,13 +12,25 @@ interface PrivateProperty {
   readonly value?: { readonly objectId?: string; readonly value?: unknown };
 }
 
+const objectGroup = 'examined';
 const exchange = globalThis as { examined?: unknown };
 
 /** The value of `#name` in the object. Throws when it has none of that name. */
 export function privateField<T>(object: object, name: `#${string}`): T {
   exchange.examined = object;
+  try {
+    return examine<T>(object, name);
+  } finally {
+    exchange.examined = undefined;
+    // Otherwise, the debugger keeps the object in memory.
+    post('Runtime.releaseObjectGroup', { objectGroup });
+  }
+}
+
+function examine<T>(object: object, name: string): T {
   const objectId = post<{ result: { objectId: string } }>('Runtime.evaluate', {
     expression: 'globalThis.examined',
+    objectGroup,
   }).result.objectId;
   const { privateProperties = [] } = post<{ privateProperties?: PrivateProperty[] }>(
     'Runtime.getProperties',
@@ -31,9 +43,7 @@ export function privateField<T>(object: object, name: `#${string}`): T {
     objectId: found.objectId,
     functionDeclaration: 'function () { globalThis.examined = this; }',
   });
-  const value = exchange.examined as T;
-  exchange.examined = undefined;
-  return value;
+  return exchange.examined as T;
 }
 
 /** In one thread the session answers at once. */

@@ -24,7 +24,7 @@ import {
   registryRequests,
   runcCalls,
 } from './story/node-cases.ts';
-import { type Played, play } from './story/playback.ts';
+import { type Played, play, type Speed } from './story/playback.ts';
 import {
   commandsOf,
   entriesOf,
@@ -41,8 +41,9 @@ type Aspect = (played: Played) => Comparison;
  * one of this many seeds has to match it in every aspect at once.
  */
 const SEEDS = 300;
-/** With the later seeds, kubectl takes a while to start. */
-const PUNCTUAL_SEEDS = 200;
+
+const speedOf = (seed: number): Speed =>
+  seed % 2 === 0 ? 'recorded' : seed > 200 ? 'slow kubectl' : 'usual';
 
 export const story: Adapter = {
   set: 'story',
@@ -92,7 +93,7 @@ function aspectsOf(recording: Recording): Record<string, Aspect> {
 
 async function closestRun(recording: Recording, aspects: readonly Aspect[]): Promise<Played> {
   const judged = async (seed: number) => {
-    const played = await play(recording, seed, seed > PUNCTUAL_SEEDS);
+    const played = await play(recording, seed, speedOf(seed));
     const differing = aspects
       .map((compare) => compare(played))
       .filter(({ expected, actual }) => firstDifference(expected, actual));

@@ -7,7 +7,9 @@ import { RandomStream } from '../../../../src/engine/sim/random.ts';
 import { act } from './actions.ts';
 import { run } from './commands.ts';
 import { withEngineNames, withEngineValues } from './engine-names.ts';
+import { delayAuthorizer, slowDown } from './machine.ts';
 import {
+  commandsOf,
   type Entry,
   endOf,
   entriesOf,
@@ -29,15 +31,22 @@ export interface Played {
 /** The cluster has run for a while, so its loops are at any point of their rounds. */
 const LEAD_MS = 1_000;
 const LEAD_SPREAD_MS = 10_000;
+/** The engine's kubectl takes about this long to send its first request. */
+const USUAL_START_UP_MS = 70;
 const START_UP_MS_MAX = 1_000;
 /** Recorded times are rounded. */
 const OVERLAP_MS_MIN = 5;
 
 /**
- * Rejects if the recording has something that the engine can't do.
- * @param startsSlowly each command begins at a random time before its first recorded request, as on a busy machine
+ * How fast the machine is. With `slow kubectl`, each command begins at a random time before its first recorded request.
+ * With `recorded`, commands and containerd take as long as they did in the recording.
  */
-export async function play(original: Recording, seed = 1, startsSlowly = false): Promise<Played> {
+export type Speed = 'usual' | 'slow kubectl' | 'recorded';
+
+/**
+ * Rejects if the recording has something that the engine can't do.
+ */
+export async function play(original: Recording, seed = 1, speed: Speed = 'usual'): Promise<Played> {
   const recording = delayed(
     original,
     LEAD_MS + (seed > 1 ? new RandomStream(seed, 'lead').below(LEAD_SPREAD_MS) : 0),
@@ -49,6 +58,10 @@ export async function play(original: Recording, seed = 1, startsSlowly = false):
   });
   if (killsSingleProcesses(recording))
     await cluster.ssh('node-1', "sed -i 's/OOMKill: false/OOMKill: true/' /var/lib/kubelet/config.yaml");
+  if (readsPreviousLogs(recording)) await cluster.ssh('node-1', 'echo > /var/lib/kubelet/kubeadm-flags.env');
+  const slowness = new RandomStream(seed, 'slowness');
+  if (speed === 'recorded') slowDown(cluster, recording, slowness);
+  delayAuthorizer(cluster, recording);
   let isOver = false;
   const watches = [...new Set(recording.kubectlWatch?.map(({ command }) => command))].map(async (command) => {
     let printed = '';
@@ -64,14 +77,10 @@ export async function play(original: Recording, seed = 1, startsSlowly = false):
   });
   const ended = Promise.allSettled(watches);
   const results: Promise<Played['results'][number]>[] = [];
-  const slowness = new RandomStream(seed, 'slowness');
   const steps = recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action');
   try {
     for (const [index, entry] of steps.entries()) {
-      await sleepUntil(
-        cluster,
-        entry.at + (startsSlowly ? slowness.below(startUpMs(entry, recording) + 1) : 0),
-      );
+      await sleepUntil(cluster, entry.at + latenessMs(entry, recording, speed, slowness));
       if (entry.kind === 'action') {
         await act(cluster, String(entry['action']), withEngineNames(recording, recording, cluster));
         continue;
@@ -103,12 +112,20 @@ const killsSingleProcesses = (recording: Recording): boolean =>
     return text.includes('memoryLimitInBytes') && !text.includes('memory.oom.group');
   });
 
-/** How long a command took to send its first request. */
-function startUpMs({ at, ms = 0 }: Entry, recording: Recording): number {
+/** The recorded kubelet had the default for how many ended containers it keeps. That only shows in `logs --previous`. */
+const readsPreviousLogs = (recording: Recording): boolean =>
+  commandsOf(recording).some(({ argv }) => /\blogs\b.* (-p|--previous)\b/.test(argv.join(' ')));
+
+/** How much later than in the recording a command begins. */
+function latenessMs({ at, ms = 0 }: Entry, recording: Recording, speed: Speed, random: RandomStream): number {
+  if (speed === 'usual') return 0;
   const first = requestsOf(recording).find(
     (request) => request.at >= at && request.user === 'kubernetes-admin',
   );
-  return Math.floor(Math.min(Number(ms), (first?.at ?? Number.POSITIVE_INFINITY) - at, START_UP_MS_MAX));
+  const startUpMs = Math.min(Number(ms), (first?.at ?? Number.POSITIVE_INFINITY) - at);
+  if (speed === 'recorded' && startUpMs < Number(ms))
+    return Math.max(0, startUpMs - random.below(2 * USUAL_START_UP_MS));
+  return random.below(Math.floor(Math.min(startUpMs, START_UP_MS_MAX)) + 1);
 }
 
 const delayed = (recording: Recording, ms: number): Recording => ({

@@ -21,6 +21,8 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/default-scheduler-(node-1|control-plane)/g, 'default-scheduler-(host)'],
   [/^( +(Machine ID|System UUID|Boot ID|Kernel Version):).*/gm, '$1'],
   [/^Capacity:\n( .*\n)+|\+unknown$|^.* RegisteredNode .*\n/gm, ''],
+  // cgroup v1 reads back a huge number where there's no limit.
+  [/resources:\n +limits:\n +memory: 9007199254740988Ki\n(?! +requests:)/g, 'resources: {}\n'],
   // The recorded images were stand-ins. Their nginx has a home page with nothing but the heading.
   [/<!DOCTYPE html>.*?(<h1>.*?<\/h1>).*?<\/html>/gs, '$1'],
   [/[ \t]+/g, ' '],
