@@ -1,13 +1,15 @@
 /**
- * A container's own variables, of which the values stand in ConfigMaps and Secrets. One that is missing, or lacks the
- * key, keeps the container from being made. Source: pkg/kubelet/kubelet_pods.go (`makeEnvironmentVariables`), 1.36.4.
- * `fileKeyRef` isn't modeled: such a variable is empty.
+ * A container's own variables. Their values can come from ConfigMaps, Secrets and files. If one is missing or lacks the
+ * key, the container isn't created. Source: pkg/kubelet/kubelet_pods.go (`makeEnvironmentVariables`), 1.36.4.
  */
-import type { Container, Node, Pod } from '../api/core-v1.ts';
+import type { Container, FileKeySelector, Node, Pod } from '../api/core-v1.ts';
 import type { ContainerConfig } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { apiEnvironment } from './container-config.ts';
+import { nodeAt } from '../linux/files.ts';
+import { diskOf } from '../linux/machine.ts';
+import { apiEnvironment, volumePath } from './container-config.ts';
+import { valueIn } from './environment-file.ts';
 import { expanded } from './expansion.ts';
 import { type Addresses, fieldValue, resourceValue } from './field-references.ts';
 import { dataOf } from './object-data.ts';
@@ -19,12 +21,13 @@ type Source = DeepReadonly<{ name?: string; optional?: boolean }>;
 
 /** Rejects with a StartError, CreateContainerConfigError. */
 export async function ownEnvironment(
-  { client, name: kubelet }: Pick<WorkerContext, 'client' | 'name'>,
+  context: WorkerContext,
   pod: DeepReadonly<Pod>,
   container: DeepReadonly<Container>,
   addresses: Addresses,
   ofServices: ContainerConfig['envs'],
 ): Promise<ContainerConfig['envs']> {
+  const { client, nodeName } = context;
   const { namespace = '' } = pod.metadata;
   const { env = [], envFrom = [] } = container;
   const values = new Map<string, string>();
@@ -54,9 +57,12 @@ export async function ownEnvironment(
     else if (valueFrom?.resourceFieldRef) {
       const { resourceFieldRef } = valueFrom;
       const node = resourceFieldRef.resource.startsWith('limits.')
-        ? await client.get<Node>(`/api/v1/nodes/${kubelet.slice('kubelet/'.length)}`)
+        ? await client.get<Node>(`/api/v1/nodes/${nodeName}`)
         : undefined;
       values.set(name, resourceValue(container, resourceFieldRef, node));
+    } else if (valueFrom?.fileKeyRef) {
+      const inFile = fileValue(context, pod, valueFrom.fileKeyRef);
+      if (inFile) values.set(name, inFile);
     } else if (!source) values.set(name, expanded(value, known()));
     if (!source) continue;
     const found = (await read(kind, source))[source.key];
@@ -65,6 +71,20 @@ export async function ownEnvironment(
       throw refused(`couldn't find key ${source.key} in ${kind} ${namespace}/${source.name}`);
   }
   return [...values].map(([key, value]) => ({ key, value }));
+}
+
+/** It's only empty if the key is optional. */
+function fileValue(
+  { sim, nodeName }: WorkerContext,
+  pod: DeepReadonly<Pod>,
+  { volumeName, path, key, optional }: DeepReadonly<FileKeySelector>,
+): string {
+  const hostPath = `${volumePath(pod, volumeName)}/${path}`;
+  const file = nodeAt(diskOf(sim, nodeName), hostPath);
+  const value = file?.kind === 'file' ? valueIn(file.text, key) : undefined;
+  if (value === undefined) throw refused("couldn't parse env file");
+  if (!value && !optional) throw refused(`environment variable key "${key}" not found in file "${hostPath}"`);
+  return value;
 }
 
 const refused = (message: string): StartError => new StartError('CreateContainerConfigError', message);

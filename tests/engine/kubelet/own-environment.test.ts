@@ -1,6 +1,8 @@
 /** Variables from ConfigMaps and Secrets, and what happens without them: pkg/kubelet/kubelet_pods.go, 1.36.4. */
 import { expect, test } from 'vitest';
 import { Cluster, type Container } from '../../../src/engine/index.ts';
+import { valueIn } from '../../../src/engine/kubelet/environment-file.ts';
+import { createPod, output, shell } from './pods.ts';
 
 const own = async (cluster: Cluster, name: string, container: Partial<Container>): Promise<void> => {
   const containers = [{ name, image: 'nginx', ...container }];
@@ -59,4 +61,39 @@ test('without its ConfigMap a container waits, and is made soon after the Config
     body: { data: { color: 'blue' } },
   });
   await cluster.until({ pod: 'web', phase: 'Running' }, { deadline: '16s' });
+});
+
+test.each([
+  ["# note\n\n  A='one two' # why\n", 'one two'],
+  ["B='x\nA=y'\nA='1\n2'", '1\n2'],
+  ["A='first'\nA='second'\nnonsense", 'first'],
+  ["A= 'x'\n", ''],
+  ["B='x'\n", ''],
+  ['A=bare\n', undefined],
+  ["A ='x'\n", undefined],
+  ["B='x' y\nA='1'\n", undefined],
+  ["A='open\n", undefined],
+])('in the file %j, A is %j', (text, value) => {
+  expect(valueIn(text, 'A')).toBe(value);
+});
+
+test('a variable can come from a file that an init container has written', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  const reading = (key: string): object =>
+    shell(key.toLowerCase(), 'echo "$VALUE"; sleep 600', {
+      env: [{ name: 'VALUE', valueFrom: { fileKeyRef: { volumeName: 'data', path: 'env', key } } }],
+    });
+  await createPod(cluster, 'app', {
+    initContainers: [
+      shell('write', `echo "A='blue'" > /data/env`, { volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
+    ],
+    containers: [reading('A'), reading('B')],
+    volumes: [{ name: 'data', emptyDir: {} }],
+  });
+  await cluster.sleep('10s');
+  expect(await output(cluster, 'logs app -c a')).toBe('blue\n');
+  expect(cluster.pod('app')?.status.containerStatuses?.[1]?.state?.waiting).toEqual({
+    reason: 'CreateContainerConfigError',
+    message: expect.stringMatching(/^environment variable key "B" not found in file ".*\/data\/env"$/),
+  });
 });
