@@ -3,13 +3,10 @@
 import { networkOf } from '../cni/node-network.ts';
 import { SIGKILL } from '../linux/signals.ts';
 import { ensureRemoved, ps, remove } from '../runc/rare-commands.ts';
-import { noteExit, noteSandboxExit } from './container-exit.ts';
+import { noteExit, noteSandboxExit, UNKNOWN_EXIT_CODE } from './container-exit.ts';
 import { processesOf } from './container-processes.ts';
 import { kernelOf, runningOn, sandboxOf } from './kernel.ts';
 import { type Node, podKey } from './task.ts';
-
-/** What containerd reports if it can't find out how a process ended. Source: internal/cri/server/restart.go. */
-const UNKNOWN_EXIT_CODE = 255;
 
 /** Sends SIGKILL to the first process of a container or a sandbox, like `kill -9` on the node. */
 export function killProcess(node: Node, id: string): void {

@@ -6,6 +6,11 @@ import { millis } from '../sim/time.ts';
 import { type Node, nanos, podKey, type Sandbox, type Task, tasksIn } from './task.ts';
 
 const EXIT_MICROS = millis(14);
+/** containerd tries again this much later if it can't handle an exit. */
+const RETRY_MICROS = millis(1_000);
+
+/** What containerd reports if it can't find out how a process ended. Source: internal/cri/server/restart.go. */
+export const UNKNOWN_EXIT_CODE = 255;
 
 /** The program has ended: the shim kills what is left in the container and deletes it. */
 export async function exitContainer(node: Node, task: Task, exitCode: number): Promise<void> {
@@ -63,6 +68,26 @@ export async function pauseEnded(node: Node, sandbox: Sandbox, exitCode: number)
   if (sandbox.state !== 'SANDBOX_READY' || sandbox.stopping) return;
   noteSandboxExit(node, sandbox, exitCode);
   await exitSandbox(node, sandbox);
+}
+
+/** Something has killed the shim. containerd removes pause, but it can't reach the Pod's other containers anymore. */
+export async function shimEnded(node: Node, sandbox: Sandbox): Promise<void> {
+  const orphans = tasksIn(node, sandbox).filter(({ state }) => state === 'CONTAINER_RUNNING');
+  for (const task of orphans) task.isOrphaned = true;
+  if (sandbox.state === 'SANDBOX_READY') {
+    noteSandboxExit(node, sandbox, 128 + SIGKILL);
+    await node.sim.inStep(17, () => ensureRemoved(node.runc, sandbox.id));
+  }
+  if (orphans.length > 0) await node.sim.sleep(RETRY_MICROS);
+  for (const task of orphans) giveUp(node, task);
+}
+
+/** Ends a container that has lost its shim. On a real node, its processes run until the Pod is deleted. */
+export function giveUp(node: Node, task: Task): void {
+  if (task.state !== 'CONTAINER_RUNNING') return;
+  noteExit(node, task, UNKNOWN_EXIT_CODE);
+  task.processes?.killAll();
+  node.runc.containers.delete(task.id);
 }
 
 export function noteSandboxExit(node: Node, sandbox: Sandbox, exitCode: number): void {

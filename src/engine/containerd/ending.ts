@@ -7,7 +7,7 @@ import { removeNetwork } from '../cni/remove.ts';
 import { SIGKILL, signalNumber } from '../linux/signals.ts';
 import { ensureRemoved, kill } from '../runc/rare-commands.ts';
 import { type Micros, millis } from '../sim/time.ts';
-import { exitContainer, exitSandbox, noteSandboxExit } from './container-exit.ts';
+import { exitContainer, exitSandbox, giveUp, noteSandboxExit } from './container-exit.ts';
 import { type Node, type Sandbox, type Task, tasksIn } from './task.ts';
 
 const RETRY_MICROS = millis(10);
@@ -39,13 +39,14 @@ export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
 export async function killContainer(node: Node, task: Task): Promise<void> {
   const { sim, runc } = node;
   while (task.state === 'CONTAINER_CREATED' && task.starting) await sim.sleep(RETRY_MICROS);
+  if (task.isOrphaned) giveUp(node, task);
   if (task.state === 'CONTAINER_RUNNING') await stop(node, task, SIGKILL, millis(0));
   // Its shim ended before it could clean up.
   if (task.reason === 'Unknown' && runc.containers.has(task.id)) await ensureRemoved(runc, task.id);
 }
 
 export async function stopContainer(node: Node, task: Task, timeout: Micros): Promise<void> {
-  if (task.state !== 'CONTAINER_RUNNING') return;
+  if (task.state !== 'CONTAINER_RUNNING' || task.isOrphaned) return;
   const signal = signalNumber(task.image.settings.stopSignal ?? 'SIGTERM') ?? 15;
   await stop(node, task, timeout > 0 ? signal : SIGKILL, timeout);
 }

@@ -10,11 +10,12 @@ import { LinuxProcess, ProcessGroup } from '../linux/process.ts';
 import { discard, nothing } from '../linux/streams.ts';
 import { type Micros, micros } from '../sim/time.ts';
 import { execute } from '../userland/execute.ts';
+import { shimEnded } from './container-exit.ts';
 import { kernelOf, runningOn, sandboxOf } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
 import { podNetwork, type Wake } from './pod-network.ts';
 import { isStopped, setUnit } from './systemctl.ts';
-import { type Node, type Sandbox, tasksIn } from './task.ts';
+import type { Node, Sandbox } from './task.ts';
 
 interface Daemon {
   readonly line: string;
@@ -65,7 +66,7 @@ export function runNodeProcesses(node: Node, wake: Wake): void {
   }
   for (const owner of runningOn(node)) {
     const sandbox = sandboxOf(owner);
-    sandbox.shim ??= start(shimOf(node, sandbox), () => killContainers(node, sandbox));
+    sandbox.shim ??= start(shimOf(node, sandbox), () => shimEnded(node, sandbox));
     if (owner.processes) owner.processes.shim = sandbox.shim;
   }
 }
@@ -76,11 +77,6 @@ const shimOf = ({ runc }: Node, { id, createdAt }: Sandbox): Daemon => ({
   pid: runc.containers.has(id) ? runc.pid(id) - PIDS_BEFORE_PAUSE : undefined,
   since: createdAt,
 });
-
-/** Without their shim, containerd can't look after a Pod's containers, so it removes them. */
-function killContainers(node: Node, sandbox: Sandbox): void {
-  for (const { processes } of [...tasksIn(node, sandbox), sandbox]) processes?.killAll();
-}
 
 function startDaemon(
   node: Node,

@@ -73,6 +73,8 @@ export interface Task {
   files?: MountNamespace;
   /** What runs in it. Absent while nobody has looked at a server that only waits for requests. */
   processes?: ProcessGroup;
+  /** The size of its own layer. Absent until its program runs. */
+  writtenBytes?: () => number;
   startedAt?: Micros;
   /** What its status says once it has ended. */
   end?: Pick<ContainerStatus, 'finishedAt' | 'exitCode' | 'reason' | 'message'>;
@@ -83,6 +85,8 @@ export interface Task {
   message?: string;
   /** It was running when containerd started. containerd cleans up after it as if it had a shim of its own. */
   isRecovered?: boolean;
+  /** Its shim has been killed, so containerd can't send it signals. */
+  isOrphaned?: boolean;
   /** A stop signal was sent: the program ends by that. */
   stopping?: boolean;
 }

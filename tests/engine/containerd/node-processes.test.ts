@@ -32,8 +32,11 @@ test('a Pod whose shim is killed starts over in a new sandbox', async () => {
   const pods = await new Pods().run('box');
   await pods.ssh('pkill -9 containerd-shim');
   await pods.cluster.sleep('20s');
-  expect(pods.status('box')).toMatchObject({ ready: true, lastState: { terminated: { exitCode: 137 } } });
+  expect(pods.status('box')).toMatchObject({ ready: true, lastState: { terminated: { exitCode: 255 } } });
   expect(await pods.ssh('crictl pods')).toMatch(/ Ready .*\n.* NotReady /);
+  await pods.kubectl('delete pod box --now');
+  await pods.cluster.sleep('2m');
+  expect(leftovers(runtimeOf(pods.cluster))).toEqual([]);
 });
 
 test('systemd starts a killed kubelet again, but not a stopped one', async () => {
