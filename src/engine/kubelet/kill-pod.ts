@@ -32,11 +32,14 @@ export async function killPod(
     if (!(error instanceof CriError)) throw error;
     failures.add(`failed to "${action}" for "${target}" with ${action}Error: ${goQuote(String(error))}`);
   };
+  // If there are several preStop hooks, it's a race which of them starts first.
+  const hooks = containersOf(pod).filter(({ lifecycle }) => lifecycle?.preStop);
+  const isReversed = hooks.length > 1 && context.random.below(2) === 0;
   for (const {
     id,
     state,
     metadata: { name },
-  } of containers) {
+  } of isReversed ? containers.toReversed() : containers) {
     if (state !== 'CONTAINER_RUNNING') continue;
     const process = sim.spawn(`${context.name} stop ${name}`, async () => {
       const after = stoppedBefore(pod, name).flatMap((other) => stopping.get(other) ?? []);

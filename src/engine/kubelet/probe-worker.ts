@@ -7,7 +7,6 @@ import { type DeepReadonly, objectKey } from '../api/object.ts';
 import { EPOCH_SECONDS, parseRfc3339, seconds } from '../sim/time.ts';
 import { isTerminal } from './full-status.ts';
 import { type ProbeResult, type ProbeTarget, runProbe } from './probe.ts';
-import { readySandbox } from './status.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
@@ -29,8 +28,8 @@ export interface Probed {
   pod(): DeepReadonly<Pod>;
   /** The results that count, by container id and kind. */
   readonly results: Map<string, boolean | undefined>;
-  /** The pod's worker is done, or the pod is being deleted. */
-  over(kind: ProbeKind): boolean;
+  /** Whether a probe isn't needed anymore. */
+  over(container: DeepReadonly<Container>, kind: ProbeKind): boolean;
   /** Once the pod begins to end, the kubelet's calls to the runtime for its probes fail. */
   isCanceled(): boolean;
   /** A result that counts has changed. */
@@ -98,7 +97,7 @@ export class ProbeWorker {
   async #check(): Promise<boolean> {
     const { statuses } = this.#context;
     const pod = this.#probed.pod();
-    if (this.#probed.over(this.kind)) return false;
+    if (this.#probed.over(this.container, this.kind)) return false;
     const status = statuses.get(pod);
     if (isTerminal(status.phase)) return false;
     const container = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])].find(
@@ -131,7 +130,10 @@ export class ProbeWorker {
     containerId: string,
   ): Promise<boolean> {
     const { pleg, emit, events } = this.#context;
-    const podSandboxId = readySandbox(pleg.status(pod.metadata.uid ?? ''))?.id ?? '';
+    // The probe goes to the address in the status, which may be that of an earlier sandbox.
+    const podSandboxId = pleg
+      .status(pod.metadata.uid ?? '')
+      .sandboxes.findLast(({ network }) => pod.spec.hostNetwork || network.ip === podIP)?.id;
     const target: ProbeTarget = { container: this.container, containerId, podSandboxId, podIP };
     const isCanceled = (): boolean => this.#probe.exec !== undefined && this.#probed.isCanceled();
     const found = isCanceled() ? CANCELED : await runProbe(this.#context, this.#probe, target);

@@ -14,7 +14,8 @@ import type { WorkerContext } from './worker-context.ts';
 export interface ProbeTarget {
   readonly container: DeepReadonly<Container>;
   readonly containerId: string;
-  readonly podSandboxId: string;
+  /** Undefined if no sandbox has the address anymore. */
+  readonly podSandboxId: string | undefined;
   readonly podIP: string;
 }
 
@@ -35,7 +36,7 @@ export function runProbe(
   const limit = seconds(probe.timeoutSeconds ?? 1);
   if (probe.exec) return execProbe(context, probe.exec.command ?? [], target, limit);
   if (probe.httpGet) return httpProbe(context, probe.httpGet, target, limit);
-  if (probe.tcpSocket) return tcpProbe(context, probe.tcpSocket.port, target);
+  if (probe.tcpSocket) return tcpProbe(context, probe.tcpSocket.port, target, limit);
   return grpcProbe(context, probe.grpc?.port ?? 0, target, limit);
 }
 
@@ -77,7 +78,11 @@ async function httpProbe(
   if (number === undefined) return noPort(port);
   const address = `${host ?? target.podIP}:${number}`;
   const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`;
-  const listener = await connectToPort(context, target.podSandboxId, number);
+  const tooLate = failure(
+    `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
+  );
+  const listener = await dial(context, target, number, limit);
+  if (isTimeout(listener)) return tooLate;
   if (listener instanceof ConnectionError || !listener.http)
     return failure(`Get "${url}": ${dialError(address, listener)}`);
   if (scheme === 'HTTPS' && !listener.tls)
@@ -93,10 +98,7 @@ async function httpProbe(
   };
   const { http } = listener;
   const response = await within(context.sim, limit, async () => http(request));
-  if (!response)
-    return failure(
-      `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
-    );
+  if (!response) return tooLate;
   const { status, body } = response;
   return status >= 200 && status < 400
     ? { ...success, output: body }
@@ -107,10 +109,11 @@ async function tcpProbe(
   context: WorkerContext,
   port: number | string,
   target: ProbeTarget,
+  limit: Micros,
 ): Promise<ProbeResult> {
   const number = portNumber(port, target.container);
   if (number === undefined) return noPort(port);
-  const listener = await connectToPort(context, target.podSandboxId, number);
+  const listener = await dial(context, target, number, limit);
   return listener instanceof ConnectionError
     ? failure(dialError(`${target.podIP}:${number}`, listener))
     : success;
@@ -122,7 +125,7 @@ async function grpcProbe(
   target: ProbeTarget,
   limit: Micros,
 ): Promise<ProbeResult> {
-  const listener = await connectToPort(context, target.podSandboxId, port);
+  const listener = await connectToPort(context, target.podSandboxId ?? '', port);
   const address = `${target.podIP}:${port}`;
   if (listener instanceof ConnectionError) {
     // The client tries to connect until its time is up.
@@ -136,6 +139,23 @@ async function grpcProbe(
     return failure('error: this server does not implement the grpc health protocol (grpc.health.v1.Health)');
   const status = listener.grpcHealth();
   return status === 'SERVING' ? success : failure(`service unhealthy (responded with "${status}")`);
+}
+
+const isTimeout = (outcome: Listener | ConnectionError): boolean =>
+  outcome instanceof ConnectionError && outcome.reason === 'timeout';
+
+/** If the packets get lost, it waits until the probe's time is up. */
+async function dial(
+  context: WorkerContext,
+  { podSandboxId }: ProbeTarget,
+  port: number,
+  limit: Micros,
+): Promise<Listener | ConnectionError> {
+  const outcome = podSandboxId
+    ? await connectToPort(context, podSandboxId, port)
+    : new ConnectionError('timeout');
+  if (isTimeout(outcome)) await context.sim.sleep(limit);
+  return outcome;
 }
 
 /** The node's network leads to its Pods' ports, even while the runtime is stopped. In the engine, the runtime knows them. */

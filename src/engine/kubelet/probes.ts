@@ -33,7 +33,11 @@ export class Probes {
     const probed: Probed = {
       pod: () => worker.pod,
       results: this.#results,
-      over: (kind) => this.#isOver || this.#context.isStopped || (kind !== 'readiness' && worker.terminating),
+      // Readiness probes, and all probes of sidecars, go on while the pod ends.
+      over: (container, kind) =>
+        this.#isOver ||
+        this.#context.isStopped ||
+        (worker.terminating && kind !== 'readiness' && !isSidecar(container)),
       isCanceled: () => worker.terminating,
       changed: (...change) => this.#changed(...change),
     };

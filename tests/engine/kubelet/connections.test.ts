@@ -1,6 +1,7 @@
 /** What a program in a Pod reaches: other Pods, Services by name and address, and the API server. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
+import { createPod, nginx, output, shell } from './pods.ts';
 
 /** A cluster with the Service `web` in front of a Pod, a headless one, and a Pod `tools`. */
 async function shop(): Promise<{ cluster: Cluster; sh(script: string): Promise<string> }> {
@@ -104,4 +105,23 @@ test('/etc/hosts has the Pod and what its spec adds', async () => {
   const { stdout } = await cluster.kubectl('exec web -- cat /etc/hosts');
   expect(stdout).toContain(`${cluster.pod('web')?.status.podIP}\tweb\n`);
   expect(stdout).toContain('# Entries added by HostAliases.\n10.1.2.3\tdb.local\n');
+});
+
+test('curl -v shows the exchange, and ping counts the nodes on the way', async () => {
+  const cluster = new Cluster({ nodes: 2 });
+  for (const [name, nodeName] of Object.entries({ near: 'node-1', far: 'node-2' }))
+    await createPod(cluster, name, { nodeName, containers: [nginx] });
+  await createPod(cluster, 'box', { nodeName: 'node-1', containers: [shell('box', 'sleep 600')] });
+  await cluster.sleep('10s');
+  const [near, far] = ['near', 'far'].map((name) => cluster.pod(name)?.status.podIP);
+  expect(await output(cluster, `exec near -- curl -sv -o /dev/null ${far}`)).toMatch(
+    /^\* {3}Trying [\d.]+:80\.\.\.\n\* Connected to .*\n> GET \/ HTTP\/1\.1\n> Host: [\d.]+\n(> .*\n)+< HTTP\/1\.1 200 OK\n< Server: nginx/,
+  );
+  expect(await output(cluster, `exec near -- curl -sv ${far}:81`)).toMatch(/^\* Failed to connect to /);
+  for (const [address, ttl] of [
+    ['127.0.0.1', 64],
+    [near, 63],
+    [far, 62],
+  ])
+    expect(await output(cluster, `exec box -- ping -c 1 ${address}`)).toContain(`ttl=${ttl} `);
 });

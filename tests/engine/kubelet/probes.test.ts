@@ -1,6 +1,7 @@
 /** Probes, with the times and words of golden/story/scenarios/readiness.json and Kubernetes' own liveness example. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
+import { createPod, nginx, output, shell } from './pods.ts';
 
 const pod = (container: object, spec: object = {}): string =>
   JSON.stringify({
@@ -191,4 +192,33 @@ test("an image that the book doesn't know passes its probes, and pause doesn't",
   const pause = await created(pod({ image: 'registry.k8s.io/pause:3.10', ...probes }));
   await pause.sleep('20s');
   expect(status(pause)).toMatchObject({ ready: false, started: false });
+});
+
+test("while a Pod ends, only a sidecar's liveness probe goes on", async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  const livenessProbe = { exec: { command: ['true'] }, periodSeconds: 3 };
+  await createPod(cluster, 'app', {
+    initContainers: [shell('side', 'sleep 600', { restartPolicy: 'Always', livenessProbe })],
+    containers: [shell('main', 'sleep 600', { livenessProbe })],
+  });
+  await cluster.sleep('5s');
+  await cluster.kubectl('delete pod app --grace-period 5');
+  const unknown = cluster.trace.ofKind('probe.finished').filter(({ data }) => data.result === 'unknown');
+  expect([...new Set(unknown.map(({ data }) => data.container))]).toEqual(['side']);
+});
+
+test("a probe that goes to the address of a Pod's earlier sandbox times out", async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  const slow = { lifecycle: { postStart: { sleep: { seconds: 5 } } } };
+  await createPod(cluster, 'web', {
+    containers: [{ ...nginx, ...slow, readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 } }],
+  });
+  await cluster.sleep('15s');
+  await cluster.ssh('node-1', 'pkill -9 pause');
+  await cluster.sleep('15s');
+  expect(await output(cluster, 'events')).toContain('Get "http://10.244.1.2:80/": context deadline exceeded');
+  expect(cluster.pod('web')?.status).toMatchObject({
+    podIP: '10.244.1.3',
+    containerStatuses: [{ ready: true }],
+  });
 });

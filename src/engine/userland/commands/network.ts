@@ -179,23 +179,50 @@ const curl: Program = async (process, args) => {
     flags.get('request') ??
     (flags.has('I') || flags.has('head') ? 'HEAD' : body ? 'POST' : 'GET');
   const began = process.sim.now;
+  const isVerbose = flags.has('v') || flags.has('verbose');
+  const headers = { 'user-agent': 'curl/8.14.1', accept: '*/*', ...headersOf(args) };
   try {
-    const { response } = await fetchUrl(process, target, {
+    const fetched = await fetchUrl(process, target, {
       method,
-      headers: { 'user-agent': 'curl/8.14.1', accept: '*/*', ...headersOf(args) },
+      headers,
       body,
       trusting: ['k', 'insecure', 'cacert'].some((name) => flags.has(name)),
       timeoutSeconds,
     });
-    return await showResponse(process, response, method, flags);
+    if (isVerbose) await process.complain(exchange(target, method, headers, fetched));
+    return await showResponse(process, fetched.response, method, flags);
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
     const [status, words] = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
+    if (isVerbose) await process.complain(`* ${words}`);
     if (!silent) await process.complain(`curl: (${status}) ${words}`);
     return status;
   }
 };
+
+/** What `curl -v` says about a request that got a response. */
+function exchange(
+  { host, port, path }: Target,
+  method: string,
+  headers: Sent['headers'],
+  { address, response }: Fetched,
+): string {
+  const lines = (mark: string, first: string, all: Sent['headers']): string[] =>
+    [
+      first,
+      ...Object.entries(all).map(
+        ([name, value]) => `${name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}: ${value}`,
+      ),
+      '',
+    ].map((line) => `${mark} ${line}`);
+  return [
+    `*   Trying ${address}:${port}...`,
+    `* Connected to ${host} (${address}) port ${port}`,
+    ...lines('>', `${method} ${path} HTTP/1.1`, { host: port === 80 ? host : `${host}:${port}`, ...headers }),
+    ...lines('<', `HTTP/1.1 ${response.status} ${reasonOf(response.status)}`, response.headers),
+  ].join('\n');
+}
 
 async function showResponse(
   process: LinuxProcess,
@@ -314,6 +341,16 @@ async function listen(process: LinuxProcess, port: number): Promise<number> {
   }
 }
 
+const TTL = 64;
+
+/** Each node on the way is a router. A node's Pods all have addresses in the same /24. */
+function routersTo({ group: { network } }: LinuxProcess, address: string): number {
+  const subnetOf = (each: string): string => each.slice(0, each.lastIndexOf('.'));
+  if (address === network.address || address.startsWith('127.')) return 0;
+  if (subnetOf(address) !== subnetOf(network.address)) return 2;
+  return address.endsWith('.1') || !address.startsWith('10.244.') ? 0 : 1;
+}
+
 const ping: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'c:w:W:i:q46');
   const [host = ''] = operands;
@@ -335,7 +372,7 @@ const ping: Program = async (process, args) => {
     if (!(await process.group.network.isReachable(address))) continue;
     received++;
     await process.print(
-      `64 bytes from ${address}: seq=${turn} ttl=62 time=0.${String(112 + ((turn * 37) % 60))} ms\n`,
+      `64 bytes from ${address}: seq=${turn} ttl=${TTL - routersTo(process, address)} time=0.${String(112 + ((turn * 37) % 60))} ms\n`,
     );
   }
   const lost = Math.round((100 * (count - received)) / (count || 1));

@@ -171,12 +171,13 @@ export const kill: Program = async (process, args) => {
     await process.complain(`sh: bad signal name '${named}'`);
     return 1;
   }
-  return forEachOperand(
+  const status = await forEachOperand(
     process,
     pids,
     (pid) => sendSignal(process, Number(pid), signal),
     (pid, { message }) => `can't kill pid ${pid}: ${message}`,
   );
+  return pids.includes(String(process.pid)) && process.killedBy ? 128 + process.killedBy : status;
 };
 
 /** Another user's process takes CAP_KILL. From inside a container, SIGKILL doesn't reach its first process. */

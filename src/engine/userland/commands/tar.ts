@@ -54,15 +54,16 @@ async function create(
       for (const [child] of files.list(path, user))
         add(name ? `${name}/${child}` : child, `${path}/${child}`);
   };
-  if (names.some((name) => name.startsWith('/')))
+  const busybox = isBusybox(process);
+  if (names.some((name) => name.startsWith('/') && (!busybox || files.exists(name))))
     await process.complain(
-      `tar: ${isBusybox(process) ? "removing leading '/'" : "Removing leading `/'"} from member names`,
+      `tar: ${busybox ? "removing leading '/'" : "Removing leading `/'"} from member names`,
     );
   const status = await forEachOperand(
     process,
     names,
     (name) => add(name.replace(/^\/+|\/+$/g, ''), absolutePath(name, folder)),
-    (name, { message }) => `${name}: ${isBusybox(process) ? '' : 'Cannot stat: '}${message}`,
+    (name, { message }) => `${name}: ${busybox ? '' : 'Cannot stat: '}${message}`,
   );
   if (archive === '-') await process.print(packTar(entries));
   else files.write(process.path(archive), user, packTar(entries));
