@@ -206,6 +206,7 @@ export interface ContainerStats {
   attributes: { id: string; metadata: { name: string; attempt?: number }; labels: Record<string, string> };
   cpu: { timestamp: string; usageCoreNanoSeconds: { value: string } };
   memory: { timestamp: string; workingSetBytes: { value: string } };
+  writableLayer: { timestamp: string; usedBytes: { value: string } };
 }
 
 /** Request and response of each method. */

@@ -4,7 +4,7 @@
  */
 import { ClientInput } from '../linux/client-input.ts';
 import type { User } from '../linux/credentials.ts';
-import { directory } from '../linux/files.ts';
+import { bytesIn, directory } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { MountNamespace } from '../linux/mounts.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup, type ProcessOptions } from '../linux/process.ts';
@@ -16,6 +16,7 @@ import { execute } from '../userland/execute.ts';
 import { NotExecutable } from '../userland/program.ts';
 import { exitContainer, pauseEnded } from './container-exit.ts';
 import { ContainerLog } from './container-log.ts';
+import { writtenBy } from './image-layers.ts';
 import { cgroupOf, kernelOf, namespacesOf, ownerOfNamespace, runningOn, sandboxOf } from './kernel.ts';
 import { runNodeProcesses } from './node-processes.ts';
 import { podNetwork } from './pod-network.ts';
@@ -32,6 +33,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   if (task.processes) return task.processes;
   const { sim } = node;
   const group = (task.processes = processGroup(node, task, (task.files ??= rootFilesystem(node, task))));
+  task.writtenBytes = () => bytesIn(writtenBy(task));
   let inFiles = 0;
   group.files.charge = (bytes) => {
     inFiles += bytes;

@@ -100,13 +100,17 @@ export const ListContainerStats: Method<'ListContainerStats'> = async ({ sim, ta
   return {
     stats: [...tasks.values()]
       .filter(({ state }) => state === 'CONTAINER_RUNNING')
-      .map(({ id, config, processes }) => ({
+      .map(({ id, config, processes, writtenBytes }) => ({
         attributes: { id, metadata: config.metadata, labels: config.labels },
         cpu: {
           timestamp,
           usageCoreNanoSeconds: { value: String(Math.round((processes?.cgroup.cpuTime ?? 0) * 1e3)) },
         },
         memory: { timestamp, workingSetBytes: { value: String(processes?.cgroup.memory ?? IDLE_BYTES) } },
+        // It takes a walk through all files, so it's only measured if it's read.
+        get writableLayer() {
+          return { timestamp, usedBytes: { value: String(writtenBytes?.() ?? 0) } };
+        },
       })),
   };
 };

@@ -1,5 +1,5 @@
 /**
- * Ends pods when the node runs out of memory, or when one has put too much into an emptyDir.
+ * Ends pods when the node runs out of memory, or when one uses more of its disk than it may.
  * Source: pkg/kubelet/eviction, 1.36.4, with the default `evictionHard`.
  */
 import { canonicalQuantity } from '../api/canonical-quantities.ts';
@@ -7,12 +7,11 @@ import type { ContainerStats } from '../api/cri-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import { wholePodTotals } from '../api/pod-totals.ts';
 import { quantityValue } from '../api/quantities.ts';
-import { bytesIn, nodeAt } from '../linux/files.ts';
 import { diskOf } from '../linux/machine.ts';
 import { seconds } from '../sim/time.ts';
 import { isCritical } from './admission.ts';
-import { volumePath } from './container-config.ts';
 import { containersOf } from './restart-rules.ts';
+import { exceededStorage } from './storage-limits.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
 const THRESHOLD = '100Mi';
@@ -38,7 +37,10 @@ export class EvictionManager {
     const candidates = [...context.workers.values()].filter(
       ({ pod, terminating }) => !terminating && !isCritical(pod),
     );
-    for (const worker of candidates) await this.#checkVolumes(worker);
+    for (const worker of candidates) {
+      const excess = exceededStorage(diskOf(sim, context.nodeName), worker.pod, statsOf(worker, stats));
+      if (excess) await this.#evict(worker, excess, false);
+    }
     const available = Math.max(0, quantityValue(node.status.capacity?.memory ?? '1Ei') - usage(stats));
     const isShort = stats.length > 0 && available < quantityValue(THRESHOLD);
     if (isShort) this.#pressureUntil = sim.now + TRANSITION_MICROS;
@@ -47,20 +49,6 @@ export class EvictionManager {
     events.record(node, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory');
     const [victim] = ranked(candidates, stats);
     if (victim) await this.#evict(victim, lowOnMemory(victim, stats, available), true);
-  }
-
-  async #checkVolumes(worker: Worker): Promise<void> {
-    const { sim, nodeName } = this.#context;
-    const full = worker.pod.spec.volumes?.find(({ name, emptyDir }) => {
-      const limit = quantityValue(emptyDir?.sizeLimit ?? 0);
-      return limit > 0 && bytesIn(nodeAt(diskOf(sim, nodeName), volumePath(worker.pod, name))) > limit;
-    });
-    if (full)
-      await this.#evict(
-        worker,
-        `Usage of EmptyDir volume "${full.name}" exceeds the limit "${full.emptyDir?.sizeLimit}". `,
-        false,
-      );
   }
 
   async #evict(worker: Worker, message: string, isDisruption: boolean): Promise<void> {

@@ -3,7 +3,7 @@
  * Loads for the first such pod. Source: pkg/kubelet/kubelet.go (`SyncPod`), active_deadline.go, 1.36.4.
  */
 import type { Container, Pod, PodCondition, PodStatus } from '../api/core-v1.ts';
-import type { DeepReadonly } from '../api/object.ts';
+import { type DeepReadonly, deepCopy } from '../api/object.ts';
 import type { Cancel } from '../sim/simulation.ts';
 import { EPOCH_SECONDS, micros, parseRfc3339, rfc3339, seconds } from '../sim/time.ts';
 import { objection } from './admission.ts';
@@ -15,7 +15,7 @@ import {
   podConditions,
   podPhase,
 } from './full-status.ts';
-import { removeContainers } from './garbage.ts';
+import { removeContainers, removeSuperseded } from './garbage.ts';
 import { killContainer, killPod } from './kill-pod.ts';
 import { podActions } from './pod-actions.ts';
 import { Probes } from './probes.ts';
@@ -23,7 +23,14 @@ import { gatesHaveMoved } from './readiness-gates.ts';
 import { Allocation } from './resize.ts';
 import { containersOf, mayRestartAll, mustRestartAll } from './restart-rules.ts';
 import { StartFailures } from './start-failure.ts';
-import { containersNamed, generateStatus, observed, type RuntimeStatus, withTransition } from './status.ts';
+import {
+  containersNamed,
+  generateStatus,
+  observed,
+  type RuntimeStatus,
+  readySandbox,
+  withTransition,
+} from './status.ts';
 import { terminatePod } from './terminate-pod.ts';
 import type { Ending, Watch, Worker, WorkerContext } from './worker-context.ts';
 
@@ -60,9 +67,11 @@ export class PodWatch implements Watch {
   /** Reports the status. If the pod is rejected or has run its course, its worker is terminating afterward. */
   async beginSync(isFirst: boolean): Promise<void> {
     if (isFirst && !this.pod.status.startTime) await this.#admit();
+    if (isFirst) this.#forgetAddress();
     this.allocation.update();
     this.#watchDeadline();
     if (this.report()) this.#worker.update('kill');
+    removeSuperseded(this.#context, this.#context.pleg.status(this.#worker.uid));
   }
 
   /** Stops what can't go on as it is, and returns the containers to start. Rejects with a CriError. */
@@ -111,8 +120,6 @@ export class PodWatch implements Watch {
   report(isStopped = false): boolean {
     const { sim, statuses, pleg, hostIP, events, workers } = this.#context;
     const { pod } = this;
-    // An eviction only shows once the containers have stopped.
-    const ending = isStopped || this.ending === DEADLINE ? this.ending : undefined;
     const previous = statuses.get(pod);
     if (isTerminal(previous.phase) || !workers.has(this.#worker.uid)) return true;
     const runtime = pleg.status(this.#worker.uid);
@@ -121,7 +128,10 @@ export class PodWatch implements Watch {
       ...generateStatus(pod, runtime, previous, hostIP, sim.now),
       ...containerStatuses(input),
     };
-    status.phase = ending ? 'Failed' : podPhase(input, status, isStopped);
+    const phase = podPhase(input, status, isStopped);
+    // An eviction only shows once the containers have stopped, and not at all if they all exit with 0.
+    const ending = this.ending === DEADLINE || (isStopped && phase !== 'Succeeded') ? this.ending : undefined;
+    status.phase = ending ? 'Failed' : phase;
     if (ending === DEADLINE) events.record(pod, 'Normal', ending.reason, ending.message);
     this.probes.amend(status);
     this.allocation.amend(status, previous);
@@ -151,6 +161,15 @@ export class PodWatch implements Watch {
       startTime: rfc3339(sim.now),
       ...(pod.status.qosClass && { qosClass: pod.status.qosClass }),
     });
+  }
+
+  /** The runtime only knows the address of a running sandbox, and a kubelet that's started again remembers none. */
+  #forgetAddress(): void {
+    const { pleg, statuses } = this.#context;
+    const { pod } = this;
+    const { podIP, podIPs, ...status } = deepCopy<PodStatus>(statuses.get(pod));
+    if (podIP && !pod.spec.hostNetwork && !readySandbox(pleg.status(this.#worker.uid)))
+      statuses.set(pod, status);
   }
 
   #disruption(previous: DeepReadonly<PodStatus>): PodCondition[] {

@@ -10,7 +10,9 @@ import { rfc3339 } from '../sim/time.ts';
 import { shortage } from './admission.ts';
 import { statusOf } from './full-status.ts';
 import { resourcesOf } from './linux-resources.ts';
+import { memoryInUse } from './memory-decrease.ts';
 import { containersOf, newestOf } from './restart-rules.ts';
+import { StartError } from './start-error.ts';
 import { observed, type RuntimeStatus, readySandbox } from './status.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
@@ -53,10 +55,7 @@ export class Allocation {
   /** Finishes a resize that has been applied, and decides about a new one. */
   update(): void {
     const { pod } = this.#worker;
-    if (this.#inProgress && this.#applied === this.#granted) {
-      this.#inProgress = undefined;
-      this.#record(this.pod, 'ResizeCompleted', 'completed');
-    }
+    this.#completeIfApplied();
     const asked = sharesOf(pod);
     const waiting = this.#pending;
     this.#pending = undefined;
@@ -68,6 +67,7 @@ export class Allocation {
       this.#granted = asked;
       this.#inProgress = { type: 'PodResizeInProgress', ...condition };
       this.#record(pod, 'ResizeStarted', 'started');
+      this.#completeIfApplied();
     } else if (waiting?.observedGeneration === pod.metadata.generation) {
       this.#pending = waiting;
     } else {
@@ -93,6 +93,7 @@ export class Allocation {
     if (this.#applied === this.#granted) return false;
     const { cri } = this.#context;
     const { pod } = this;
+    if (!(await this.#hasMemory(starting))) return false;
     const podSandboxId = readySandbox(runtime)?.id;
     const wanted = resourcesOf(pod, undefined);
     let resources = resourcesOf(withShares(pod, this.#applied), undefined);
@@ -142,6 +143,30 @@ export class Allocation {
     // No cgroup file has the memory request, so a running pod keeps reporting the one that it started with.
     const memory = previous.phase === 'Running' && previous.resources?.requests?.['memory'];
     if (memory) status.resources.requests = { ...status.resources.requests, memory };
+  }
+
+  /** A container that isn't running gets its resources with its next start, so nothing waits for it. */
+  #completeIfApplied(): void {
+    const { pod } = this;
+    const runtime = this.#context.pleg.status(this.#worker.uid);
+    const isBehind = (container: Spec): boolean =>
+      newestOf(runtime, container)?.state === 'CONTAINER_RUNNING' &&
+      !deepEqual(this.#applied[container.name], this.#granted[container.name]);
+    if (!this.#inProgress || containersOf(pod).some(isBehind)) return;
+    this.#inProgress = undefined;
+    this.#record(pod, 'ResizeCompleted', 'completed');
+  }
+
+  /** Whether the memory in use fits the new limits. If it doesn't, and no container starts, the sync fails with a StartError. */
+  async #hasMemory(starting: readonly Spec[]): Promise<boolean> {
+    const { pod } = this;
+    const restarting = starting.map(({ name }) => name);
+    const message = await memoryInUse(this.#context, withShares(pod, this.#applied), pod, restarting);
+    if (!message || !this.#inProgress) return true;
+    if (this.#inProgress.message !== message) this.#record(pod, 'ResizeError', 'error', message);
+    this.#inProgress = { ...this.#inProgress, reason: 'Error', message };
+    if (starting.length === 0) throw new StartError('ResizePodInPlace', message);
+    return false;
   }
 
   #differs(container: string, resource: string): boolean {

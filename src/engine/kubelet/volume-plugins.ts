@@ -199,8 +199,11 @@ async function project(
     for (;;) {
       const due = sim.now + REFRESH_MICROS + random.below(REFRESH_MICROS / 2);
       const worker = context.workers.get(pod.metadata.uid ?? '');
-      // A change to the Pod, such as a new annotation, makes the kubelet look right away.
-      for (const seen = worker?.pod; sim.now < due && worker?.pod === seen; ) await sim.sleep('1s');
+      const lastEnd = (): string | undefined =>
+        context.pleg.status(worker?.uid ?? '').containers.findLast(({ finishedAt }) => finishedAt)?.id;
+      // A sync makes the kubelet look right away: after a change to the Pod, or when a container has ended.
+      const [seen, ended] = [worker?.pod, lastEnd()];
+      while (sim.now < due && worker?.pod === seen && lastEnd() === ended) await sim.sleep('1s');
       const isOver = (): boolean => context.isStopped || !worker || worker.terminating;
       if (isOver()) return;
       sim.cause = undefined;

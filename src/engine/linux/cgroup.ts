@@ -60,10 +60,15 @@ export class Cgroup {
     this.charge(0);
   }
 
+  /** How many cores `cpu.max` allows. */
+  get coresMax(): number {
+    const [quota = 0, period = 1] = this.read('cpu.max').split(' ').map(Number);
+    return quota ? quota / period : Number.POSITIVE_INFINITY;
+  }
+
   /** How much CPU time the processes have used. */
   get cpuTime(): Micros {
-    const [quota = 0, period = 1] = this.read('cpu.max').split(' ').map(Number);
-    const cores = quota ? Math.min(this.#busyCores, quota / period) : this.#busyCores;
+    const cores = Math.min(this.#busyCores, this.coresMax);
     return micros(this.#cpuTime + cores * (this.#sim.now - this.#busySince));
   }
 

@@ -11,9 +11,11 @@ const tools =
 
 const KUBELET_CONFIG = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-# This is the only setting that One Pod's kubelet reads.
+# This is the only setting in this file that One Pod's kubelet reads.
 singleProcessOOMKill: false
 `;
+
+const KUBELET_FLAGS = 'KUBELET_KUBEADM_ARGS="--maximum-dead-containers-per-container=2"\n';
 
 const installed = new WeakSet<Directory>();
 
@@ -27,6 +29,7 @@ export function systemDisk(sim: Simulation, nodeName: string): Directory {
     makeDirectories(disk, path);
   place(disk, '/etc/hostname', file(`${nodeName}\n`));
   place(disk, '/var/lib/kubelet/config.yaml', file(KUBELET_CONFIG));
+  place(disk, '/var/lib/kubelet/kubeadm-flags.env', file(KUBELET_FLAGS));
   place(disk, '/dev', devices(sim, nodeName, nodeDevices));
   return disk;
 }

@@ -253,10 +253,11 @@ export class LinuxProcess {
     });
   }
 
-  /** Takes as long as `sleep`, but keeps a core busy. */
+  /** Keeps a core busy for this long. With a limit of less than a core, that takes longer. */
   async compute(span: Duration): Promise<void> {
-    this.group.cgroup.useCpu(parseDuration(span));
-    await this.sleep(span);
+    const { cgroup } = this.group;
+    cgroup.useCpu(parseDuration(span));
+    await this.sleep(micros(Math.round(parseDuration(span) / Math.min(1, cgroup.coresMax))));
   }
 
   async print(text: string): Promise<void> {

@@ -104,15 +104,18 @@ test('a container that ends while containerd is stopped loses its exit code', as
   });
 });
 
-test('a quick restart of the kubelet changes no Pod', async () => {
+test('a quick restart of the kubelet changes no Pod, except that a completed one loses its address', async () => {
   const cluster = await withWeb();
   await cluster.kubectl('run done --image busybox --restart Never -- true');
   await cluster.sleep('10s');
-  const before = [cluster.pod('web'), cluster.pod('done')];
+  const [web, done] = [cluster.pod('web'), cluster.pod('done')];
+  const { podIP, podIPs, ...status } = done?.status ?? {};
+  expect(podIP).toBe('10.244.1.3');
   await cluster.ssh('node-1', 'systemctl restart kubelet');
   await cluster.sleep('2m');
   expect(cluster.trace.ofKind('kubelet.started')).toHaveLength(1);
-  expect([cluster.pod('web'), cluster.pod('done')]).toEqual(before);
+  expect(cluster.pod('web')).toEqual(web);
+  expect(cluster.pod('done')?.status).toEqual(status);
 });
 
 test('a kubelet that starts registers its deleted Node again', async () => {

@@ -78,3 +78,84 @@ test.each([
   expect(containerOf(cluster, 'web')).toMatchObject({ resources, restartCount, ready: true });
   expect(JSON.stringify(cluster.pod('web')?.status.conditions)).not.toContain('Resize');
 });
+
+test.each([
+  [5, undefined],
+  [15, 'Container app exceeded its local ephemeral storage limit "10Mi". '],
+  [25, 'Pod ephemeral local storage usage exceeds the total limit of containers 20Mi. '],
+])('writing %i MiB with an ephemeral-storage limit gives the message %j', async (count, message) => {
+  const cluster = new Cluster({ nodes: 1 });
+  const resources = { limits: { 'ephemeral-storage': '10Mi' } };
+  await createPod(cluster, 'writer', {
+    containers: [
+      shell('app', `dd if=/dev/zero of=/tmp/big bs=1M count=${count}; sleep 600`, { resources }),
+      { ...nginx, resources },
+    ],
+  });
+  await cluster.sleep('30s');
+  expect(cluster.pod('writer')?.status.message).toBe(message);
+});
+
+test("a memory limit isn't lowered until the memory is free", async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'app', {
+    containers: [
+      shell('app', 'dd if=/dev/zero of=/dev/shm/big bs=1M count=40; sleep 30; rm /dev/shm/big; sleep 600', {
+        resources: { requests: { memory: '16Mi' }, limits: { memory: '128Mi' } },
+      }),
+    ],
+  });
+  await cluster.sleep('5s');
+  await cluster.kubectl(
+    `patch pod app --subresource resize -p '{"spec":{"containers":[{"name":"app","resources":{"limits":{"memory":"24Mi"}}}]}}'`,
+  );
+  await cluster.sleep('20s');
+  expect(cluster.pod('app')?.status.conditions?.[0]).toMatchObject({
+    type: 'PodResizeInProgress',
+    reason: 'Error',
+    message: expect.stringContaining('container "app" memory limit (25165824) below current usage'),
+  });
+  await cluster.sleep('30s');
+  expect(containerOf(cluster, 'app')).toMatchObject({
+    restartCount: 0,
+    resources: { limits: { memory: '24Mi' } },
+  });
+  expect(await output(cluster, 'events')).toMatch(
+    /ResizeStarted.*\n.*Warning +ResizeError.*\n.*ResizeCompleted/,
+  );
+});
+
+test('a busy loop gets no more CPU time than its limit', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'busy', {
+    containers: [shell('app', 'while true; do :; done', { resources: { limits: { cpu: '100m' } } })],
+  });
+  await cluster.until({ pod: 'busy', phase: 'Running' });
+  await cluster.sleep('20s');
+  const [, used] = (await output(cluster, 'exec busy -- cat /sys/fs/cgroup/cpu.stat')).split(' ');
+  expect(Number(used) / 1e6).toBeCloseTo(2, 1);
+});
+
+test('stat says that a container has cgroup v2', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'web', { containers: [nginx] });
+  await cluster.until({ pod: 'web', phase: 'Running' });
+  expect(await output(cluster, 'exec web -- stat -fc %T /sys/fs/cgroup/ /etc')).toBe(
+    'cgroup2fs\noverlayfs\n',
+  );
+});
+
+test('an evicted Pod whose containers exit with 0 has succeeded', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'writer', {
+    containers: [
+      shell('app', 'head -c 2097152 /dev/zero > /tmp/big; trap "exit 0" TERM; sleep 600 & wait', {
+        resources: { limits: { 'ephemeral-storage': '1Mi' } },
+      }),
+    ],
+  });
+  await cluster.sleep('30s');
+  expect(await output(cluster, 'events')).toContain('Evicted');
+  expect(cluster.pod('writer')?.status).toMatchObject({ phase: 'Succeeded' });
+  expect(cluster.pod('writer')?.status.reason).toBeUndefined();
+});

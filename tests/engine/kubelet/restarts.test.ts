@@ -108,3 +108,14 @@ test('a sidecar gets what is left of the grace period, and logs -f shows its sig
   const stops = cluster.trace.ofKind('cri.called').filter(({ data }) => data.method === 'StopContainer');
   expect(stops.map(({ data }) => data.request)).toMatchObject([{ timeout: '20' }, { timeout: '20' }]);
 });
+
+test("with a real kubelet's default, the previous log is gone when the next container has ended", async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.ssh('node-1', "sed -i 's/container=2/container=1/' /var/lib/kubelet/kubeadm-flags.env");
+  await createPod(cluster, 'crash', { containers: [shell('app', 'echo oops; sleep 5; exit 1')] });
+  await cluster.sleep('10s');
+  expect(await output(cluster, 'logs crash --previous')).toBe('oops\n');
+  await cluster.sleep('6s');
+  expect(await output(cluster, 'logs crash')).toBe('oops\n');
+  expect(await output(cluster, 'logs crash --previous')).toMatch(/^unable to retrieve container logs for /);
+});

@@ -11,6 +11,7 @@ import {
   parentOf,
   sizeOf,
 } from '../../linux/files.ts';
+import type { LinuxProcess } from '../../linux/process.ts';
 import type { Micros } from '../../sim/time.ts';
 import { readOptions, UsageError } from '../options.ts';
 import { forEachOperand, isBusybox, joined, type Program } from '../program.ts';
@@ -235,10 +236,24 @@ const chown: Program = async (process, args) => {
   );
 };
 
+/** The filesystems that `stat` doesn't call what `mount` does. */
+const filesystemNames: Readonly<Record<string, string>> = {
+  cgroup2: 'cgroup2fs',
+  ext4: 'ext2/ext3',
+  overlay: 'overlayfs',
+};
+
+function filesystemAt({ group }: LinuxProcess, path: string): string {
+  const { type } = group.files.mounts
+    .filter((mount) => mount.path === '/' || `${path}/`.startsWith(`${mount.path}/`))
+    .reduce((longest, mount) => (mount.path.length >= longest.path.length ? mount : longest));
+  return filesystemNames[type] ?? type;
+}
+
 const stat: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'c:L');
+  const { flags, operands } = readOptions(args, 'c:Lf');
   return forEachOperand(process, operands, async (operand, path) => {
-    const { node } = process.group.files.find(path);
+    const { node, path: real } = process.group.files.find(path);
     const values: Readonly<Record<string, string>> = {
       a: node.mode.toString(8),
       s: String(sizeOf(node)),
@@ -247,8 +262,13 @@ const stat: Program = async (process, args) => {
       g: String(node.gid),
       U: userName(node.uid),
       G: userName(node.gid),
+      ...(flags.has('f') && { T: filesystemAt(process, real) }),
     };
-    const format = flags.get('c') ?? '  File: %n\n  Size: %s\nAccess: (%a)  Uid: (%u/%U)   Gid: (%g/%G)';
+    const format =
+      flags.get('c') ??
+      (flags.has('f')
+        ? '  File: "%n"\n  Type: %T'
+        : '  File: %n\n  Size: %s\nAccess: (%a)  Uid: (%u/%U)   Gid: (%g/%G)');
     await process.print(
       `${format.replaceAll(/%(\w)/g, (whole, letter: string) => values[letter] ?? whole)}\n`,
     );
