@@ -125,7 +125,14 @@ function writeInternal(): void {
   const external = readFileSync(join(folder as string, 'api@v0.36.4/core/v1/types.go'), 'utf8');
   const [own, json] = [goFields(internal), goFields(external)];
   const lines = new Map<string, string>();
-  const queue = ['PodSpec', 'PodResourceClaim', 'PersistentVolumeSource', 'VolumeNodeAffinity'];
+  const queue = [
+    'PodSpec',
+    'PodResourceClaim',
+    'PersistentVolumeSource',
+    'VolumeNodeAffinity',
+    'PersistentVolumeClaim',
+    'PersistentVolumeSpec',
+  ];
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
     if (lines.has(name)) continue;
     const jsonNames = new Map(json.get(name)?.map((field) => [field.name, field.json]));

@@ -3,6 +3,8 @@ export const coreInternal = `PodSpec Volumes:[]Volume InitContainers:[]Container
 PodResourceClaim Name ResourceClaimName:* ResourceClaimTemplateName:*
 PersistentVolumeSource GCEPersistentDisk=gcePersistentDisk:*GCEPersistentDiskVolumeSource AWSElasticBlockStore=awsElasticBlockStore:*AWSElasticBlockStoreVolumeSource HostPath:*HostPathVolumeSource Glusterfs:*GlusterfsPersistentVolumeSource NFS=nfs:*NFSVolumeSource RBD=rbd:*RBDPersistentVolumeSource Quobyte:*QuobyteVolumeSource ISCSI=iscsi:*ISCSIPersistentVolumeSource FlexVolume:*FlexPersistentVolumeSource Cinder:*CinderPersistentVolumeSource CephFS=cephfs:*CephFSPersistentVolumeSource FC=fc:*FCVolumeSource Flocker:*FlockerVolumeSource AzureFile:*AzureFilePersistentVolumeSource VsphereVolume:*VsphereVirtualDiskVolumeSource AzureDisk:*AzureDiskVolumeSource PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource PortworxVolume:*PortworxVolumeSource ScaleIO:*ScaleIOPersistentVolumeSource Local:*LocalVolumeSource StorageOS=storageos:*StorageOSPersistentVolumeSource CSI=csi:*CSIPersistentVolumeSource
 VolumeNodeAffinity Required:*NodeSelector
+PersistentVolumeClaim +meta.TypeMeta +meta.ObjectMeta Spec:PersistentVolumeClaimSpec Status:PersistentVolumeClaimStatus
+PersistentVolumeSpec Capacity:map +PersistentVolumeSource AccessModes:[] ClaimRef:*ObjectReference PersistentVolumeReclaimPolicy StorageClassName MountOptions:[] VolumeMode:* NodeAffinity:*VolumeNodeAffinity VolumeAttributesClassName:*
 Volume Name +VolumeSource
 Container Name Image Command:[] Args:[] WorkingDir Ports:[]ContainerPort EnvFrom:[]EnvFromSource Env:[]EnvVar Resources:ResourceRequirements ResizePolicy:[]ContainerResizePolicy RestartPolicy:* RestartPolicyRules:[]ContainerRestartRule VolumeMounts:[]VolumeMount VolumeDevices:[]VolumeDevice LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath TerminationMessagePolicy ImagePullPolicy SecurityContext:*SecurityContext Stdin:bool StdinOnce:bool TTY=tty:bool
 EphemeralContainer +EphemeralContainerCommon TargetContainerName
@@ -41,6 +43,9 @@ LocalVolumeSource Path FSType=fsType:*
 StorageOSPersistentVolumeSource VolumeName VolumeNamespace FSType=fsType ReadOnly:bool SecretRef:*ObjectReference
 CSIPersistentVolumeSource Driver VolumeHandle ReadOnly:bool FSType=fsType VolumeAttributes:map ControllerPublishSecretRef:*SecretReference NodeStageSecretRef:*SecretReference NodePublishSecretRef:*SecretReference ControllerExpandSecretRef:*SecretReference NodeExpandSecretRef:*SecretReference
 NodeSelector NodeSelectorTerms:[]NodeSelectorTerm
+PersistentVolumeClaimSpec AccessModes:[] Selector:*meta.LabelSelector Resources:VolumeResourceRequirements VolumeName StorageClassName:* VolumeMode:* DataSource:*TypedLocalObjectReference DataSourceRef:*TypedObjectReference VolumeAttributesClassName:*
+PersistentVolumeClaimStatus Phase AccessModes:[] Capacity:map Conditions:[]PersistentVolumeClaimCondition AllocatedResources:map AllocatedResourceStatuses:map CurrentVolumeAttributesClassName:* ModifyVolumeStatus:*ModifyVolumeStatus
+ObjectReference Kind Namespace Name UID=uid APIVersion=apiVersion ResourceVersion FieldPath
 VolumeSource HostPath:*HostPathVolumeSource EmptyDir:*EmptyDirVolumeSource GCEPersistentDisk=gcePersistentDisk:*GCEPersistentDiskVolumeSource AWSElasticBlockStore=awsElasticBlockStore:*AWSElasticBlockStoreVolumeSource GitRepo:*GitRepoVolumeSource Secret:*SecretVolumeSource NFS=nfs:*NFSVolumeSource ISCSI=iscsi:*ISCSIVolumeSource Glusterfs:*GlusterfsVolumeSource PersistentVolumeClaim:*PersistentVolumeClaimVolumeSource RBD=rbd:*RBDVolumeSource Quobyte:*QuobyteVolumeSource FlexVolume:*FlexVolumeSource Cinder:*CinderVolumeSource CephFS=cephfs:*CephFSVolumeSource Flocker:*FlockerVolumeSource DownwardAPI:*DownwardAPIVolumeSource FC=fc:*FCVolumeSource AzureFile:*AzureFileVolumeSource ConfigMap:*ConfigMapVolumeSource VsphereVolume:*VsphereVirtualDiskVolumeSource AzureDisk:*AzureDiskVolumeSource PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource Projected:*ProjectedVolumeSource PortworxVolume:*PortworxVolumeSource ScaleIO:*ScaleIOVolumeSource StorageOS=storageos:*StorageOSVolumeSource CSI=csi:*CSIVolumeSource Ephemeral:*EphemeralVolumeSource Image:*ImageVolumeSource
 ContainerPort Name HostPort:int ContainerPort:int Protocol HostIP
 EnvFromSource Prefix ConfigMapRef:*ConfigMapEnvSource SecretRef:*SecretEnvSource
@@ -64,8 +69,12 @@ PodAntiAffinity RequiredDuringSchedulingIgnoredDuringExecution:[]PodAffinityTerm
 PodDNSConfigOption Name Value:*
 ResourceClaim Name Request
 SecretReference Name Namespace
-ObjectReference Kind Namespace Name UID=uid APIVersion=apiVersion ResourceVersion FieldPath
 NodeSelectorTerm MatchExpressions:[]NodeSelectorRequirement MatchFields:[]NodeSelectorRequirement
+VolumeResourceRequirements Limits:map Requests:map
+TypedLocalObjectReference APIGroup=apiGroup:* Kind Name
+TypedObjectReference APIGroup=apiGroup:* Kind Name Namespace:*
+PersistentVolumeClaimCondition Type Status LastProbeTime:meta.Time LastTransitionTime:meta.Time Reason Message
+ModifyVolumeStatus TargetVolumeAttributesClassName Status
 EmptyDirVolumeSource Medium SizeLimit:*
 GitRepoVolumeSource Repository Revision Directory
 SecretVolumeSource SecretName Items:[]KeyToPath DefaultMode:* Optional:*
@@ -116,9 +125,5 @@ ConfigMapProjection +LocalObjectReference Items:[]KeyToPath Optional:*
 ServiceAccountTokenProjection Audience ExpirationSeconds:int Path
 ClusterTrustBundleProjection Name:* SignerName:* LabelSelector:*meta.LabelSelector Optional:* Path
 PodCertificateProjection SignerName KeyType MaxExpirationSeconds:* CredentialBundlePath KeyPath CertificateChainPath UserAnnotations:map
-PersistentVolumeClaimSpec AccessModes:[] Selector:*meta.LabelSelector Resources:VolumeResourceRequirements VolumeName StorageClassName:* VolumeMode:* DataSource:*TypedLocalObjectReference DataSourceRef:*TypedObjectReference VolumeAttributesClassName:*
 HTTPHeader Name Value
-VolumeResourceRequirements Limits:map Requests:map
-TypedLocalObjectReference APIGroup=apiGroup:* Kind Name
-TypedObjectReference APIGroup=apiGroup:* Kind Name Namespace:*
 `;

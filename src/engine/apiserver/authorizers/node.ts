@@ -65,7 +65,17 @@ const judges: Readonly<Record<string, (question: Question) => Objection>> = {
       : 'can only get/update/patch this type';
   },
   persistentvolumes: (question) => getOnly(question, needsVolume),
-  'volumeattachments.storage.k8s.io': (question) => getOnly(question, isAttachedHere),
+  'volumeattachments.storage.k8s.io': (question) => getOnly(question, namesNode),
+  'resourceclaims.resource.k8s.io': (question) => getOnly(question, needsBy(deviceClaimsOf)),
+  'resourceslices.resource.k8s.io'(question) {
+    const { verb, subresource } = question.attributes;
+    if (subresource) return 'cannot authorize ResourceSlice subresources';
+    if (verb === 'create') return allowed;
+    if (ownVerbs.includes(verb)) return related(question, namesNode);
+    return selectsNode(question)
+      ? allowed
+      : 'can only list/watch/deletecollection resourceslices with nodeName field selector';
+  },
   serviceaccounts(question) {
     const { verb, subresource, name } = question.attributes;
     if (verb === 'get' && subresource === '') return readNamespaced(question, runsAs);
@@ -94,17 +104,13 @@ const judges: Readonly<Record<string, (question: Question) => Objection>> = {
     return `node '${node}' cannot read ${name === '' ? 'all nodes' : `'${name}'`}, only its own Node object`;
   },
   pods(question) {
-    const { node, attributes } = question;
-    const { verb, subresource, name, fieldSelector } = attributes;
+    const { verb, subresource, name } = question.attributes;
     const writes = writesOfPods[subresource];
     if (writes?.includes(verb)) return allowed;
     if (subresource !== '') return '';
     if (verb === 'get') return getOnly(question, isHere);
     if (!['list', 'watch'].includes(verb)) return '';
-    const ownOnes = fieldSelector.some(
-      ({ field, operator, value }) => field === 'spec.nodeName' && operator === '=' && value === node,
-    );
-    if (ownOnes) return allowed;
+    if (selectsNode(question)) return allowed;
     return name ? related(question, isHere) : 'can only list/watch pods with spec.nodeName field selector';
   },
 };
@@ -138,6 +144,11 @@ function related(question: Question, isRelated: IsRelated): Objection {
   return `no relationship found between node '${question.node}' and this object`;
 }
 
+const selectsNode = ({ node, attributes }: Question): boolean =>
+  attributes.fieldSelector.some(
+    ({ field, operator, value }) => field === 'spec.nodeName' && operator === '=' && value === node,
+  );
+
 const podsHere = (
   { node, objects, attributes }: Question,
   namespace = attributes.namespace,
@@ -157,6 +168,13 @@ const needsBy =
 
 const claimsOf = (pod: Pod): string[] =>
   (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
+
+const deviceClaimsOf = ({ spec, status }: Pod): string[] =>
+  [
+    ...(spec.resourceClaims ?? []),
+    ...(status.resourceClaimStatuses ?? []),
+    status.extendedResourceClaimStatus,
+  ].flatMap((claim) => claim?.resourceClaimName ?? []);
 
 const runsAs: IsRelated = (question) =>
   podsHere(question).some((pod) => trusted(pod) && pod.spec.serviceAccountName === question.attributes.name);
@@ -189,10 +207,6 @@ function volumesHere(question: Question): PersistentVolume[] {
     .filter(({ spec }) => claims.has(`${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`));
 }
 
-const isAttachedHere: IsRelated = ({ node, objects, attributes: { name } }) =>
-  objects.lookup<KubeObject & { spec?: { nodeName?: string } }>(
-    'storage.k8s.io',
-    'volumeattachments',
-    '',
-    name,
-  )?.spec?.nodeName === node;
+const namesNode: IsRelated = ({ node, objects, attributes: { group, resource, name } }) =>
+  objects.lookup<KubeObject & { spec?: { nodeName?: string } }>(group, resource, '', name)?.spec?.nodeName ===
+  node;

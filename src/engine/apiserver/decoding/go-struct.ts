@@ -23,7 +23,8 @@ export function goStruct(name: string, value: unknown): Json {
   const given = (name === 'PodSpec' ? internalPodSpec(value as Json) : (value ?? {})) as Json;
   const out: Record<string, unknown> = {};
   for (const field of fieldsOf(name)) {
-    if (field.name === '') Object.assign(out, goStruct(field.type, given));
+    if (field.type === 'meta.ObjectMeta') Object.assign(out, ofType(field.type, given.metadata ?? {}));
+    else if (field.name === '') Object.assign(out, goStruct(field.type, given));
     else out[field.name] = printed(field.type, given[field.json]);
   }
   return out;

@@ -17,6 +17,9 @@ export const nodes: Resource<Node> = {
   canonicalize: (draft) => {
     draft.spec ??= {};
     draft.status ??= {};
+    // The kubelet's configuration can't be set through the API.
+    delete draft.spec.configSource;
+    delete draft.status.config;
     draft.status.daemonEndpoints ??= { kubeletEndpoint: { Port: 0 } };
     draft.status.nodeInfo ??= { ...noNodeInfo };
   },
@@ -24,9 +27,6 @@ export const nodes: Resource<Node> = {
     // For clients that only know one of the two, podCIDR decides.
     if (spec.podCIDR && spec.podCIDR !== spec.podCIDRs?.[0]) spec.podCIDRs = [spec.podCIDR];
     if (spec.podCIDRs?.[0]) spec.podCIDR = spec.podCIDRs[0];
-    // The kubelet's configuration can't be set through the API.
-    delete spec.configSource;
-    delete status?.config;
     if (status?.capacity && !status.allocatable) status.allocatable = { ...status.capacity };
   },
   prepareForUpdate: (draft, old) => {

@@ -7,7 +7,6 @@ import {
   type AdmissionAttributes,
   type AdmissionContext,
   type AdmissionPlugin,
-  concerns,
   configMapNamesOf,
   deepEqual,
   type KubeObject,
@@ -37,11 +36,13 @@ const ownLabels = [
 
 export const NodeRestriction = {
   name: 'NodeRestriction',
-  handles: (attributes) => nodeOf(attributes.user) !== undefined && objectionTo(attributes) !== undefined,
+  handles: (attributes) => nodeOf(attributes.user) !== undefined,
 
   admit(attributes, context) {
     const node = nodeOf(attributes.user) ?? '';
-    const objection = objectionTo(attributes)?.(attributes, node, context);
+    const objection = node
+      ? objectionTo(attributes)?.(attributes, node, context)
+      : `could not determine node from user "${attributes.user.name}"`;
     if (objection) throw refused(attributes, objection);
   },
 } satisfies AdmissionPlugin;
@@ -50,16 +51,8 @@ export const NodeRestriction = {
 type Objection = (attributes: Write, node: string, context: AdmissionContext) => string;
 type Write = MutableAttributes;
 
-function objectionTo(attributes: AdmissionAttributes): Objection | undefined {
-  switch (attributes.resource.group) {
-    case '':
-      return objections[attributes.resource.resource];
-    case 'coordination.k8s.io':
-      return concerns(attributes, 'leases.coordination.k8s.io') ? leaseObjection : undefined;
-    default:
-      return undefined;
-  }
-}
+const objectionTo = ({ resource: { group, resource } }: AdmissionAttributes): Objection | undefined =>
+  objections[group ? `${resource}.${group}` : resource];
 
 const objections: Readonly<Record<string, Objection>> = {
   pods(attributes, node, context) {
@@ -76,6 +69,10 @@ const objections: Readonly<Record<string, Objection>> = {
   nodes: nodeObjection,
   persistentvolumeclaims: ({ subresource }) => (subresource === 'status' ? '' : 'may only update PVC status'),
   serviceaccounts: tokenObjection,
+  'leases.coordination.k8s.io': leaseObjection,
+  'csinodes.storage.k8s.io': ({ name }, node) =>
+    name === node ? '' : 'can only access CSINode with the same name as the requesting node',
+  'resourceslices.resource.k8s.io': sliceObjection,
 };
 
 const MIRROR = 'kubernetes.io/config.mirror';
@@ -145,8 +142,13 @@ function statusObjection({ operation, object, oldObject }: Write, node: string):
   if (operation !== 'UPDATE') return `unexpected operation "${operation}"`;
   if (old.spec.nodeName !== node)
     return `${who} can only update pod status for pods with spec.nodeName set to itself`;
-  const same = deepEqual(pod.metadata.labels ?? {}, old.metadata.labels ?? {});
-  return same ? '' : `${who} cannot update labels through pod status`;
+  if (!deepEqual(pod.metadata.labels ?? {}, old.metadata.labels ?? {}))
+    return `${who} cannot update labels through pod status`;
+  // The typo is in Kubernetes.
+  if (!deepEqual(pod.status?.resourceClaimStatuses ?? [], old.status.resourceClaimStatuses ?? []))
+    return `${who} cannot update resource claim statues`;
+  const same = deepEqual(pod.status?.extendedResourceClaimStatus, old.status.extendedResourceClaimStatus);
+  return same ? '' : `${who} cannot update extended resource claim status`;
 }
 
 function evictionObjection(
@@ -203,6 +205,14 @@ function nodeObjection({ operation, name, object, oldObject }: Write, node: stri
   if (name !== node) return `${who} is not allowed to modify node "${name}"`;
   if (operation === 'DELETE') return '';
   const labels = changedLabels(object as Node, oldObject as Node | undefined).filter(isReserved);
+  const [source, oldSource] = [object, oldObject].map(
+    (each) => (each as Node | undefined)?.spec?.configSource,
+  );
+  if (source && !deepEqual(source, oldSource)) {
+    return operation === 'CREATE'
+      ? `${who} is not allowed to create pods with a non-nil configSource`
+      : `${who} is not allowed to update configSource to a new non-nil configSource`;
+  }
   if (operation === 'CREATE') {
     return labels.length > 0 ? `${who} is not allowed to set the following labels: ${labels.join(', ')}` : '';
   }
@@ -236,4 +246,12 @@ function leaseObjection({ namespace, name, object }: Write, node: string): strin
     return 'can only access leases in the "kube-node-lease" system namespace';
   const own = (object?.metadata.name ?? name) === node;
   return own ? '' : 'can only access node lease with the same name as the requesting node';
+}
+
+function sliceObjection({ operation, object, oldObject }: Write, node: string): string {
+  if (operation !== 'CREATE' && operation !== 'DELETE') return '';
+  const own = ((object ?? oldObject) as { spec?: { nodeName?: string } }).spec?.nodeName === node;
+  return own
+    ? ''
+    : `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }

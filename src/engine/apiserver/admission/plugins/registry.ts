@@ -1,19 +1,19 @@
 /** The plugins that are modelled; order.ts says in which order they are asked. */
 import type { AdmissionPlugin } from '../../../plugin-api/admission/admission.ts';
+import { NodeRestrictionOnDemand } from '../node-restriction-on-demand.ts';
 import { whenWritten } from '../on-demand/when-written.ts';
 import { whereThereAre } from '../on-demand/where-there-are.ts';
 import { PodSecurityOnDemand } from '../pod-security-on-demand.ts';
 import { RuntimeClassOnDemand } from '../runtime-class-on-demand.ts';
 import { DefaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { NamespaceLifecycle } from './namespace-lifecycle.ts';
-import { NodeRestriction } from './node-restriction.ts';
 import { PodTopologyLabels } from './pod-topology-labels.ts';
 import { Priority } from './priority.ts';
 import { ServiceAccount } from './service-account.ts';
 import { TaintNodesByCondition } from './taint-nodes-by-condition.ts';
 
 /** They run with the mutating plugins, but never change the object, so they don't need a copy of it. */
-export const onlyReject: readonly AdmissionPlugin[] = [NamespaceLifecycle, NodeRestriction];
+export const onlyReject: readonly AdmissionPlugin[] = [NamespaceLifecycle, NodeRestrictionOnDemand];
 
 export const plugins: readonly AdmissionPlugin[] = [
   NamespaceLifecycle,
@@ -22,7 +22,7 @@ export const plugins: readonly AdmissionPlugin[] = [
     return LimitRanger;
   }),
   ServiceAccount,
-  NodeRestriction,
+  NodeRestrictionOnDemand,
   TaintNodesByCondition,
   PodSecurityOnDemand,
   Priority,

@@ -14,6 +14,7 @@ import {
   type Pod,
   refused,
   type ServiceAccount as ServiceAccountObject,
+  secretNamesOf,
   type Volume,
 } from '#engine';
 
@@ -60,7 +61,7 @@ const isMirror = ({ annotations }: Pod['metadata']): boolean =>
 
 function checkMirror(attributes: AdmissionAttributes | MutableAttributes, spec: Pod['spec']): void {
   if (spec.serviceAccountName) throw refused(attributes, 'a mirror pod may not reference service accounts');
-  if (spec.volumes?.some((volume) => volume.secret)) {
+  if (secretNamesOf(attributes.object as Pod).length > 0) {
     throw refused(attributes, 'a mirror pod may not reference secrets');
   }
   if (spec.volumes?.some(({ projected }) => projected?.sources?.some((source) => source.serviceAccountToken)))
