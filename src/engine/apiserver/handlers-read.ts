@@ -7,7 +7,7 @@ import { parseFieldSelector, type Selector, SelectorError } from '../api/selecto
 import { badRequest } from '../api/status.ts';
 import type { Channel } from '../sim/channel.ts';
 import { seconds } from '../sim/time.ts';
-import { integer } from './decoding/options.ts';
+import { boolean, integer } from './decoding/options.ts';
 import { externalView, presenter } from './endpoints/answer.ts';
 import type { RequestContext, Server } from './request-context.ts';
 import type { Resource } from './resource.ts';
@@ -97,7 +97,7 @@ export async function watch(
   const present = await presenter(context, resource);
   const query = request.query ?? {};
   if (hasListOptions(query)) (await listOptions(server)).checkListOptions(query, true);
-  const isTyped = request.typed || query.allowWatchBookmarks !== 'true';
+  const isTyped = request.typed || !boolean(query.allowWatchBookmarks);
   const printBookmark = isTyped
     ? (object: KubeObject) => object
     : await (await server.sim.load(() => import('./bookmarks.ts'))).bookmarkPrinter(context, resource);
@@ -131,7 +131,7 @@ export async function watch(
       present: present as (object: KubeObject) => KubeObject,
       view: `${groupVersion(resource)}\n${request.headers?.accept}\n${query.includeObject}\n${request.managedFields ?? !request.typed}`,
       events,
-      bookmark: query.allowWatchBookmarks === 'true' ? printBookmark : undefined,
+      bookmark: boolean(query.allowWatchBookmarks) ? printBookmark : undefined,
     },
     start,
   );
@@ -151,10 +151,9 @@ function triggerIn({ trigger }: Resource, { fieldSelector = '' }: Query): string
 }
 
 function watchStart(query: Query, revision: number): WatchStart {
-  if (query.sendInitialEvents === 'true')
-    return { kind: 'current', endBookmark: query.allowWatchBookmarks === 'true' };
-  if (query.sendInitialEvents === 'false' && revision === 0) return { kind: 'now' };
-  return revision === 0 ? { kind: 'current', endBookmark: false } : { kind: 'after', revision };
+  if (query.sendInitialEvents ? boolean(query.sendInitialEvents) : revision === 0)
+    return { kind: 'current', endBookmark: boolean(query.allowWatchBookmarks) };
+  return revision === 0 ? { kind: 'now' } : { kind: 'after', revision };
 }
 
 /** The items of a list have no kind, unless they're custom resources. */
@@ -213,7 +212,7 @@ export async function selection(
 
 /** Few ask for these. */
 const hasListOptions = (query: Query): boolean =>
-  query.resourceVersionMatch !== undefined || query.sendInitialEvents !== undefined;
+  (query.resourceVersionMatch ?? query.sendInitialEvents ?? query.continue) !== undefined;
 
 const listOptions = ({ sim }: Server): Promise<typeof import('./decoding/list-options.ts')> =>
   sim.load(() => import('./decoding/list-options.ts'));

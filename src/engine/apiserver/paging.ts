@@ -1,6 +1,12 @@
 /** Collections in pages, and revisions and fields that can't be asked for. Loads for the first client that does. */
+import { base64Url } from '../api/base64.ts';
+import { fromBase64, textOrBytes } from '../api/base64-text.ts';
+import { jsonKind } from '../api/go-json/go-decoder.ts';
+import { parseJson } from '../api/go-json/json-text.ts';
+import { SyntaxFault } from '../api/go-json/json-values.ts';
 import type { KubeObject } from '../api/object.ts';
 import { badRequest, StatusError } from '../api/status.ts';
+import { utf8 } from '../api/utf8.ts';
 import type { SelectableFields } from './resource.ts';
 
 export { fieldSelectorFault } from '../api/field-selector-fault.ts';
@@ -18,27 +24,52 @@ export const tooLargeRevision = (asked: number, current: number): StatusError =>
     retryAfterSeconds: 1,
   });
 
-/** `v1:REVISION:KEY`; opaque to clients. The real one is base64 of JSON. */
+const TOKEN_VERSION = 'meta.k8s.io/v1';
+
+/** Where the next page starts, as JSON in base64url. Source: k8s.io/apiserver/pkg/storage/continue.go. */
 export function continueToken(revision: string, last: KubeObject, everyNamespace: boolean): string {
-  const { namespace: own = '', name = '' } = last.metadata;
-  return `v1:${revision}:${everyNamespace ? `${own}/${name}` : name}`;
+  const { namespace = '', name = '' } = last.metadata;
+  const start = `${everyNamespace ? `${namespace}/` : ''}${name}\0`;
+  return base64Url(utf8(JSON.stringify({ v: TOKEN_VERSION, rv: Number(revision), start })));
 }
 
+/** Throws a 400. A token with a negative revision continues in the newest state. */
 export function pageStart(query: Readonly<Record<string, string>>): { from?: string; revision?: number } {
-  const part = /^v1:(\d+):(.+)$/.exec(query.continue ?? '');
-  if (!part) {
-    const text = query.continue ?? '';
-    const odd = /[^\w-]/.exec(text)?.index ?? (text.length % 4 === 1 ? text.length - 1 : undefined);
-    const why =
-      odd === undefined
-        ? "invalid character 'i' looking for beginning of value"
-        : `illegal base64 data at input byte ${odd}`;
-    throw badRequest(`invalid continue token: continue key is not valid: ${why}`);
-  }
-  if (query.resourceVersion && query.resourceVersion !== '0') {
+  const { v = '', rv = 0, start = '' } = readToken(query.continue ?? '');
+  if (v !== TOKEN_VERSION) throw wrongToken(`server does not recognize this encoded version ${v}`);
+  if (rv === 0) throw wrongToken(`incorrect encoded start resourceVersion (version ${v})`);
+  if (start === '') throw wrongToken(`encoded start key empty (version ${v})`);
+  const from = start.replace(/^\//, '');
+  if (from !== '' && from.split('/').some((part) => /^\.{0,2}$/.test(part))) throw wrongToken(start);
+  if (query.resourceVersion && query.resourceVersion !== '0')
     throw badRequest('specifying resource version is not allowed when using continue');
+  return { from, ...(rv > 0 && { revision: rv }) };
+}
+
+const wrongToken = (why: string): StatusError =>
+  badRequest(`invalid continue token: continue key is not valid: ${why}`);
+
+function readToken(text: string): { readonly v?: string; readonly rv?: number; readonly start?: string } {
+  const odd = /[^\w-]/.exec(text)?.index ?? (text.length % 4 === 1 ? text.length - 1 : undefined);
+  if (odd !== undefined) throw wrongToken(`illegal base64 data at input byte ${odd}`);
+  let token: unknown;
+  try {
+    token = parseJson(textOrBytes(fromBase64(text))) ?? {};
+  } catch (error) {
+    throw error instanceof SyntaxFault ? wrongToken(error.message) : error;
   }
-  return { from: `${part[2]}\0`, revision: Number(part[1]) };
+  if (jsonKind(token) !== 'object')
+    throw wrongToken(`json: cannot unmarshal ${jsonKind(token)} into Go value of type storage.continueToken`);
+  const fields = Object.entries(token as object).filter(([, value]) => value !== null);
+  for (const [field, value] of fields) {
+    const isRight = field === 'rv' ? Number.isInteger(value) : typeof value === 'string';
+    if (isRight || !['v', 'rv', 'start'].includes(field)) continue;
+    const type = field === 'rv' ? 'int64' : 'string';
+    throw wrongToken(
+      `json: cannot unmarshal ${jsonKind(value)} into Go struct field continueToken.${field} of type ${type}`,
+    );
+  }
+  return Object.fromEntries(fields);
 }
 
 /** Kinds without selectable fields of their own have the general text. */

@@ -4,6 +4,7 @@
  */
 import type { ApiRequest } from '../api/client.ts';
 import { memoized } from '../sim/memoized.ts';
+import { boolean } from './decoding/options.ts';
 
 export interface RequestInfo {
   /** Whether the path is one of /api/v1/… or /apis/GROUP/VERSION/…; else only `path` and `verb` count. */
@@ -57,7 +58,7 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
   const [resource = '', pathName = '', subresource = ''] = rest;
   let name = pathName;
   if (name === '' && verb === 'get') {
-    verb = query.watch === 'true' || query.watch === '1' ? 'watch' : 'list';
+    verb = boolean(query.watch) ? 'watch' : 'list';
     // A selector for a single name counts as a request for that object, so that a rule can allow it by name.
     name = (query.fieldSelector && nameOfSelector(query.fieldSelector)) || '';
   } else if (name === '' && verb === 'delete') {

@@ -19,8 +19,9 @@ export function checkListOptions(query: Readonly<Record<string, string>>, watchi
       if (initial === undefined)
         forbid(field, `${field} is forbidden for watch unless sendInitialEvents is provided`);
       if (!isNotOlder) faults.notSupported(field, match, ['NotOlderThan']);
-      continued();
     }
+    // A watch without a revision asks for initial events, which implies a resourceVersionMatch.
+    if (match || (initial === undefined && (resourceVersion || '0') === '0')) continued();
   } else {
     if (match) {
       if (!resourceVersion) forbid(field, `${field} is forbidden unless resourceVersion is provided`);

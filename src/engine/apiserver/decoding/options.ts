@@ -73,10 +73,8 @@ export function dryRunOf({ query = {}, repeatedQuery = {} }: ApiRequest, faults:
 }
 
 /** A query's `true` or `false`; anything that is not clearly no is yes. Source: apimachinery `Convert_Slice_string_To_bool`. */
-export function boolean(text: string): boolean {
-  const lower = text.toLowerCase();
-  return lower !== 'false' && lower !== '0';
-}
+export const boolean = (text: string | undefined): boolean =>
+  text !== undefined && !/^(false|0)$/i.test(text);
 
 /** A number of a query. */
 export function integer(text: string | undefined): number | undefined {

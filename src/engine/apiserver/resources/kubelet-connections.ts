@@ -6,6 +6,7 @@
 import type { ApiRequest } from '../../api/client.ts';
 import type { Node, Pod } from '../../api/core-v1.ts';
 import { Faults } from '../../api/faults.ts';
+import { goTimeFault } from '../../api/go-json/go-time.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import type { KubeletServer } from '../../api/pod-streams.ts';
 import { badRequest, forbidden, invalid, notFound, StatusError } from '../../api/status.ts';
@@ -69,6 +70,8 @@ async function admitConnection(context: RequestContext, pods: Resource, action: 
 
 /** Throws a 422. Source: pkg/apis/core/validation `ValidatePodLogOptions`. */
 function checkLogOptions({ info, request: { query = {} } }: RequestContext): void {
+  const wrongTime = query.sinceTime ? goTimeFault(query.sinceTime, 0) : undefined;
+  if (wrongTime) throw badRequest(wrongTime);
   const faults = new Faults();
   const positive = (name: string): void => {
     const value = integer(query[name]);
@@ -79,6 +82,7 @@ function checkLogOptions({ info, request: { query = {} } }: RequestContext): voi
   if (query.sinceSeconds && query.sinceTime)
     faults.forbidden('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified');
   else positive('sinceSeconds');
+  if (query.stream !== undefined) faults.forbidden('stream', 'may not be specified');
   if (faults.causes.length > 0) throw invalid({ group: '', kind: 'PodLogOptions' }, info.name, faults.causes);
 }
 
