@@ -1,4 +1,5 @@
 /** JSON Patch (RFC 6902) and JSON Merge Patch (RFC 7386), on plain JSON. They share what they do not change. */
+import { NumberText } from './go-json/json-values.ts';
 import { deepEqual } from './object.ts';
 import { PatchError } from './patch-error.ts';
 
@@ -104,7 +105,8 @@ function index(part: string, last: number): number {
 
 /** RFC 7386: objects merge, null removes, everything else replaces. */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {
-  if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch;
+  if (typeof patch !== 'object' || patch === null || Array.isArray(patch) || patch instanceof NumberText)
+    return patch;
   const isObject = typeof target === 'object' && target !== null && !Array.isArray(target);
   const merged: Record<string, unknown> = isObject ? { ...target } : {};
   for (const [key, value] of Object.entries(patch)) {

@@ -31,8 +31,7 @@ function mergeMap(original: JsonMap, patch: JsonMap, schema: PatchSchema): JsonM
   const directive = patch.$patch;
   if (directive === 'replace') return withoutDirectives({ ...patch, $patch: undefined }) as JsonMap;
   if (directive === 'delete') return {};
-  if (directive !== undefined)
-    throw new PatchError(`unknown patch type: ${go(directive)} in map: ${go(patch)}`);
+  if (directive !== undefined) throw unknownType(patch);
   const merged = retainKeys(original, patch);
   const keys = Object.keys(patch);
   const done = ['$retainKeys'];
@@ -97,7 +96,7 @@ function mergeOrdered(
     return false;
   if (original === undefined && changes === undefined) return false;
   const mergeKey = schema.mergeKey(field) ?? '';
-  if (changes) validateOrder(changes, order, mergeKey);
+  if (changes && order.length > 0) validateOrder(changes, order, mergeKey);
   let list: unknown[];
   if (!changes) list = original as unknown[];
   else if (!original) list = withoutDirectives(changes) as unknown[];
@@ -113,18 +112,25 @@ function mergeSlice(
   schema: PatchSchema,
   field: string,
 ): unknown[] {
-  if (mergeKey === '')
+  if (mergeKey === '') {
+    if (original.length > 0 && patch.some((item) => typeof item !== typeof original[0]))
+      throw mixed(original, patch);
     return normalizeElementOrder([...new Set([...original, ...patch])], patch, original, '');
+  }
   let current = [...original];
   const plain: JsonMap[] = [];
   let replace = false;
   for (const item of patch) {
-    if (!isMap(item)) throw new PatchError(`list element types are not identical: ${go([original, patch])}`);
+    if (!isMap(item)) throw mixed(original, patch);
     if (item.$patch === 'delete') {
       if (!Object.hasOwn(item, mergeKey)) throw noMergeKey(item, mergeKey);
       current = current.filter((other) => !sameElement(other, item, mergeKey));
     } else if (item.$patch === 'replace') {
       replace = true;
+    } else if (item.$patch === 'merge') {
+      throw new PatchError('merging lists cannot yet be specified in the patch');
+    } else if (item.$patch !== undefined) {
+      throw unknownType(item);
     } else {
       plain.push(item);
     }
@@ -197,6 +203,12 @@ function withoutDirectives(value: unknown): unknown {
   }
   return plain;
 }
+
+const unknownType = (patch: JsonMap): PatchError =>
+  new PatchError(`unknown patch type: ${go(patch.$patch)} in map: ${go(patch)}`);
+
+const mixed = (...lists: (readonly unknown[])[]): PatchError =>
+  new PatchError(`list element types are not identical: ${go(lists)}`);
 
 const noMergeKey = (item: JsonMap, mergeKey: string): PatchError =>
   new PatchError(`map: ${go(item)} does not contain declared merge key: ${mergeKey}`);

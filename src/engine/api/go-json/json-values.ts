@@ -18,6 +18,10 @@ export class NumberText {
   constructor(text: string) {
     this.text = text;
   }
+
+  toJSON(): number {
+    return Number(this.text);
+  }
 }
 
 /** All fields of an object that has some of them twice, in their order. */

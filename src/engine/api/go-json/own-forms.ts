@@ -1,4 +1,6 @@
 /** Times, quantities and bytes, which are texts in JSON and more than that in Go. */
+import { base64OfBytes } from '../base64.ts';
+import { fromBase64 } from '../base64-text.ts';
 import { canonicalQuantity, quantityFault } from '../canonical-quantities.ts';
 import { DecodeFault } from './decode-fault.ts';
 import { goTimeFault, utcTime } from './go-time.ts';
@@ -21,18 +23,25 @@ export function readQuantity(value: unknown): string {
   return canonicalQuantity(String(trimmed));
 }
 
-/** Line breaks don't count. */
+/** Line breaks don't count, and the bits after the last byte become zero. */
 export function readBase64(text: string): { readonly bare: string; readonly fault: DecodeFault | undefined } {
   const bare = text.replace(/[\r\n]/g, '');
   const at = illegalBase64(bare);
-  return {
-    bare,
-    fault: at === undefined ? undefined : new DecodeFault(`illegal base64 data at input byte ${at}`),
-  };
+  if (at !== undefined) return { bare, fault: new DecodeFault(`illegal base64 data at input byte ${at}`) };
+  const last =
+    bare.length > 0
+      ? base64OfBytes(Array.from(fromBase64(bare.slice(-4)), (byte) => byte.charCodeAt(0)))
+      : '';
+  return { bare: bare.slice(0, -4) + last, fault: undefined };
 }
 
 /** Where Go stops reading base64, if it does. */
 function illegalBase64(bare: string): number | undefined {
-  const wrong = /[^A-Za-z0-9+/]/.exec(bare.replace(/={1,2}$/, ''));
-  return wrong?.index ?? (bare.length % 4 === 0 ? undefined : bare.length - (bare.length % 4));
+  const end = /[^A-Za-z0-9+/]/.exec(bare)?.index ?? bare.length;
+  const digits = end % 4;
+  if (end === bare.length) return digits === 0 ? undefined : end - digits;
+  if (bare[end] !== '=' || digits < 2) return end;
+  if (digits === 2 && bare[end + 1] !== '=') return end + 1 === bare.length ? bare.length : end;
+  const padded = end + 4 - digits;
+  return padded < bare.length ? padded : undefined;
 }

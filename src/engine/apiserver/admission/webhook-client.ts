@@ -4,8 +4,10 @@
  * pkg/admission/plugin/webhook/request; k8s.io/client-go/rest/request.go.
  */
 import type { WebhookClientConfig } from '../../api/apiextensions-v1.ts';
-import { fromBase64, fromUtf8 } from '../../api/base64-text.ts';
+import { fromBase64, textOrBytes } from '../../api/base64-text.ts';
 import type { LabelSelector } from '../../api/core-v1.ts';
+import { parseJson } from '../../api/go-json/json-text.ts';
+import { SyntaxFault } from '../../api/go-json/json-values.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import type { PatchOperation } from '../../api/json-patch.ts';
@@ -127,8 +129,11 @@ function verified(
   const invalid = (why: string): never => {
     throw new CallFailed(`received invalid webhook response: ${why}`);
   };
-  const { response } = review as { response?: Record<string, unknown> };
-  if (!response) return invalid('webhook response was absent');
+  if (!review.response) return invalid('webhook response was absent');
+  // Go reads null as a field that isn't there.
+  const response: Record<string, unknown> = Object.fromEntries(
+    Object.entries(review.response).filter(([, value]) => value !== null),
+  );
   const { allowed, patch = '', status, warnings, auditAnnotations } = response;
   const isV1 = asked === 'admission.k8s.io/v1';
   // An answer in v1beta1 doesn't have to name the request, and its patch is always a JSON patch.
@@ -136,6 +141,10 @@ function verified(
   if (allowed !== undefined && typeof allowed !== 'boolean')
     throw new CallFailed(
       `failed to call webhook: json: cannot unmarshal ${jsonType(allowed)} into Go struct field AdmissionResponse.response.allowed of type bool`,
+    );
+  if (warnings !== undefined && !Array.isArray(warnings))
+    fail(
+      `json: cannot unmarshal ${jsonType(warnings)} into Go struct field AdmissionResponse.response.warnings of type []string`,
     );
   if (isV1) checkV1(response, review, uid, mutates, invalid);
   return {
@@ -176,10 +185,13 @@ function patchOf(base64: string, type: string): readonly PatchOperation[] {
   };
   let patch: unknown;
   try {
-    patch = JSON.parse(fromUtf8(fromBase64(base64))) ?? [];
-  } catch {
-    // The words are those of Go, and do not say where.
-    return unreadable('invalid character in patch');
+    const text = textOrBytes(fromBase64(base64));
+    // This parser has Go's messages, but keeps numbers as they were written.
+    parseJson(text);
+    patch = JSON.parse(text) ?? [];
+  } catch (error) {
+    if (!(error instanceof SyntaxFault)) throw error;
+    return unreadable(error.message);
   }
   if (!Array.isArray(patch))
     return unreadable(`json: cannot unmarshal ${jsonType(patch)} into Go value of type jsonpatch.Patch`);

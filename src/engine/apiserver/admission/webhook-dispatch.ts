@@ -13,7 +13,10 @@ import {
   type AdmissionContext,
   refused,
 } from '../../plugin-api/admission/admission.ts';
+import type { ExpectedKind } from '../decoding/codec.ts';
+import { kindOf, registeredType } from '../decoding/decode.ts';
 import { goCodec } from '../decoding/go-codec.ts';
+import { unconvertible, unregistered } from '../decoding/wrong-kind.ts';
 import { namespaceMismatch } from '../endpoints/draft.ts';
 import { asRequested, matchedAs } from './equivalent-resources.ts';
 import type { AdmissionRequest, ReviewResponse } from './hooks.ts';
@@ -231,7 +234,9 @@ async function applyPatch(
   const kind = { ...resource, kind: before.kind };
   const { draft, changes } = await sim.complete(() => {
     const base = goCodec.finished(before as KubeObject, kind);
-    const patched = goCodec.draft(patch.reduce<unknown>(applyOperation, base), kind);
+    const result = patch.reduce<unknown>(applyOperation, base);
+    checkKind(result as KubeObject, before, kind);
+    const patched = goCodec.draft(result, kind);
     return { draft: patched, changes: patchBetween(goCodec.draft(base, kind), patched) };
   });
   if (changes.length === 0) return before;
@@ -249,6 +254,19 @@ async function applyPatch(
   const object = deepFreeze(draft);
   context.emit('object.defaulted', { before: changed, object });
   return object;
+}
+
+/** Throws a 500 if a patch has turned a built-in object into another kind. */
+function checkKind(result: KubeObject, before: DeepReadonly<KubeObject>, expected: ExpectedKind): void {
+  const isSame = result.kind === before.kind && result.apiVersion === before.apiVersion;
+  if (isSame || expected.decodeOwn) return;
+  const actual = kindOf(
+    { kind: String(result.kind ?? ''), apiVersion: String(result.apiVersion ?? '') },
+    expected,
+  );
+  const type = registeredType(actual, expected);
+  if (!type) throw internalError(unregistered(actual));
+  if (actual.kind !== expected.kind) throw new StatusError(500, '', unconvertible(type, expected));
 }
 
 /** A patch that cannot be applied is a fault of the hook that no failurePolicy forgives. */

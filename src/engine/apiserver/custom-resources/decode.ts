@@ -1,6 +1,5 @@
 /** Reads a custom resource from a body. Source: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go. */
 import { DecodeFault, decodeAs } from '../../api/go-json/go-decoder.ts';
-import { entriesOf } from '../../api/go-json/json-values.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import { goType } from '../../api/go-types/go-types.ts';
 import { goJson } from '../../api/go-values.ts';
@@ -8,6 +7,7 @@ import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import { invalid } from '../../api/status.ts';
 import type { ExpectedKind } from '../decoding/codec.ts';
+import { duplicateFields } from '../decoding/duplicate-fields.ts';
 import type { FieldValidation } from '../decoding/options.ts';
 import { otherVersion } from '../decoding/wrong-kind.ts';
 import { metadataInOrder } from '../metadata.ts';
@@ -50,17 +50,6 @@ export function decodeCustom(
     fail(`strict decoding error: ${[...inYaml, ...faults].join(', ')}`);
   if (validation === 'Warn') warnings.push(...yamlDuplicates, ...faults);
   return { kind, apiVersion, metadata: known, ...rest } as KubeObject;
-}
-
-function duplicateFields(value: unknown, path: string): string[] {
-  if (Array.isArray(value)) return value.flatMap((item, i) => duplicateFields(item, `${path}[${i}]`));
-  if (!isObject(value)) return [];
-  const seen = new Set<string>();
-  return entriesOf(value).flatMap(([key, item]) => {
-    const own = seen.has(key) ? [`duplicate field ${goQuote(below(path, key))}`] : [];
-    seen.add(key);
-    return [...own, ...duplicateFields(item, below(path, key))];
-  });
 }
 
 /** The metadata of the object at `path`. Its unknown fields are dropped, and added to `faults`. */

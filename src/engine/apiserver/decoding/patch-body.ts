@@ -2,13 +2,15 @@
 import type { ApiRequest, PatchType } from '../../api/client.ts';
 import { type Decoded, DecodeFault, decodeAs, jsonKind } from '../../api/go-json/go-decoder.ts';
 import { parseJson } from '../../api/go-json/json-text.ts';
-import { SyntaxFault } from '../../api/go-json/json-values.ts';
+import { entriesOf, NumberText, SyntaxFault } from '../../api/go-json/json-values.ts';
+import { goQuote } from '../../api/go-quote.ts';
 import { kindType } from '../../api/go-types/go-types.ts';
 import { goText } from '../../api/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { badRequest, invalid } from '../../api/status.ts';
+import { badRequest, invalid, StatusError } from '../../api/status.ts';
 import type { ExpectedKind, GivenPatch } from './codec.ts';
 import { bodyText, kindOf, registeredType } from './decode.ts';
+import { duplicateFields } from './duplicate-fields.ts';
 import { unstructuredFault } from './from-unstructured.ts';
 import type { WriteRequestOptions } from './options.ts';
 import { shaped } from './shape.ts';
@@ -32,13 +34,52 @@ export function patchBody(request: ApiRequest, type: PatchType): unknown {
     const wanted = list ? '[]handlers.jsonPatchOp' : 'map[string]interface {}';
     fail(`json: cannot unmarshal ${jsonKind(body)} into Go value of type ${wanted}`);
   }
-  const odd =
-    list && (body as unknown[] | null)?.find((each) => each !== null && jsonKind(each) !== 'object');
-  if (list && odd !== undefined)
-    fail(`json: cannot unmarshal ${jsonKind(odd)} into Go value of type handlers.jsonPatchOp`);
+  if (list && body !== null) checkOperations(body as unknown[], fail);
   if (body === null && type === 'application/merge-patch+json') throw badRequest('Invalid JSON Patch');
+  if (strategic && request.bodyText !== undefined) readNumbers(body);
   // Go reads null as a list of no operations.
   return list ? (body ?? []) : body;
+}
+
+/** In a strategic merge patch, `3.0` is the same as `3`. Changes the value in place, so that it keeps its duplicates. */
+function readNumbers(value: unknown): void {
+  if (typeof value !== 'object' || value === null) return;
+  for (const [key, item] of Object.entries(value)) {
+    if (item instanceof NumberText) Reflect.set(value, key, Number(item.text));
+    else readNumbers(item);
+  }
+}
+
+const operationFields = ['op', 'path', 'from', 'value'];
+
+/** The unknown and duplicate fields of the patch itself. */
+function strictErrorsOf({ type, body }: GivenPatch): readonly string[] {
+  if (type !== 'application/json-patch+json') return duplicateFields(body, '');
+  return (body as readonly (object | null)[]).flatMap((operation, i) => {
+    const names = entriesOf(operation ?? {}).map(([name]) => name);
+    return names.flatMap((name, at) => {
+      const fault = !operationFields.includes(name) ? 'unknown' : names.indexOf(name) < at && 'duplicate';
+      return fault ? `json patch ${fault} field ${goQuote(`[${i}].${name}`)}` : [];
+    });
+  });
+}
+
+const OPERATIONS_MAX = 10_000;
+
+function checkOperations(operations: readonly unknown[], fail: (why: string) => never): void {
+  for (const operation of operations) {
+    if (operation === null) continue;
+    if (jsonKind(operation) !== 'object')
+      fail(`json: cannot unmarshal ${jsonKind(operation)} into Go value of type handlers.jsonPatchOp`);
+    for (const [field, value] of Object.entries(operation as object))
+      if (['op', 'path', 'from'].includes(field) && value !== null && typeof value !== 'string')
+        fail(
+          `json: cannot unmarshal ${jsonKind(value)} into Go struct field jsonPatchOp.${field} of type string`,
+        );
+  }
+  if (operations.length <= OPERATIONS_MAX) return;
+  const why = `The allowed maximum operations in a JSON patch is ${OPERATIONS_MAX}, got ${operations.length}`;
+  throw new StatusError(413, 'RequestEntityTooLarge', `Request entity too large: ${why}`);
 }
 
 /** The patched object as its kind takes it. */
@@ -73,7 +114,8 @@ export function decodedPatch(
   }
   const other = isStrategic ? undefined : otherKindFault(patched, resource);
   if (other !== undefined) fail(other);
-  const { value, strictErrors } = decoded;
+  const { value } = decoded;
+  const strictErrors = [...new Set([...strictErrorsOf({ type, body }), ...decoded.strictErrors])];
   if (strictErrors.length > 0 && fieldValidation === 'Strict')
     fail(`strict decoding error: ${strictErrors.join(', ')}`);
   if (fieldValidation === 'Warn') warn(strictErrors);

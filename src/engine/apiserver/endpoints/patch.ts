@@ -37,7 +37,14 @@ export async function patch(
   const { codec } = context;
   codec.checkSize(request);
   const options = writeOptions(request, 'PatchOptions');
-  const body = codec.patchBody(request, type);
+  let body: unknown;
+  try {
+    body = codec.patchBody(request, type);
+  } catch (error) {
+    // A missing object is reported before a fault in the patch.
+    await context.storage.get(resource, context.info.namespace, context.info.name);
+    throw error;
+  }
   const warnings = [...context.warnings];
   const apply = await applierOf(type, context, resource);
   const show = await shownToPatch(context, resource, body);

@@ -1,0 +1,15 @@
+import { entriesOf } from '../../api/go-json/json-values.ts';
+import { goQuote } from '../../api/go-quote.ts';
+
+/** A strict decoding error for each field that the JSON text of an untyped value has twice. */
+export function duplicateFields(value: unknown, path: string): string[] {
+  if (Array.isArray(value)) return value.flatMap((item, i) => duplicateFields(item, `${path}[${i}]`));
+  if (typeof value !== 'object' || value === null) return [];
+  const seen = new Set<string>();
+  return entriesOf(value).flatMap(([key, item]) => {
+    const at = path === '' ? key : `${path}.${key}`;
+    const own = seen.has(key) ? [`duplicate field ${goQuote(at)}`] : [];
+    seen.add(key);
+    return [...own, ...duplicateFields(item, at)];
+  });
+}
