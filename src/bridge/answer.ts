@@ -165,7 +165,19 @@ function lineOf(event: object): Buffer {
 
 /** As encoding/json writes it, with the characters escaped that could end a script. */
 const goJson = (value: unknown, pretty: boolean): string =>
-  `${JSON.stringify(value, null, pretty ? 2 : undefined).replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
+  `${withinInt64(JSON.stringify(value, null, pretty ? 2 : undefined)).replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
+
+/** JavaScript rounds the largest and the smallest int64 to these digits, which a client in Go can't decode. */
+const ROUNDED = '9223372036854776000';
+const limits: Readonly<Record<string, string>> = {
+  [ROUNDED]: '9223372036854775807',
+  [`-${ROUNDED}`]: '-9223372036854775808',
+};
+
+const withinInt64 = (json: string): string =>
+  json.includes(ROUNDED)
+    ? json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?[\d.]+/g, (token) => limits[token] ?? token)
+    : json;
 
 export const failure = (code: number, reason: string, message: string): ApiResponse => ({
   status: code,

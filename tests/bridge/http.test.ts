@@ -303,3 +303,16 @@ describe('replay', () => {
     expect(JSON.stringify(again.trace.events)).toBe(JSON.stringify(cluster.trace.events));
   });
 });
+
+test('the largest int64 comes back with all its digits, and text that looks like it stays as it is', async () => {
+  const { send } = await serve();
+  const pod = { ...nginx(), metadata: { name: 'nginx', annotations: { a: 'b":9223372036854776000,' } } };
+  const body = JSON.stringify(pod).replace(
+    '"spec":{',
+    '"spec":{"terminationGracePeriodSeconds":9223372036854775807,',
+  );
+  expect((await send('POST', pods, body)).status).toBe(201);
+  const text = await (await send('GET', `${pods}/nginx`)).text();
+  expect(text).toMatch(/"terminationGracePeriodSeconds": ?9223372036854775807,/);
+  expect(JSON.parse(text).metadata.annotations).toEqual(pod.metadata.annotations);
+});

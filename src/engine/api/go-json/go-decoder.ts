@@ -22,6 +22,7 @@ export interface Decoded {
 }
 
 const STRICT_ERRORS_MAX = 100;
+const INT64_ROUNDED = 0x8000_0000_0000_0000;
 
 /** Throws a DecodeFault. */
 export function decodeAs(type: GoType, value: unknown): Decoded {
@@ -138,6 +139,8 @@ class Decoder {
   #integer(value: unknown, name: string, bits: 32 | 64, stop: boolean): number | undefined {
     if (typeof value !== 'number' && !(value instanceof NumberText))
       return stop ? this.#stop(value, name) : this.#mismatch(value, name);
+    // The largest and the smallest int64 round to this, and stay valid.
+    if (bits === 64 && typeof value === 'number' && Math.abs(value) === INT64_ROUNDED) return value;
     const text = numberText(value);
     const limit = bits === 32 ? 0x8000_0000n : 0x8000_0000_0000_0000n;
     if (/^-?\d+$/.test(text) && BigInt(text) < limit && BigInt(text) >= -limit) return Number(text);

@@ -87,10 +87,13 @@ function writeBytes(bytes: number[], number: number, content: ArrayLike<number>)
   for (let index = 0; index < content.length; index++) bytes.push(content[index] as number);
 }
 
+/** As a number, it's rounded up to one that doesn't fit. */
+const INT64_MAX = 0x7fff_ffff_ffff_ffffn;
+
 /** Seven bits a byte, the lowest first; a negative number as the 64 bits of its two's complement. */
 function writeVarint(bytes: number[], value: number): void {
   if (value < 0 || value > Number.MAX_SAFE_INTEGER)
-    return writeLongVarint(bytes, BigInt.asUintN(64, BigInt(value)));
+    return writeLongVarint(bytes, BigInt.asUintN(64, value < Number(INT64_MAX) ? BigInt(value) : INT64_MAX));
   let rest = value;
   for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push((rest % 0x80) | 0x80);
   bytes.push(rest);
