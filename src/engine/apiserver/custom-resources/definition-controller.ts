@@ -9,17 +9,14 @@ import type {
 } from '../../api/apiextensions-v1.ts';
 import { type DeepReadonly, deepCopy, type KubeObject, type WatchEvent } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
-import { StatusError } from '../../api/status.ts';
-import { EtcdError } from '../../etcd/etcd.ts';
 import { Channel } from '../../sim/channel.ts';
 import { rfc3339, seconds } from '../../sim/time.ts';
+import { untilEtcdAnswers, watchOwn } from '../own-watch.ts';
 import type { Server } from '../request-context.ts';
 import type { StoredResource } from '../stored-resource.ts';
 import { CLEANUP, isTrue, withCondition } from './conditions.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
-
-const WATCHER = 'system:apiserver';
 
 /** `resourceOf` gives the resource in which the objects of a definition are stored. */
 export function startDefinitionController(
@@ -29,22 +26,7 @@ export function startDefinitionController(
 ): void {
   const { sim, storage } = server;
   const events = new Channel<WatchEvent>(sim, 'watch customresourcedefinitions');
-  const id = server.nextWatch();
-  const path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-  server.emit('watch.opened', { watch: id, path, watcher: WATCHER, resourceVersion: '' });
-  storage.cache(definitions).watch(
-    {
-      id,
-      name: WATCHER,
-      prefix: '/registry/apiextensions.k8s.io/customresourcedefinitions/',
-      matches: () => true,
-      view: '',
-      present: (object) => object,
-      events,
-      bookmark: undefined,
-    },
-    { kind: 'current', endBookmark: false },
-  );
+  watchOwn(server, definitions, events);
   const setStatus = (
     definition: Definition,
     status: (current: Definition) => CustomResourceDefinitionStatus,
@@ -86,20 +68,6 @@ export function startDefinitionController(
       }
     }
   });
-}
-
-async function untilEtcdAnswers({ sim }: Server, work: () => Promise<void>): Promise<void> {
-  for (;;) {
-    try {
-      return await work();
-    } catch (error) {
-      const code = error instanceof StatusError && error.status.code;
-      // The definition is gone.
-      if (code === 404) return;
-      if (code !== 504 && !(error instanceof EtcdError)) throw error;
-      await sim.sleep('1s');
-    }
-  }
 }
 
 /** Names that another definition of the group has aren't accepted. Source: `calculateNamesAndConditions`. */

@@ -1,9 +1,13 @@
 import type { APIService } from '../../api/apiregistration-v1.ts';
 import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
+import { availability, isBehindService } from './apiservice-availability.ts';
 import { columnsOf } from './column-texts.ts';
+import { endpointSlices } from './endpointslices.ts';
+import { keepCondition } from './kept-condition.ts';
 import { served } from './served-names.ts';
-import { keepStatus, statusSubresource } from './spec-and-status.ts';
+import { services } from './services.ts';
+import { keepMetadata, keepStatus, statusSubresource } from './spec-and-status.ts';
 
 /** Source: kube-aggregator pkg/registry/apiservice. */
 export const apiServices: Resource<APIService> = {
@@ -17,6 +21,14 @@ export const apiServices: Resource<APIService> = {
     draft.status = draft.spec?.service ? {} : { conditions: [local] };
   },
   prepareForUpdate: keepStatus,
+  confirm: async ({ server }, written) => {
+    if (!isBehindService(written)) return;
+    keepCondition<APIService>(server, {
+      resource: apiServices,
+      inputs: [services, endpointSlices],
+      conditionOf: (each) => availability(server, each),
+    });
+  },
   loadValidation: () => import('../validation/api-service.ts'),
   columns: columnsOf('Name', 'Service', 'Available', 'Age'),
   cells: ({ metadata, spec, status }, now) => {
@@ -31,5 +43,5 @@ export const apiServices: Resource<APIService> = {
       age(metadata.creationTimestamp, now),
     ];
   },
-  subresources: statusSubresource(),
+  subresources: statusSubresource({ prepareForUpdate: keepMetadata }),
 };

@@ -1,10 +1,12 @@
 /** How many requests the API server handles at once. Source: pkg/registry/flowcontrol, pkg/apis/flowcontrol/v1/defaults.go. */
 import type { FlowSchema, PriorityLevelConfiguration } from '../../api/flowcontrol-v1.ts';
 import { age } from '../../api/tables.ts';
+import type { Server } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
+import { keepCondition } from './kept-condition.ts';
 import { served } from './served-names.ts';
-import { keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
+import { keepMetadata, keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
 
 const PRECEDENCE = 1_000;
 const SHARES = 30;
@@ -19,6 +21,7 @@ export const flowSchemas: Resource<FlowSchema> = {
     draft.status = {};
   },
   prepareForUpdate: keepStatusAndCount,
+  confirm: async ({ server }) => keepDangling(server),
   loadValidation: async () => (await import('../validation/flow-control.ts')).flowSchema,
   columns: columnsOf(
     'Name',
@@ -36,7 +39,7 @@ export const flowSchemas: Resource<FlowSchema> = {
     age(metadata.creationTimestamp, now),
     status?.conditions?.find(({ type }) => type === 'Dangling')?.status ?? '?',
   ],
-  subresources: statusSubresource(),
+  subresources: statusSubresource({ prepareForUpdate: keepMetadata }),
 };
 
 export const priorityLevelConfigurations: Resource<PriorityLevelConfiguration> = {
@@ -78,5 +81,26 @@ export const priorityLevelConfigurations: Resource<PriorityLevelConfiguration> =
       age(metadata.creationTimestamp, now),
     ];
   },
-  subresources: statusSubresource(),
+  subresources: statusSubresource({ prepareForUpdate: keepMetadata }),
 };
+
+/** Whether a FlowSchema's priority level is missing. Source: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go. */
+function keepDangling(server: Server): void {
+  const { group, resource } = priorityLevelConfigurations;
+  // Looking a level up creates the built-in ones.
+  server.lookup(group, resource, '', '');
+  keepCondition<FlowSchema>(server, {
+    resource: flowSchemas,
+    inputs: [priorityLevelConfigurations],
+    conditionOf({ spec }) {
+      const name = spec?.priorityLevelConfiguration?.name ?? '';
+      const found = server.lookup(group, resource, '', name) !== undefined;
+      return {
+        type: 'Dangling',
+        status: found ? 'False' : 'True',
+        reason: found ? 'Found' : 'NotFound',
+        message: `This FlowSchema references the PriorityLevelConfiguration object named "${name}" ${found ? 'and it exists' : 'but there is no such object'}`,
+      };
+    },
+  });
+}

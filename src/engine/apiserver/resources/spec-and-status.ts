@@ -5,6 +5,7 @@
 import { type DeepReadonly, deepCopy, type KubeObject } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { Subresource } from '../resource.ts';
+import { take } from './kept-metadata.ts';
 
 type Halves = KubeObject & { spec?: object; status?: object };
 
@@ -22,6 +23,12 @@ export function keepStatusAndCount<T extends KubeObject>(draft: T, old: DeepRead
 export function countChanges<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
   if (!semanticEqual((draft as Halves).spec, (old as Halves).spec))
     draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
+}
+
+/** For kinds whose metadata can't be changed through `status`. Source: metav1.ResetObjectMetaForStatus. */
+export function keepMetadata<T extends KubeObject>({ metadata }: T, old: DeepReadonly<T>): void {
+  for (const key of ['labels', 'annotations', 'finalizers', 'ownerReferences'] as const)
+    take(metadata, (old as DeepReadonly<KubeObject>).metadata, key);
 }
 
 export const statusSubresource = <T extends KubeObject>(

@@ -1,0 +1,68 @@
+/** A status condition that the API server keeps up to date by itself. */
+import { type DeepReadonly, deepEqual, type KubeObject, type WatchEvent } from '../../api/object.ts';
+import { Channel } from '../../sim/channel.ts';
+import { rfc3339 } from '../../sim/time.ts';
+import { untilEtcdAnswers, watchOwn } from '../own-watch.ts';
+import type { Server } from '../request-context.ts';
+import type { StoredResource } from '../stored-resource.ts';
+
+export interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly reason: string;
+  readonly message: string;
+}
+
+interface WithConditions extends KubeObject {
+  status?: { conditions?: (Partial<Condition> & { lastTransitionTime?: string })[] };
+}
+
+export interface KeptCondition<T extends KubeObject> {
+  readonly resource: StoredResource;
+  /** The other resources that the condition depends on. */
+  readonly inputs: readonly StoredResource[];
+  /** Undefined leaves the object alone. */
+  conditionOf(object: DeepReadonly<T>): Condition | undefined;
+}
+
+/** Starts keeping the condition, unless that has already started. */
+export function keepCondition<T extends KubeObject>(server: Server, kept: KeptCondition<T>): void {
+  const { sim, storage } = server;
+  const { resource, inputs } = kept;
+  const name = `status of ${resource.resource}`;
+  if (sim.shared.has(name)) return;
+  sim.shared.set(name, true);
+  const changes = new Channel<WatchEvent>(sim, name);
+  for (const each of [resource, ...inputs]) watchOwn(server, each, changes);
+  const updated = (object: KubeObject): KubeObject =>
+    withCondition(object, kept.conditionOf(object as DeepReadonly<T>), rfc3339(sim.now));
+  sim.spawn(name, async () => {
+    while (await changes.receive()) {
+      for (const object of storage.cachedList(resource, '')) {
+        if (updated(object) === object) continue;
+        await untilEtcdAnswers(server, () =>
+          server.amend<KubeObject>(resource.group, resource.resource, object, (current) =>
+            updated(current as KubeObject),
+          ),
+        );
+      }
+    }
+  });
+}
+
+/** The same object if it already has the condition. */
+function withCondition(
+  object: WithConditions,
+  condition: Condition | undefined,
+  now: string,
+): WithConditions {
+  if (!condition) return object;
+  const { type, status, reason, message } = condition;
+  const all = object.status?.conditions ?? [];
+  const old = all.find((each) => each.type === type);
+  const lastTransitionTime = (old?.status === status && old.lastTransitionTime) || now;
+  const next = { type, status, lastTransitionTime, reason, message };
+  if (deepEqual(old, next)) return object;
+  const conditions = old ? all.map((each) => (each === old ? next : each)) : [...all, next];
+  return { ...object, status: { conditions } };
+}
