@@ -59,6 +59,8 @@ export interface UpdateStrategy<T extends KubeObject = KubeObject> {
   validateUpdate?(object: DeepReadonly<T>, old: DeepReadonly<T>, sent?: unknown): readonly ReasonCause[];
   /** Asked when admission has let a write pass, before it is validated. Throws a StatusError to refuse it. */
   confirm?(context: RequestContext, object: DeepReadonly<T>, old?: DeepReadonly<T>): Promise<void>;
+  /** Asked once an update has passed validation. Throws a StatusError to refuse it. */
+  checkValid?(context: RequestContext, object: DeepReadonly<T>, old: DeepReadonly<T>): void;
   /** Loads the validation, where it is too much for what is not always asked for. */
   loadValidation?(object: DeepReadonly<T>): Promise<Validation<T>>;
   /** Whether an update without resourceVersion is taken. Most resources: yes. */

@@ -85,6 +85,11 @@ export class Storage {
     return this.cache(resource).get(storageKey(resource, namespace, name));
   }
 
+  /** Whether the object hasn't been written since it was created. */
+  isNew(resource: StoredResource, namespace: string, name: string): boolean {
+    return this.#etcd.peek(storageKey(resource, namespace, name))?.version === 1;
+  }
+
   /** All of a namespace, or with `''` all there are, as the watch cache knows them. */
   cachedList(resource: StoredResource, namespace: string, trigger?: string): KubeObject[] {
     const cache = this.cache(resource);

@@ -14,7 +14,7 @@ export const recordedCases: Readonly<Record<string, readonly string[]>> = {
   "nodes.postfiltered": ["balancedallocation/balancedallocation-r00","fit-strategies/fit-strategies-r01","interpodaffinity/existing-anti-all"],
   "nodes.prefiltered": ["nodeaffinity/matchfields-conflict","volumebinding/bound-volume-missing"],
   "nodes.scored": ["balancedallocation/balancedallocation-r02","fit-strategies/fit-strategies-r00","imagelocality/above-maximum"],
-  "object.built": ["apply/apply-dry-server","auth/cani-A","logs/exec-pending"],
+  "object.built": ["apply/apply-dry-server","auth/cani-A","edge-cases/apply-141-e"],
   "object.defaulted": ["admission/lr-default","auth/binding-roleref-immutable","decoding/accept-any"],
   "object.validated": ["admission/lr-default-request-only","auth/binding-roleref-immutable","decoding/body-empty-object"],
   "pleg.event": ["apiserver-down/pleg-events","child-oom/pleg-events","configmap-missing/pleg-events"],

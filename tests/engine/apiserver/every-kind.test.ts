@@ -3,6 +3,7 @@
  * Only what the server itself fills in, or answers without storing it, has no object here.
  */
 import { expect, test } from 'vitest';
+import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { readObject } from '../../../src/engine/api/protobuf/envelope.ts';
 import type { Table } from '../../../src/engine/apiserver/table.ts';
 import { testServer } from './server.ts';
@@ -80,7 +81,11 @@ test.each(
     await sim.sleep('1s');
     const settled = await as('application/json');
     const updated = await send('PUT', own, undefined, { bodyText: JSON.stringify(settled.body) });
-    expect(updated.body).toEqual(settled.body);
+    // The exceptions are stored before some of their defaults apply, so their first update writes.
+    const { kind, metadata } = settled.body as KubeObject;
+    const writes = ['Job', 'PersistentVolumeClaim'].includes(kind) ? 1 : 0;
+    const resourceVersion = String(Number(metadata.resourceVersion) + writes);
+    expect(updated.body).toEqual({ ...(settled.body as object), metadata: { ...metadata, resourceVersion } });
     expect((await send('DELETE', own)).status).toBe(200);
   });
 });

@@ -1,6 +1,7 @@
 /**
  * An admission plugin of kube-apiserver 1.36.4. The simulated ones have a file in plugins/ or on-demand/, or are the
- * hooks in hooks.ts. The others wouldn't reject or change anything that this cluster can store. Source:
+ * hooks in hooks.ts. resources/pod-resize.ts makes the checks of the two that act on pods/resize. The others wouldn't
+ * reject or change anything that this cluster can store. Source:
  * pkg/kubeapiserver/options/plugins.go `AllOrderedPlugins`, `DefaultOffAdmissionPlugins`.
  */
 export interface PluginOrder {
@@ -46,7 +47,7 @@ export const pluginOrder: readonly PluginOrder[] = [
   simulated('DefaultIngressClass', 'acts on Ingresses'),
   simulated('PodTopologyLabels', "gives a Pod its node's zone and region when it is bound"),
   absent('PodGroupWorkloadExists', 'acts on PodGroups'),
-  absent('NodeDeclaredFeatureValidator', 'acts on updates of Pods'),
+  absent('NodeDeclaredFeatureValidator', 'acts on pods/resize'),
   absent('JobValidation', 'acts on Jobs'),
   absent('PodResizeValidator', 'acts on pods/resize'),
   simulated(MUTATING_POLICIES, 'where there are policies: changes objects by their expressions'),

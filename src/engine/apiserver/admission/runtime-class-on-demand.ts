@@ -6,7 +6,7 @@ const inPhase =
   (phase: 'admit' | 'validate'): NonNullable<AdmissionPlugin['admit']> =>
   async (attributes, context) => {
     const { runtimeClassName, overhead } = (attributes.object as Pod).spec;
-    if (!runtimeClassName && !overhead) return;
+    if (runtimeClassName === undefined && !overhead) return;
     const { RuntimeClass } = await context.server.sim.load(() => import('./plugins/runtime-class.ts'));
     RuntimeClass[phase](attributes, context);
   };

@@ -22,8 +22,13 @@ export function deleteOptionsOf(
     const options = decodeAs(goType('meta.DeleteOptions'), value).value as GivenDeleteOptions;
     const expected = { group: 'meta.k8s.io', version: 'v1', kind: 'DeleteOptions' };
     const actual = kindOf(value ?? {}, expected);
-    if (actual.kind !== expected.kind) throw badRequest(unregistered(actual));
-    return options;
+    if (actual.kind === expected.kind) return options;
+    const isKnown = actual.kind === 'Status' || /^(Create|Get|List|Patch|Update)Options$/.test(actual.kind);
+    throw badRequest(
+      isKnown
+        ? `converting (v1.${actual.kind}) to (v1.DeleteOptions): unknown conversion`
+        : unregistered(actual),
+    );
   } catch (error) {
     if (error instanceof SyntaxFault)
       throw badRequest(`couldn't get version/kind; json parse error: ${error.message}`);

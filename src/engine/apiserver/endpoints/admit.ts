@@ -62,6 +62,14 @@ export async function checkLists(
   return lists.checkLists(draft, ownership, warnings);
 }
 
+/** The faults, with the empty lists and maps that decoding has dropped. */
+export const asSent = async (
+  { server, request }: RequestContext,
+  causes: readonly ReasonCause[],
+  sent?: unknown,
+): Promise<readonly ReasonCause[]> =>
+  (await server.sim.load(() => import('./sent-empty.ts'))).withSentEmpties(causes, request, sent);
+
 export function check(
   context: RequestContext,
   resource: Resource,

@@ -11,7 +11,7 @@ import type { RequestContext, Server } from '../request-context.ts';
 import type { Resource, Subresource, Validation } from '../resource.ts';
 import type { Answer } from '../responses.ts';
 import { validateMetadata } from '../validation/metadata.ts';
-import { admit, attributes, check, checkLists } from './admit.ts';
+import { admit, asSent, attributes, check, checkLists } from './admit.ts';
 import { presenter } from './answer.ts';
 import { checkStoredSize, metadataFor, setNamespace, wipeSystemMetadata } from './draft.ts';
 
@@ -80,6 +80,7 @@ export async function createObject(
   await resource.confirm?.(context, admitted);
   const { resourceVersion } = admitted.metadata;
   admitted.metadata = metadataFor(server, admitted.metadata);
+  if (dryRun && resourceVersion) admitted.metadata.resourceVersion = resourceVersion;
   await server.sim.complete(() =>
     resource.prepareForCreate?.(
       admitted,
@@ -94,9 +95,9 @@ export async function createObject(
   const { validate = validateOnlyMetadata, warnings } = await validationOf(server, resource, object);
   const faults = await server.sim.complete(() => {
     const own = validate(object);
-    return own.length > 0 ? own : commonFaults(object, resource);
+    return own.length > 0 ? own : commonFaults(object);
   });
-  check(context, resource, object, faults);
+  check(context, resource, object, faults.length > 0 ? await asSent(context, faults) : faults);
   context.warnings.push(...((await server.sim.complete(() => warnings?.(object))) ?? []));
   await authorize?.();
   await server.admission.validate({ ...asked, object, name: object.metadata.name ?? '' }, context);
@@ -117,8 +118,8 @@ async function validationOf(server: Server, resource: Resource, object: KubeObje
 }
 
 /** What no kind may leave out. Source: registry/rest/create.go `BeforeCreate`. */
-const commonFaults = ({ metadata }: KubeObject, { goType }: Resource): readonly ReasonCause[] =>
-  validateMetadata(metadata, pathSegmentFaults, undefined, !!goType).causes;
+const commonFaults = ({ metadata }: KubeObject): readonly ReasonCause[] =>
+  validateMetadata(metadata, pathSegmentFaults, undefined, true).causes;
 
 const validateOnlyMetadata = ({ metadata }: DeepReadonly<KubeObject>): readonly ReasonCause[] =>
   validateMetadata(metadata).causes;

@@ -4,14 +4,18 @@ import type { ApiRequest } from '../../api/client.ts';
 import { Faults } from '../../api/faults.ts';
 import { invalid } from '../../api/status.ts';
 import type { DeleteOptions, GivenDeleteOptions } from '../decoding/options.ts';
-import { dryRunOf, integer } from '../decoding/options.ts';
+import { boolean, dryRunOf, integer } from '../decoding/options.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 
 /** The body's options; without a body those of the query. Throws a StatusError. */
 export function deleteOptions({ request, codec }: RequestContext): DeleteOptions {
   codec.checkSize(request);
-  const given = codec.deleteOptions(request) ?? ofQuery(request);
+  return checkedOptions(request, codec.deleteOptions(request) ?? ofQuery(request));
+}
+
+/** Throws a 422 for options that don't go together. */
+export function checkedOptions(request: ApiRequest, given: GivenDeleteOptions): DeleteOptions {
   const { propagationPolicy: policy, orphanDependents, dryRun = [] } = given;
   const faults = new Faults();
   if (policy !== undefined && orphanDependents !== undefined)
@@ -31,10 +35,12 @@ export function deleteOptions({ request, codec }: RequestContext): DeleteOptions
 /** What becomes of the dependents, where the request doesn't say. Source: registry/store.go `shouldOrphanDependents`. */
 export function withPolicy(
   { warnings }: RequestContext,
-  { orphansByDefault }: Resource,
+  { orphansByDefault, ttlSeconds }: Resource,
   options: DeleteOptions,
 ): DeleteOptions {
   const { propagationPolicy, orphanDependents } = options;
+  // Events expire instead, and the garbage collector doesn't look after them.
+  if (ttlSeconds !== undefined) return { ...options, propagationPolicy: '' };
   if (propagationPolicy !== undefined) return options;
   if (orphanDependents !== undefined)
     return { ...options, propagationPolicy: orphanDependents ? 'Orphan' : 'Background' };
@@ -49,6 +55,6 @@ function ofQuery({ query = {}, repeatedQuery = {} }: ApiRequest): GivenDeleteOpt
     dryRun: repeatedQuery.dryRun ?? (query.dryRun === undefined ? [] : [query.dryRun]),
     ...(grace !== undefined && { gracePeriodSeconds: grace }),
     ...(query.propagationPolicy && { propagationPolicy: query.propagationPolicy }),
-    ...(query.orphanDependents && { orphanDependents: query.orphanDependents === 'true' }),
+    ...(query.orphanDependents && { orphanDependents: boolean(query.orphanDependents) }),
   };
 }

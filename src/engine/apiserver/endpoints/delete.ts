@@ -24,12 +24,7 @@ export async function deleteOne(context: RequestContext, resource: Resource): An
   // A namespace is only deleted if it's still the one that was read.
   const preconditions = { uid: object.metadata.uid as string, ...options.preconditions };
   const isNamespace = resource.kind === 'Namespace' && !resource.group;
-  if (isNamespace && preconditions.uid !== object.metadata.uid)
-    throw conflict(
-      resource,
-      info.name,
-      `Precondition failed: UID in precondition: ${preconditions.uid}, UID in object meta: ${object.metadata.uid}`,
-    );
+  if (isNamespace) checkNamespace(resource, object, preconditions);
   const { deleted, body } = await remove(
     context,
     resource,
@@ -50,6 +45,23 @@ export async function deleteOne(context: RequestContext, resource: Resource): An
     };
   }
   return { status: 200, body: present(body) };
+}
+
+/** A namespace's preconditions have messages of their own. */
+function checkNamespace(
+  resource: Resource,
+  { metadata }: KubeObject,
+  preconditions: NonNullable<DeleteOptions['preconditions']>,
+): void {
+  for (const [field, what] of [
+    ['uid', 'UID'],
+    ['resourceVersion', 'ResourceVersion'],
+  ] as const) {
+    const wanted = preconditions[field];
+    if (wanted === undefined || wanted === metadata[field]) continue;
+    const why = `Precondition failed: ${what} in precondition: ${wanted}, ${what} in object meta: ${metadata[field]}`;
+    throw conflict(resource, metadata.name ?? '', why);
+  }
 }
 
 export async function deleteCollection(context: RequestContext, resource: Resource): Answer {

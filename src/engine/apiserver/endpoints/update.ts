@@ -11,8 +11,8 @@ import type { RequestContext } from '../request-context.ts';
 import type { Resource, UpdateStrategy, Validation } from '../resource.ts';
 import type { Answer } from '../responses.ts';
 import { external } from '../stored-resource.ts';
-import { validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
-import { admit, attributes, check, checkLists } from './admit.ts';
+import { rareMetadata, validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
+import { admit, asSent, attributes, check, checkLists } from './admit.ts';
 import { presenter } from './answer.ts';
 import { OBJECT_MICROS } from './create.ts';
 import { checkStoredSize, isOver, keepSystemMetadata } from './draft.ts';
@@ -87,10 +87,16 @@ export async function write(
         ...validateCommonFields(object.metadata, current.metadata, resource).causes,
         ...(validateUpdate?.(object, old, state.sent) ?? []),
       ]);
-      check(context, resource, object, faults);
+      check(
+        context,
+        resource,
+        object,
+        faults.length > 0 ? await asSent(context, faults, state.sent) : faults,
+      );
       const { generation } = object.metadata;
       if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
         context.warnings.push(...warnings(object, old));
+      strategy.checkValid?.(context, object, old);
       await server.admission.validate({ ...asked, object }, context);
       const whole = context.codec.finished(object, resource);
       checkStoredSize(request, whole);
@@ -106,7 +112,11 @@ export async function write(
       changesOwners: async (changed, current) => {
         const { state, current: seen } = latest as NonNullable<typeof latest>;
         const isPlain = !state.ownership && state.given === undefined && deepEqual(state.object, seen);
-        if (isPlain || ended) return false;
+        if (ended) return false;
+        // A real server stores a new Job or claim before some defaults apply, so its first update always writes.
+        const lacksDefaults = !request.typed && !deepEqual(resource.asCreated?.(current) ?? current, current);
+        if (lacksDefaults && storage.isNew(resource, info.namespace, info.name)) return true;
+        if (isPlain) return false;
         const { sameOwners } = await server.sim.load(() => import('../managed-fields/view.ts'));
         return !sameOwners(resource, seen, storage.ownership(changed), storage.ownership(current));
       },
@@ -122,9 +132,10 @@ export async function write(
  * What all kinds are held to; most kinds look at the change of the metadata once more by themselves.
  * Source: registry/rest/update.go `validateCommonFields`.
  */
-function validateCommonFields(metadata: ObjectMeta, old: ObjectMeta, { goType }: Resource): Faults {
-  const faults = validateMetadata(metadata, pathSegmentFaults, undefined, !!goType);
+function validateCommonFields(metadata: ObjectMeta, old: ObjectMeta, resource: Resource): Faults {
+  const faults = validateMetadata(metadata, pathSegmentFaults, undefined, true);
   validateMetadataUpdate(metadata, old, faults);
   validateMetadataUpdate(metadata, old, faults);
+  if (metadata.finalizers) rareMetadata().validateUpdatedFinalizers(metadata.finalizers, resource, faults);
   return faults;
 }

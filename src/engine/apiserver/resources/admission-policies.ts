@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { MatchResources, PolicyBinding, PolicySpec } from '../admission/policies/policy.ts';
 import type { Resource } from '../resource.ts';
 import { defaultMatch, defaultScope, registration } from './admission-registration.ts';
-import { statusSubresource } from './spec-and-status.ts';
+import { keepMetadata, statusSubresource } from './spec-and-status.ts';
 
 type Draft<T> = { -readonly [K in keyof T]: T[K] };
 interface Policy extends KubeObject {
@@ -42,7 +42,7 @@ export const validatingAdmissionPolicies: Resource<Policy> = {
     draft.status = {};
     draft.metadata.generation = 1;
   },
-  subresources: statusSubresource<Policy>(),
+  subresources: statusSubresource<Policy>({ prepareForUpdate: keepMetadata }),
 };
 export const validatingAdmissionPolicyBindings = binding('ValidatingAdmissionPolicyBinding');
 export const mutatingAdmissionPolicies = policy('MutatingAdmissionPolicy');

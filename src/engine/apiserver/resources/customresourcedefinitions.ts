@@ -2,7 +2,7 @@ import type { CustomResourceDefinition } from '../../api/apiextensions-v1.ts';
 import { CLEANUP, withCondition } from '../custom-resources/conditions.ts';
 import type { Resource } from '../resource.ts';
 import { served } from './served-names.ts';
-import { keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
+import { keepMetadata, keepStatusAndCount, statusSubresource } from './spec-and-status.ts';
 
 /** Source: k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition, pkg/apis/apiextensions/v1/defaults.go. */
 export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
@@ -40,6 +40,7 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
     });
   },
   subresources: statusSubresource({
+    prepareForUpdate: keepMetadata,
     loadValidation: async () => (await import('../validation/custom-resource-definition.ts')).status,
   }),
 };

@@ -9,12 +9,14 @@ import type {
 import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
 import { confirmAllocation, confirmRequests } from './admin-access.ts';
+import { confirmPermissions } from './claim-permissions.ts';
 import { columnsOf } from './column-texts.ts';
 import { served } from './served-names.ts';
-import { countChanges, keepStatus, statusSubresource } from './spec-and-status.ts';
+import { countChanges, keepMetadata, keepStatus, statusSubresource } from './spec-and-status.ts';
 
 export const deviceClasses: Resource<DeviceClass> = {
   ...served('resource.k8s.io/v1', 'deviceclasses'),
+  returnsDeleted: true,
   prepareForCreate: ({ metadata }) => {
     metadata.generation = 1;
   },
@@ -26,6 +28,7 @@ export const deviceClasses: Resource<DeviceClass> = {
 
 export const resourceClaims: Resource<ResourceClaim> = {
   ...served('resource.k8s.io/v1', 'resourceclaims'),
+  returnsDeleted: true,
   defaults: ({ spec }) => defaultClaim(spec),
   confirm: async (context, claim, old) => {
     if (!old) confirmRequests(context, claim, claim.spec);
@@ -45,13 +48,18 @@ export const resourceClaims: Resource<ResourceClaim> = {
     return [metadata.name ?? '', states.join(','), age(metadata.creationTimestamp, now)];
   },
   subresources: statusSubresource<ResourceClaim>({
-    confirm: async (context, claim, old) => confirmAllocation(context, claim, old),
+    prepareForUpdate: keepMetadata,
+    confirm: async (context, claim, old) => {
+      confirmAllocation(context, claim, old);
+      await confirmPermissions(context, claim, old);
+    },
     loadValidation: () => import('../validation/resource-claim-status.ts'),
   }),
 };
 
 export const resourceClaimTemplates: Resource<ResourceClaimTemplate> = {
   ...served('resource.k8s.io/v1', 'resourceclaimtemplates'),
+  returnsDeleted: true,
   defaults: ({ spec }) => defaultClaim(spec?.spec),
   confirm: async (context, template, old) => {
     if (!old) confirmRequests(context, template, template.spec?.spec);
@@ -63,6 +71,7 @@ export const resourceClaimTemplates: Resource<ResourceClaimTemplate> = {
 
 export const resourceSlices: Resource<ResourceSlice> = {
   ...served('resource.k8s.io/v1', 'resourceslices'),
+  returnsDeleted: true,
   prepareForCreate: ({ metadata }) => {
     metadata.generation = 1;
   },

@@ -3,6 +3,7 @@ import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { onDemand } from '../../sim/on-demand.ts';
 import type { Resource } from '../resource.ts';
 import { validateMetadata } from '../validation/metadata.ts';
+import { saysSomething } from '../validation/rare-fields.ts';
 import type { NewEvent } from './event-fields.ts';
 
 /** What both have in common. Source: pkg/registry/core/event. */
@@ -22,8 +23,24 @@ const rules = onDemand(() => import('../validation/event.ts'));
 /** What the cluster's components write keeps to the rules, so a plain run doesn't load them. */
 const isUsual = ({ metadata, involvedObject, eventTime }: DeepReadonly<Event>): boolean =>
   !eventTime && involvedObject.namespace === metadata.namespace;
-const isFromScheduler = ({ reportingController, eventTime }: DeepReadonly<NewEvent>): boolean =>
-  Boolean(eventTime) && reportingController === 'default-scheduler';
+const isFromScheduler = (event: DeepReadonly<NewEvent>): boolean =>
+  event.reportingController === 'default-scheduler' &&
+  event.type === 'Normal' &&
+  [
+    event.eventTime,
+    event.reportingInstance,
+    event.action,
+    event.reason,
+    event.regarding?.namespace,
+    event.note,
+  ].every((text) => /^[ -~]{1,128}$/.test(String(text ?? ''))) &&
+  !(
+    event.series ||
+    event.deprecatedCount ||
+    event.deprecatedFirstTimestamp ||
+    event.deprecatedLastTimestamp
+  ) &&
+  !saysSomething(event.deprecatedSource as object);
 
 export const events: Resource<Event> = {
   ...shared,

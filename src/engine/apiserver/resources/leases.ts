@@ -16,9 +16,11 @@ export const leases: Resource<Lease> = {
     delete spec?.preferredHolder;
   },
   // Most are sound, and their kubelets write them often.
-  loadValidation: async ({ spec = {} }) => {
+  loadValidation: async ({ metadata, spec = {} }) => {
     const { leaseDurationSeconds = 1, leaseTransitions = 0 } = spec;
-    return leaseDurationSeconds < 1 || leaseTransitions < 0 ? import('../validation/lease.ts') : {};
+    return metadata.finalizers || leaseDurationSeconds < 1 || leaseTransitions < 0
+      ? import('../validation/lease.ts')
+      : {};
   },
   loadTable: async () => (await import('./small-tables.ts')).leaseTable,
 };

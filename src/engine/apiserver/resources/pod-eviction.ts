@@ -1,41 +1,66 @@
 /** A deletion that a PodDisruptionBudget may refuse. Source: pkg/registry/core/pod/storage/eviction.go. */
 
 import type { Pod } from '../../api/core-v1.ts';
+import { Faults } from '../../api/faults.ts';
 import { type DeepReadonly, deepCopy, type KubeObject } from '../../api/object.ts';
 import type { PodDisruptionBudget } from '../../api/policy-v1.ts';
 import { labelSelector } from '../../api/selectors.ts';
-import { badRequest, conflict, StatusError, success, tooManyRequests } from '../../api/status.ts';
+import { badRequest, invalid, StatusError, success, tooManyRequests } from '../../api/status.ts';
 import { rfc3339 } from '../../sim/time.ts';
-import type { DeleteOptions } from '../decoding/options.ts';
+import type { DeleteOptions, GivenDeleteOptions } from '../decoding/options.ts';
 import { checkPreconditions, remove } from '../endpoints/delete.ts';
+import { checkedOptions } from '../endpoints/delete-options.ts';
 import { namespaceMismatch } from '../endpoints/draft.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
-import { OUTDATED } from '../storage.ts';
 import { podDisruptionBudgets } from './poddisruptionbudgets.ts';
 
+type EvictionOptions = GivenDeleteOptions & {
+  readonly ignoreStoreReadErrorWithClusterBreakingPotential?: boolean;
+};
+
 interface Eviction extends KubeObject {
-  deleteOptions?: Omit<DeleteOptions, 'dryRun'> & { dryRun?: readonly string[] };
+  deleteOptions?: EvictionOptions;
 }
 
 const CAUSE = 'DisruptionBudget';
 const VIOLATES = "Cannot evict pod as it would violate the pod's disruption budget.";
 
 export async function evict(context: RequestContext, body: KubeObject, pods: Resource): Promise<KubeObject> {
-  const { server, info, request } = context;
+  const { server, info } = context;
   const { metadata, deleteOptions = {} } = body as Eviction;
   if (metadata.name !== info.name) throw badRequest('name in URL does not match name in Eviction object');
   if (metadata.namespace && metadata.namespace !== info.namespace) throw namespaceMismatch();
-  const dryRun = request.query?.dryRun === 'All' || deleteOptions.dryRun?.includes('All') === true;
-  const options: DeleteOptions = { ...deleteOptions, dryRun };
+  const options = optionsOf(context, deleteOptions);
+  const { dryRun } = options;
   const pod = (await server.storage.get(pods, info.namespace, info.name)) as unknown as DeepReadonly<Pod>;
   const { phase = '' } = pod.status;
   const goesAnyway = ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp;
   if (!goesAnyway) await askBudget(context, pod, dryRun);
   await mark(context, pods, options);
+  checkedOptions(context.request, deleteOptions);
   const latest = await server.storage.get(pods, info.namespace, info.name);
-  await remove(context, pods, latest, options);
+  // Marking the Pod has changed its resourceVersion.
+  const { resourceVersion: _, ...sameUid } = options.preconditions ?? {};
+  await remove(context, pods, latest, dryRun ? options : { ...options, preconditions: sameUid });
   return success(201);
+}
+
+function optionsOf({ info, request }: RequestContext, given: EvictionOptions): DeleteOptions {
+  if (given.ignoreStoreReadErrorWithClusterBreakingPotential) {
+    const faults = new Faults();
+    const field = 'deleteOptions.ignoreStoreReadErrorWithClusterBreakingPotential';
+    faults.invalid(field, true, 'can not be set for pod eviction, try after removing the option');
+    throw invalid({ group: 'policy', kind: 'Eviction' }, info.name, faults.causes);
+  }
+  const [inQuery, inBody] = [request.query?.dryRun, given.dryRun?.join(' ')];
+  if (inQuery && inBody && inQuery !== inBody)
+    throw new StatusError(
+      500,
+      '',
+      `Non-matching dry-run options in request and content: [${inQuery}] and [${inBody}]`,
+    );
+  return { ...given, dryRun: Boolean(inQuery || inBody) };
 }
 
 /** One budget at most may count a Pod; it must allow the disruption, which is then one less. */
@@ -111,9 +136,7 @@ async function mark(
   if (options.dryRun) return;
   const { uid, resourceVersion } = options.preconditions ?? {};
   await server.storage.update(pods, info.namespace, info.name, (stored) => {
-    if (resourceVersion && resourceVersion !== stored.metadata.resourceVersion)
-      throw conflict(pods, info.name, OUTDATED);
-    if (uid) checkPreconditions(pods, stored, { uid });
+    checkPreconditions(pods, stored, { ...(uid && { uid }), ...(resourceVersion && { resourceVersion }) });
     const draft = deepCopy<Pod>(stored as unknown as Pod);
     const others = (draft.status.conditions ?? []).filter(({ type }) => type !== 'DisruptionTarget');
     draft.status.conditions = [

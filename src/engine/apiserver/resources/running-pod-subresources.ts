@@ -7,7 +7,7 @@ import { type DeepReadonly, deepCopy, deepEqual } from '../../api/object.ts';
 import type { Subresource } from '../resource.ts';
 import { take } from './kept-metadata.ts';
 import { connectTo, podLog } from './kubelet-connections.ts';
-import { confirmResize } from './pod-resize.ts';
+import { checkResize } from './pod-resize.ts';
 import { proxyToPod } from './proxying.ts';
 
 export const runningPodSubresources: Readonly<Record<string, Subresource<Pod>>> = {
@@ -29,7 +29,7 @@ export const runningPodSubresources: Readonly<Record<string, Subresource<Pod>>> 
         keepResources(draft, old);
         countGeneration(draft, old);
       },
-      confirm: confirmResize,
+      checkValid: checkResize,
       loadValidation: () => import('../validation/pod-resize.ts'),
     },
   },

@@ -4,7 +4,7 @@ import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
 import { served } from './served-names.ts';
-import { keepStatus, statusSubresource } from './spec-and-status.ts';
+import { keepMetadata, keepStatus, statusSubresource } from './spec-and-status.ts';
 
 export const ipAddresses: Resource<IPAddress> = {
   ...served('networking.k8s.io/v1', 'ipaddresses'),
@@ -33,5 +33,5 @@ export const serviceCidrs: Resource<ServiceCIDR> = {
     spec?.cidrs?.join(',') ?? '',
     age(metadata.creationTimestamp, now),
   ],
-  subresources: statusSubresource(),
+  subresources: statusSubresource({ prepareForUpdate: keepMetadata }),
 };

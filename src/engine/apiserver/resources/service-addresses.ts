@@ -7,7 +7,7 @@ import { Faults } from '../../api/faults.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import { pathSegmentFaults } from '../../api/names.ts';
 import { type DeepReadonly, deepCopy, deepEqual } from '../../api/object.ts';
-import { invalid } from '../../api/status.ts';
+import { internalError, invalid } from '../../api/status.ts';
 import type { RandomStream } from '../../sim/random.ts';
 import { familyOf, validateClusterIps } from '../validation/cluster-ips.ts';
 import { isExternal, needsHealthCheck } from '../validation/service.ts';
@@ -174,10 +174,8 @@ function allocatePorts(
   const own = new Set(portsOf(old));
   const byPort = new Map<number, number>();
   const take = (field: string, port: number): void => {
-    if (port < NODE_PORT_FIRST || port >= NODE_PORT_FIRST + NODE_PORTS) {
-      const why = 'provided port is not in the valid range. The range of valid ports is 30000-32767';
-      faults.invalid(field, port, why);
-    } else if (taken.has(port)) faults.invalid(field, port, 'provided port is already allocated');
+    const why = portFault(port, taken);
+    if (why) faults.invalid(field, port, why);
     taken.add(port);
   };
   const next = (): number => {
@@ -194,7 +192,17 @@ function allocatePorts(
     port.nodePort = given || next();
     byPort.set(port.port, port.nodePort);
   });
-  if (needsHealthCheck(spec) && !spec.healthCheckNodePort) spec.healthCheckNodePort = next();
+  if (!needsHealthCheck(spec) || faults.causes.length > 0) return;
+  const asked = spec.healthCheckNodePort;
+  const why = asked && !(old && needsHealthCheck(old)) && portFault(asked, taken);
+  if (why) throw internalError(`failed to allocate requested HealthCheck NodePort ${asked}: ${why}`);
+  spec.healthCheckNodePort ||= next();
+}
+
+function portFault(port: number, taken: ReadonlySet<number>): string | undefined {
+  if (port < NODE_PORT_FIRST || port >= NODE_PORT_FIRST + NODE_PORTS)
+    return 'provided port is not in the valid range. The range of valid ports is 30000-32767';
+  return taken.has(port) ? 'provided port is already allocated' : undefined;
 }
 
 const portsOf = (spec: Old): readonly number[] => [
@@ -235,8 +243,9 @@ function unused<T>(taken: ReadonlySet<T | undefined>, draw: () => T): T {
   return drawn;
 }
 
-/** Whether it's an address of 10.96.0.0/12. */
+/** Whether it's an address of 10.96.0.0/12, other than the first and the last. */
 const inRange = (address: string): boolean => {
+  if (address === '10.96.0.0' || address === '10.111.255.255') return false;
   const [first, second] = address.split('.').map(Number);
   return first === 10 && second !== undefined && second >= 96 && second < 112;
 };

@@ -3,7 +3,7 @@ import { age } from '../../api/tables.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
 import { nameColumn } from './columns.ts';
-import { keepStatus, statusSubresource } from './spec-and-status.ts';
+import { keepMetadata, keepStatus, statusSubresource } from './spec-and-status.ts';
 
 /** Source: pkg/registry/storage/volumeattachment. */
 export const volumeAttachments: Resource<VolumeAttachment> = {
@@ -33,5 +33,5 @@ export const volumeAttachments: Resource<VolumeAttachment> = {
     status?.attached ?? false,
     age(metadata.creationTimestamp, now),
   ],
-  subresources: statusSubresource(),
+  subresources: statusSubresource({ prepareForUpdate: keepMetadata }),
 };

@@ -36,6 +36,8 @@ export function defaultTemplate(template: PodTemplateSpec): void {
   template.spec ??= { containers: [] };
   template.spec.containers ??= [];
   defaultPodSpec(template.spec);
+  // Its feature gate is off.
+  delete template.spec.schedulingGroup;
 }
 
 /** Names and images of a template's containers, as `-o wide` shows them. */

@@ -8,3 +8,5 @@ export const validate = (object: DeepReadonly<KubeObject>): readonly ReasonCause
   object.kind?.endsWith('Binding') ? bindingFaults(object) : policyFaults(object);
 
 export const validateUpdate = validate;
+
+export { warnings } from './static-names.ts';

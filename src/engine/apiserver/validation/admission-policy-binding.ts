@@ -6,11 +6,11 @@ import type { ReasonCause } from '../../api/status.ts';
 import type { ParamRef, PolicyBinding } from '../admission/policies/policy.ts';
 import { validateMatchResources, validateMutatingOperations } from './admission-match-resources.ts';
 import { validateSelector } from './affinity.ts';
-import { validateMetadata } from './metadata.ts';
+import { validateLenientMetadata } from './lenient-metadata.ts';
 
 export function bindingFaults(binding: DeepReadonly<KubeObject>): readonly ReasonCause[] {
   const { spec = {} } = binding as { spec?: PolicyBinding['spec'] };
-  const faults = validateMetadata(binding.metadata);
+  const faults = validateLenientMetadata(binding.metadata);
   const { policyName, paramRef, matchResources } = spec;
   if (!policyName) faults.required('spec.policyName');
   else faults.allInvalid('spec.policyName', policyName, dnsSubdomainFaults(policyName));

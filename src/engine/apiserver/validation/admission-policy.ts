@@ -18,14 +18,14 @@ import type {
   Variable,
 } from '../admission/policies/policy.ts';
 import { validateMatchResources, validateMutatingOperations } from './admission-match-resources.ts';
+import { validateLenientMetadata } from './lenient-metadata.ts';
 import { validateMatchConditions } from './match-conditions.ts';
-import { validateMetadata } from './metadata.ts';
 
 type Spec = ValidatingAdmissionPolicy['spec'] & MutatingAdmissionPolicy['spec'];
 
 export function policyFaults(policy: DeepReadonly<KubeObject>): readonly ReasonCause[] {
   const { spec = {} } = policy as { spec?: Spec };
-  const faults = validateMetadata(policy.metadata);
+  const faults = validateLenientMetadata(policy.metadata);
   const mutates = policy.kind === 'MutatingAdmissionPolicy';
   const { failurePolicy, paramKind, matchConditions = [], variables = [] } = spec;
   if (failurePolicy === undefined) faults.required('spec.failurePolicy');

@@ -19,14 +19,10 @@ export function validateContainerResources(
   validateResources(resources, `${field}.resources`, claimNames, faults);
 }
 
-export function validateRestart(
-  { restartPolicy, restartPolicyRules }: DeepReadonly<Container>,
-  field: string,
-  faults: Faults,
-): void {
-  const rules = restartPolicyRules ?? [];
-  if (restartPolicy === undefined && rules.length > 0)
-    faults.required(`${field}.restartPolicy`, 'must specify restartPolicy when restart rules are used');
+export function validateRestart(container: DeepReadonly<Container>, field: string, faults: Faults): void {
+  const { restartPolicy } = container;
+  const rules = container.restartPolicyRules ?? [];
+  requirePolicy(container, field, faults);
   faults.oneOf(`${field}.restartPolicy`, restartPolicy, restartPolicies);
   if (rules.length > RULES_MAX) faults.tooMany(`${field}.restartPolicyRules`, rules.length, RULES_MAX);
   rules.forEach(({ action = '', exitCodes }, i) => {
@@ -42,6 +38,15 @@ export function validateRestart(
         faults.tooMany(`${at}.exitCodes.values`, values.length, EXIT_CODES_MAX);
     }
   });
+}
+
+export function requirePolicy(
+  { restartPolicy, restartPolicyRules }: DeepReadonly<Container>,
+  field: string,
+  faults: Faults,
+): void {
+  if (restartPolicy === undefined && restartPolicyRules?.length)
+    faults.required(`${field}.restartPolicy`, 'must specify restartPolicy when restart rules are used');
 }
 
 /** What happens to a container while it runs. */
@@ -89,7 +94,9 @@ export function validateEphemeral(
     const why = 'cannot be set for an Ephemeral Container';
     for (const part of notForEphemeral) {
       const value = container[part];
-      if (value && Object.keys(value).length > 0) faults.forbidden(`${field}.${part}`, why);
+      // Only `resources` is there even when it isn't set.
+      if (value && (part !== 'resources' || Object.keys(value).length > 0))
+        faults.forbidden(`${field}.${part}`, why);
     }
     container.volumeMounts?.forEach(({ subPath, subPathExpr }, j) => {
       if (subPath) faults.forbidden(`${field}.volumeMounts[${j}].subPath`, why);

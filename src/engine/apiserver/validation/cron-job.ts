@@ -7,7 +7,7 @@ import type { ReasonCause } from '../../api/status.ts';
 import { timeZoneNamed } from '../../api/time-zones.ts';
 import { validateJobFields } from './job-spec.ts';
 import { validateMetadata } from './metadata.ts';
-import { nameWarnings, templateWarnings } from './template-warnings.ts';
+import { jobWarnings, nameWarnings } from './template-warnings.ts';
 
 /** The names of its Jobs are 11 characters longer. */
 const NAME_CHARACTERS_MAX = 52;
@@ -83,5 +83,5 @@ function validateTimeZone(timeZone: string, faults: Faults): void {
 
 export const warnings = ({ metadata, spec }: DeepReadonly<CronJob>, old?: unknown): readonly string[] => [
   ...(old ? [] : nameWarnings(metadata.name)),
-  ...templateWarnings(spec?.jobTemplate.spec?.template, 'spec.jobTemplate.spec.template'),
+  ...jobWarnings(spec?.jobTemplate.spec, 'spec.jobTemplate.spec'),
 ];

@@ -20,6 +20,7 @@ import type {
   ResourceClaimTemplate,
 } from '../../api/resource-v1.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
+import { withGoNames } from '../decoding/go-names.ts';
 import type { Validation } from '../resource.ts';
 import { deviceTaintEffects, validateAttributeName, validateDeviceDriver } from './device-names.ts';
 import { validateDeviceSelector } from './device-selector.ts';
@@ -60,7 +61,8 @@ export const resourceClaim: Validation<ResourceClaim> = {
   },
   validateUpdate: (object, old) => {
     const faults = new Faults();
-    if (!semanticEqual(object.spec, old.spec)) faults.invalid('spec', object.spec, 'field is immutable');
+    if (!semanticEqual(object.spec, old.spec))
+      faults.invalid('spec', withGoNames('resource.ResourceClaimSpec', object.spec), 'field is immutable');
     return faults.causes;
   },
 };
@@ -73,7 +75,12 @@ export const resourceClaimTemplate: Validation<ResourceClaimTemplate> = {
   },
   validateUpdate: ({ spec }, old) => {
     const faults = new Faults();
-    if (!semanticEqual(spec, old.spec)) faults.invalid('spec', spec, 'field is immutable');
+    if (!semanticEqual(spec, old.spec))
+      faults.invalid(
+        'spec',
+        { ...spec?.metadata, Spec: withGoNames('resource.ResourceClaimSpec', spec?.spec) },
+        'field is immutable',
+      );
     return faults.causes;
   },
 };

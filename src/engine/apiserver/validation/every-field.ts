@@ -25,6 +25,7 @@ export {
 } from './pod-fields.ts';
 export {
   warnOfAnnotations,
+  warnOfGracePeriod,
   warnOfNodeLabels,
   warnOfNullSelectors,
   warnOfOverhead,

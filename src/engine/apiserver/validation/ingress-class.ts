@@ -37,6 +37,6 @@ export function validateUpdate(
   old: DeepReadonly<IngressClass>,
 ): readonly ReasonCause[] {
   const faults = new Faults();
-  faults.immutable('spec.controller', object.spec?.controller, old.spec?.controller);
+  faults.immutable('spec.controller', object.spec?.controller ?? '', old.spec?.controller ?? '');
   return [...faults.causes, ...validate(object)];
 }

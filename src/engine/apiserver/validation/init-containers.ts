@@ -2,7 +2,7 @@
 import type { Container, PodSpec } from '../../api/core-v1.ts';
 import type { Faults } from '../../api/faults.ts';
 import type { DeepReadonly } from '../../api/object.ts';
-import { validateLife, validateRestart } from './container-fields.ts';
+import { requirePolicy, validateLife, validateRestart } from './container-fields.ts';
 import { validateHostPorts } from './container-ports.ts';
 
 const notWithoutRestart = ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const;
@@ -17,7 +17,9 @@ export function validateInitContainers(
   spec.initContainers?.forEach((container, i) => {
     const field = `spec.initContainers[${i}]`;
     validateCommon(container, field);
-    validateRestart(container, field, faults);
+    // Without a policy, an init container's rules aren't looked at.
+    if (container.restartPolicy === undefined) requirePolicy(container, field, faults);
+    else validateRestart(container, field, faults);
     if (names.has(container.name)) faults.duplicate(`${field}.name`, container.name);
     else if (container.name) names.add(container.name);
     // The server looks at each of them as if it were the only one.

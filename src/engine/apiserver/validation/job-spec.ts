@@ -3,6 +3,7 @@ import type { JobSpec, PodFailurePolicyRule, SuccessPolicyRule } from '../../api
 import type { Faults } from '../../api/faults.ts';
 import { qualifiedNameFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { withGoNames } from '../decoding/go-names.ts';
 import { validateDomainPath } from './domain-path.ts';
 import { totalOfIndexes } from './job-indexes.ts';
 import { invalidWithoutValue } from './without-value.ts';
@@ -45,7 +46,7 @@ export function validateJobFields(spec: DeepReadonly<JobSpec>, field: string, fa
     else
       faults.invalid(
         `${field}.successPolicy`,
-        internalForm(spec.successPolicy),
+        withGoNames('batch.SuccessPolicy', spec.successPolicy),
         'requires indexed completion mode',
       );
   }
@@ -193,12 +194,3 @@ function validateSuccessRule(
   if (succeededIndexes !== undefined)
     atMost(indexes, 'the number of indexes in the specified succeededIndexes field');
 }
-
-/** A policy as Go prints the server's own type of it. */
-const internalForm = ({ rules }: NonNullable<DeepReadonly<JobSpec>['successPolicy']>): object => ({
-  Rules:
-    rules?.map(({ succeededIndexes = null, succeededCount = null }) => ({
-      SucceededIndexes: succeededIndexes,
-      SucceededCount: succeededCount,
-    })) ?? null,
-});

@@ -6,10 +6,12 @@ import { dnsLabelFaults } from '../../api/names.ts';
 import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import type { ReasonCause } from '../../api/status.ts';
+import { withGoNames } from '../decoding/go-names.ts';
 import { goStruct } from '../decoding/go-struct.ts';
 import { validateSelector } from './affinity.ts';
 import { validateJobFields } from './job-spec.ts';
 import { validateMetadata } from './metadata.ts';
+import { jobWarnings, nameWarnings } from './template-warnings.ts';
 
 type Spec = DeepReadonly<JobSpec>;
 
@@ -74,6 +76,11 @@ const immutable = [
   'successPolicy',
 ] as const;
 
+const structs: Readonly<Record<string, string>> = {
+  podFailurePolicy: 'batch.PodFailurePolicy',
+  successPolicy: 'batch.SuccessPolicy',
+};
+
 export function validateUpdate(job: DeepReadonly<Job>, old: DeepReadonly<Job>): readonly ReasonCause[] {
   const faults = new Faults();
   const [spec, was] = [job.spec ?? { template: {} }, old.spec ?? { template: {} }];
@@ -81,7 +88,11 @@ export function validateUpdate(job: DeepReadonly<Job>, old: DeepReadonly<Job>): 
   validateCompletions(spec, was, faults);
   faults.immutable('spec.selector', spec.selector, was.selector);
   validateTemplateUpdate(job, old, faults);
-  for (const field of immutable) faults.immutable(`spec.${field}`, spec[field], was[field]);
+  for (const field of immutable) {
+    const type = structs[field];
+    const [now, then] = [spec, was].map((each) => (type ? withGoNames(type, each[field]) : each[field]));
+    faults.immutable(`spec.${field}`, now, then);
+  }
   return [...validate(job), ...faults.causes];
 }
 
@@ -119,4 +130,7 @@ function fixedPart(spec: DeepReadonly<PodSpec> = { containers: [] }): unknown {
   return [rest, others, unsized(containers), unsized(initContainers)];
 }
 
-export { workloadWarnings as warnings } from './template-warnings.ts';
+export const warnings = ({ metadata, spec }: DeepReadonly<Job>, old?: unknown): readonly string[] => [
+  ...(old ? [] : nameWarnings(metadata.name)),
+  ...jobWarnings(spec, 'spec'),
+];

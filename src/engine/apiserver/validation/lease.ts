@@ -3,10 +3,10 @@ import { Faults } from '../../api/faults.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import type { Lease } from '../resources/small-tables.ts';
-import { validateMetadata } from './metadata.ts';
+import { validateLenientMetadata } from './lenient-metadata.ts';
 
 export const validate = (lease: DeepReadonly<Lease>): readonly ReasonCause[] =>
-  validateSpec(lease, validateMetadata(lease.metadata));
+  validateSpec(lease, validateLenientMetadata(lease.metadata));
 
 export const validateUpdate = (lease: DeepReadonly<Lease>): readonly ReasonCause[] =>
   validateSpec(lease, new Faults());

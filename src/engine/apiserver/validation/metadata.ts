@@ -8,7 +8,7 @@ import { onDemand } from '../../sim/on-demand.ts';
 export const ANNOTATIONS_BYTES_MAX = 262_144;
 
 /** Few objects have owners or finalizers. */
-const rareMetadata = onDemand(() => import('./owners-and-finalizers.ts'));
+export const rareMetadata = onDemand(() => import('./owners-and-finalizers.ts'));
 
 type NameFaults = (name: string) => string[];
 
@@ -17,7 +17,7 @@ export function validateMetadata(
   metadata: DeepReadonly<ObjectMeta>,
   nameFaults: NameFaults = dnsSubdomainFaults,
   faults: Faults = new Faults(),
-  isCustom = false,
+  anyFinalizer = false,
 ): Faults {
   const { name, generateName, labels, annotations, ownerReferences, finalizers } = metadata;
   if (generateName) {
@@ -30,7 +30,7 @@ export function validateMetadata(
   validateLabels('metadata.labels', labels, faults);
   validateAnnotations(annotations, faults);
   if (ownerReferences) rareMetadata().validateOwners(ownerReferences, faults);
-  if (finalizers) rareMetadata().validateFinalizers(finalizers, faults, isCustom);
+  if (finalizers) rareMetadata().validateFinalizers(finalizers, faults, anyFinalizer);
   return faults;
 }
 

@@ -6,6 +6,7 @@ import { labelValueFaults, qualifiedNameFaults } from '../../api/names.ts';
 import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { annotatedList } from './annotated-lists.ts';
+import { validateAvoidPods } from './avoid-pods.ts';
 import { cidrFaults } from './ip-addresses.ts';
 import { validateMetadata } from './metadata.ts';
 import { validateAmount } from './resources.ts';
@@ -69,6 +70,7 @@ const TAINTS = 'scheduler.alpha.kubernetes.io/taints';
 function validateTaints({ metadata, spec }: DeepReadonly<Node>, faults: Faults): void {
   const annotated = annotatedList<Taint>(metadata, TAINTS, 'Taint', 'metadata.annotations', faults);
   validateTaintList(annotated, `metadata.annotations.${TAINTS}`, faults);
+  validateAvoidPods(metadata, faults);
   validateTaintList(spec?.taints ?? [], 'metadata.taints', faults);
 }
 

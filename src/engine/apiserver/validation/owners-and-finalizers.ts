@@ -3,6 +3,7 @@ import type { Faults } from '../../api/faults.ts';
 import { goQuote } from '../../api/go-quote.ts';
 import { qualifiedNameFaults } from '../../api/names.ts';
 import type { DeepReadonly, ObjectMeta } from '../../api/object.ts';
+import type { StoredResource } from '../stored-resource.ts';
 
 const standardFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion'];
 
@@ -36,7 +37,7 @@ export function validateOwners(owners: DeepReadonly<ObjectMeta['ownerReferences'
 export function validateFinalizers(
   finalizers: readonly string[] = [],
   faults: Faults,
-  isCustom: boolean,
+  anyFinalizer: boolean,
 ): void {
   for (const finalizer of finalizers) {
     faults.allInvalid('metadata.finalizers', finalizer, qualifiedNameFaults(finalizer));
@@ -48,8 +49,24 @@ export function validateFinalizers(
       'finalizer orphan and foregroundDeletion cannot be both set',
     );
   }
-  // A custom resource only gets a warning.
-  if (isCustom) return;
+  if (!anyFinalizer) validateFinalizerKinds(finalizers, faults);
+}
+
+/** The API groups whose finalizers need no domain. */
+const lenientGroups =
+  /^(admissionregistration|apiextensions|apiregistration|coordination|events|node|policy)(\.k8s\.io)?$/;
+
+/** Most kinds check in every update that their finalizers have a domain. A custom resource only gets a warning. */
+export function validateUpdatedFinalizers(
+  finalizers: readonly string[],
+  { group, resource, goType }: StoredResource,
+  faults: Faults,
+): void {
+  if (!goType && !lenientGroups.test(group) && resource !== 'events')
+    validateFinalizerKinds(finalizers, faults);
+}
+
+function validateFinalizerKinds(finalizers: readonly string[], faults: Faults): void {
   finalizers.forEach((finalizer, i) => {
     validateFinalizerKind(finalizer, `metadata.finalizers[${i}]`, faults);
   });

@@ -106,7 +106,7 @@ function withStableLabels(
 }
 
 function validateSpec(spec: DeepReadonly<PersistentVolumeSpec>, name: string, faults: Faults): void {
-  const { capacity = {}, persistentVolumeReclaimPolicy: policy, nodeAffinity, hostPath } = spec;
+  const { capacity = {}, persistentVolumeReclaimPolicy: policy, nodeAffinity } = spec;
   validateAccessModes(spec, 'spec', '', faults);
   const resources = Object.keys(capacity);
   if (resources.length === 0) faults.required('spec.capacity');
@@ -121,6 +121,32 @@ function validateSpec(spec: DeepReadonly<PersistentVolumeSpec>, name: string, fa
     validateNodeSelector(nodeAffinity.required, 'spec.nodeAffinity.required', faults);
   else if (nodeAffinity)
     faults.required('spec.nodeAffinity.required', 'must specify required node constraints');
+  validateSources(spec, name, faults);
+  validateClassAndMode(spec, 'spec', faults);
+  validateAttributesClass(spec, faults);
+}
+
+/** The spec in a VolumeAttachment, for a volume that a Pod describes itself. `field` is where it is. */
+export function inlineVolumeFaults(spec: DeepReadonly<PersistentVolumeSpec>, field: string): ReasonCause[] {
+  const faults = new Faults();
+  const forbid = (name: string, isWrong: unknown, rule = 'may not be specified'): void => {
+    if (isWrong) faults.forbidden(`spec.${name}`, `${rule} in the context of inline volumes`);
+  };
+  const { persistentVolumeReclaimPolicy: policy = 'Retain', volumeMode = 'Filesystem' } = spec;
+  forbid('claimRef', spec.claimRef);
+  forbid('capacity', spec.capacity);
+  if (!spec.csi) faults.required('spec.csi', 'has to be specified in the context of inline volumes');
+  validateAccessModes(spec, 'spec', '', faults);
+  forbid('persistentVolumeReclaimPolicy', policy !== 'Retain', 'may only be Retain');
+  forbid('nodeAffinity', spec.nodeAffinity);
+  validateSources(spec, '', faults);
+  forbid('storageClassName', spec.storageClassName);
+  forbid('volumeMode', volumeMode !== 'Filesystem', 'may not specify volumeMode other than Filesystem');
+  return faults.causes.map((cause) => ({ ...cause, field: cause.field?.replace('spec', field) ?? field }));
+}
+
+function validateSources(spec: DeepReadonly<PersistentVolumeSpec>, name: string, faults: Faults): void {
+  const { persistentVolumeReclaimPolicy: policy, hostPath } = spec;
   const [first, ...more] = sources.filter((source) => spec[source]);
   if (first) validateSource(spec, first, name, faults);
   else faults.required('spec', 'must specify a volume type');
@@ -137,7 +163,9 @@ function validateSpec(spec: DeepReadonly<PersistentVolumeSpec>, name: string, fa
       'spec.persistentVolumeReclaimPolicy',
       "may not be 'recycle' for a hostPath mount of '/'",
     );
-  validateClassAndMode(spec, 'spec', faults);
+}
+
+function validateAttributesClass(spec: DeepReadonly<PersistentVolumeSpec>, faults: Faults): void {
   const { volumeAttributesClassName: attributesClass } = spec;
   if (attributesClass === undefined) return;
   const field = 'spec.volumeAttributesClassName';

@@ -77,12 +77,14 @@ export function validateDns({ dnsPolicy, dnsConfig }: DeepReadonly<PodSpec>, fau
 
 /** What is looked at last. */
 export function validateRareNames(spec: DeepReadonly<PodSpec>, faults: Faults): void {
-  const { hostAliases = [], priorityClassName, runtimeClassName, overhead } = spec;
+  const { hostAliases = [], priorityClassName, runtimeClassName, preemptionPolicy, overhead } = spec;
   validateHostAliases(hostAliases, faults);
   if (priorityClassName)
     faults.allInvalid('spec.priorityClassName', priorityClassName, dnsSubdomainFaults(priorityClassName));
   if (runtimeClassName !== undefined)
     faults.allInvalid('spec.runtimeClassName', runtimeClassName, dnsSubdomainFaults(runtimeClassName));
+  if (preemptionPolicy?.length === 0) faults.required('spec.preemptionPolicy');
+  else faults.oneOf('spec.preemptionPolicy', preemptionPolicy, ['PreemptLowerPriority', 'Never']);
   if (overhead) validateResources({ limits: overhead }, 'spec.overhead', new Set(), faults);
   if (spec.os) validateOs(spec, faults);
   visitContainers(spec, ({ env }, path) => {

@@ -118,8 +118,13 @@ function validateAddresses(now: Addresses = [], before: Addresses, field: string
     if (!before?.some((old) => old.ip === ip)) faults.allInvalid(`${field}[${i}]`, ip, addressFaults(ip));
   });
   if (now.length < 2) return;
+  const wrong = now.findIndex(({ ip }) => !/^([\d.]+|[\da-f.]*:[\da-f:.]*)$/i.test(ip));
+  if (wrong >= 0) {
+    const message = `Internal error: failed to check for dual stack with error:invalid IP[${wrong}]: ${now[wrong]?.ip}`;
+    faults.causes.push({ reason: 'InternalError', message, field });
+  }
   const families = new Set(now.map(({ ip }) => ip.includes(':')));
-  if (families.size < 2 || now.length > 2)
+  if (wrong >= 0 || families.size < 2 || now.length > 2)
     faults.invalid(
       field,
       now.map(({ ip }) => ({ IP: ip })),

@@ -9,6 +9,7 @@ import { goStruct } from '../decoding/go-struct.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
 import { validatePodState } from './pod.ts';
 import { structDiff, withEmpties } from './struct-diff.ts';
+import { validateTolerations } from './tolerations.ts';
 
 const INT32_MAX = 2_147_483_647;
 const MUTABLE_FIELDS =
@@ -98,7 +99,9 @@ function validateTolerationsUpdate(
   const kept = before.every((old) =>
     now.some((each) => deepEqual({ ...each, tolerationSeconds: 0 }, { ...old, tolerationSeconds: 0 })),
   );
-  if (!kept)
+  // The real server reports their faults a second time here.
+  if (kept) validateTolerations(now, 'spec.tolerations', faults);
+  else
     faults.forbidden(
       'spec.tolerations',
       'existing toleration can not be modified except its tolerationSeconds',

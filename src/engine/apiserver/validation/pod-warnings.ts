@@ -32,6 +32,7 @@ export function podWarnings({ metadata, spec }: DeepReadonly<Pod>): readonly str
     hasPorts ||= container.ports !== undefined;
   });
   if (hasPorts) rareFields().warnOfPorts(spec, warn);
+  if ((spec.terminationGracePeriodSeconds ?? 0) < 0) rareFields().warnOfGracePeriod(warn);
   if (spec.affinity) rareFields().warnOfNullSelectors(spec, warn);
   return warnings;
 }

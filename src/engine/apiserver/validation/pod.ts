@@ -5,7 +5,7 @@
 import type { Pod, PodSpec, Toleration } from '../../api/core-v1.ts';
 import type { Faults } from '../../api/faults.ts';
 import { dnsLabelFaults, dnsSubdomainFaults, qualifiedNameFaults } from '../../api/names.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import type { DeepReadonly, ObjectMeta } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateContainers } from './containers.ts';
 import { validateLabels, validateMetadata } from './metadata.ts';
@@ -34,16 +34,21 @@ export function validatePodState(pod: DeepReadonly<Pod>): Faults {
   const { metadata, spec } = pod;
   const faults = validateMetadata(metadata);
   if (metadata.annotations) rareFields().validateAnnotations(pod, faults);
-  validatePodSpec(spec, metadata.name ?? '', faults);
+  validatePodSpec(spec, metadata, faults);
   validateImageSpaces(spec, faults);
   return faults;
 }
 
-/** `podName` is empty for a template, which has none. */
-export function validatePodSpec(spec: DeepReadonly<PodSpec>, podName: string, faults: Faults): void {
+/** A template has no `metadata` here. */
+export function validatePodSpec(
+  spec: DeepReadonly<PodSpec>,
+  metadata: DeepReadonly<ObjectMeta>,
+  faults: Faults,
+): void {
+  const podName = metadata.name ?? '';
   const { resourceClaims, readinessGates, schedulingGates, topologySpreadConstraints } = spec;
   const volumes = validateVolumes(spec.volumes ?? [], podName, faults);
-  if (resourceClaims) rareFields().validatePodClaims(resourceClaims, faults);
+  if (resourceClaims) rareFields().validatePodClaims(resourceClaims, metadata, faults);
   validateContainers(spec, volumes, faults);
   if (spec.resources)
     rareFields().validatePodResources(spec, new Set(resourceClaims?.map(({ name }) => name)), faults);
@@ -68,11 +73,21 @@ export function validatePodSpec(spec: DeepReadonly<PodSpec>, podName: string, fa
   validateNames(spec, faults);
   if (spec.tolerations?.some(isUnusual))
     rareFields().validateTolerations(spec.tolerations, 'spec.tolerations', faults);
-  if (rareNames.some((name) => spec[name]) || spec.containers?.some(({ env }) => env))
+  const { preemptionPolicy = 'PreemptLowerPriority' } = spec;
+  const isPlain = preemptionPolicy === 'PreemptLowerPriority' && !spec.containers?.some(({ env }) => env);
+  if (!isPlain || rareNames.some((name) => spec[name] !== undefined))
     rareFields().validateRareNames(spec, faults);
 }
 
-const rareNames = ['hostAliases', 'priorityClassName', 'runtimeClassName', 'overhead', 'os'] as const;
+const rareNames = [
+  'initContainers',
+  'ephemeralContainers',
+  'hostAliases',
+  'priorityClassName',
+  'runtimeClassName',
+  'overhead',
+  'os',
+] as const;
 
 /** Every Pod tolerates that its node isn't there for a while. */
 const isUnusual = ({ key = '', operator, value, effect }: DeepReadonly<Toleration>): boolean =>

@@ -225,3 +225,10 @@ export function warnOfPorts(spec: DeepReadonly<PodSpec>, warn: Warn): void {
   });
   for (const text of named) warn(text);
 }
+
+/** Only a template can have a negative grace period. In a Pod, the default replaces it. */
+export function warnOfGracePeriod(warn: Warn): void {
+  warn(
+    'spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1',
+  );
+}

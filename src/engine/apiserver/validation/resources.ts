@@ -7,7 +7,7 @@ import type {
 } from '../../api/core-v1.ts';
 import type { Faults } from '../../api/faults.ts';
 import { dnsLabelFaults, dnsSubdomainFaults, qualifiedNameFaults } from '../../api/names.ts';
-import type { DeepReadonly, Quantity } from '../../api/object.ts';
+import type { DeepReadonly, ObjectMeta, Quantity } from '../../api/object.ts';
 import { podTotals } from '../../api/pod-totals.ts';
 import { compareQuantities, quantityMillis, quantityValue } from '../../api/quantities.ts';
 import { goStruct } from '../decoding/go-struct.ts';
@@ -161,9 +161,17 @@ function validateClaims(
 }
 
 /** The Pod's own claims. Source: `validatePodResourceClaims`. */
-export function validatePodClaims(claims: readonly DeepReadonly<PodResourceClaim>[], faults: Faults): void {
+export function validatePodClaims(
+  claims: readonly DeepReadonly<PodResourceClaim>[],
+  { annotations }: DeepReadonly<ObjectMeta>,
+  faults: Faults,
+): void {
   const names = new Set<string>();
   claims.forEach((claim, i) => {
+    if (annotations?.['kubernetes.io/config.mirror'] !== undefined) {
+      faults.forbidden('[]', 'static pods do not support resource claims');
+      return;
+    }
     const field = `spec.resourceClaims[${i}]`;
     const { name, resourceClaimName: own, resourceClaimTemplateName: template } = claim;
     if (!name) faults.required(`${field}.name`);

@@ -6,13 +6,14 @@ import type { RuntimeClass } from '../../api/node-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { goStruct } from '../decoding/go-struct.ts';
-import { validateLabels, validateMetadata } from './metadata.ts';
+import { validateLenientMetadata } from './lenient-metadata.ts';
+import { validateLabels } from './metadata.ts';
 import { validateResources } from './resources.ts';
 import { validateTolerations } from './tolerations.ts';
 
 export function validate(runtimeClass: DeepReadonly<RuntimeClass>): readonly ReasonCause[] {
   const { metadata, handler, overhead, scheduling } = runtimeClass;
-  const faults = validateMetadata(metadata);
+  const faults = validateLenientMetadata(metadata);
   if (!handler) faults.required('handler');
   else faults.allInvalid('handler', handler, dnsLabelFaults(handler));
   if (overhead) validateResources({ limits: overhead.podFixed ?? {} }, 'overhead', new Set(), faults);

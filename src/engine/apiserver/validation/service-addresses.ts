@@ -27,9 +27,11 @@ export const ipAddress = {
   validateUpdate: ({ spec }: DeepReadonly<IPAddress>, old: DeepReadonly<IPAddress>) => {
     const faults = new Faults();
     const [now, was] = [spec, old.spec].map((each) => {
-      const { group = '', resource = '', namespace = '', name = '' } = each?.parentRef ?? {};
+      if (!each?.parentRef) return null;
+      const { group = '', resource = '', namespace = '', name = '' } = each.parentRef;
       return { Group: group, Resource: resource, Namespace: namespace, Name: name };
     });
+    if (!now) faults.required('spec.parentRef');
     faults.immutable('spec.parentRef', now, was);
     return faults.causes;
   },

@@ -1,6 +1,7 @@
 /** Warnings about the Pods that a template makes. Source: pkg/api/pod/warnings.go `GetWarningsForPodTemplate`. */
 
 import type { PodTemplateSpec } from '../../api/apps-v1.ts';
+import type { JobSpec } from '../../api/batch-v1.ts';
 import type { Pod } from '../../api/core-v1.ts';
 import { dnsLabelFaults } from '../../api/names.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
@@ -15,8 +16,8 @@ export const templateWarnings = (
     spec: { containers: [] },
     ...template,
     metadata: { ...template?.metadata, name: 'template' },
-  } as unknown as DeepReadonly<Pod>).map(
-    (text) => `${field}.${text.replace(/(?<= (with|use) )(?=spec\.)/g, `${field}.`)}`,
+  } as unknown as DeepReadonly<Pod>).map((text) =>
+    text.replace(/^(?=metadata\.)|(?<=^| with | use )(?=spec\.)/g, `${field}.`),
   );
 
 /** For a kind whose template is `spec.template`. Its name only matters when it's created. */
@@ -27,6 +28,14 @@ export const workloadWarnings = (
   ...(old ? [] : nameWarnings(metadata.name)),
   ...templateWarnings(spec?.template, 'spec.template'),
 ];
+
+/** @param field where the Job's spec is */
+export function jobWarnings(spec: DeepReadonly<JobSpec> | undefined, field: string): readonly string[] {
+  const { completionMode, completions = 0, parallelism = 0 } = spec ?? {};
+  const isHuge = completionMode === 'Indexed' && completions > 100_000 && parallelism > 10_000;
+  const huge = `${field}: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail`;
+  return [...(isHuge ? [huge] : []), ...templateWarnings(spec?.template, `${field}.template`)];
+}
 
 /** A workload's name becomes part of the names of its Pods. */
 export function nameWarnings(name = ''): readonly string[] {

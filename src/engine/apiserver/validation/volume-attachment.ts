@@ -5,7 +5,9 @@ import { dnsSubdomainFaults } from '../../api/names.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import type { VolumeAttachment } from '../../api/storage-v1.ts';
+import { goStruct } from '../decoding/go-struct.ts';
 import { validateMetadata } from './metadata.ts';
+import { inlineVolumeFaults } from './persistent-volume.ts';
 
 export function validate({ metadata, spec }: DeepReadonly<VolumeAttachment>): readonly ReasonCause[] {
   const faults = validateMetadata(metadata);
@@ -18,6 +20,8 @@ export function validate({ metadata, spec }: DeepReadonly<VolumeAttachment>): re
   else if (inlineVolumeSpec && persistentVolumeName !== undefined) faults.forbidden('spec.source', one);
   else if (persistentVolumeName === '')
     faults.required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName');
+  else if (inlineVolumeSpec)
+    faults.causes.push(...inlineVolumeFaults(inlineVolumeSpec, 'spec.source.inlineVolumeSpec'));
   faults.allInvalid('spec.nodeName', nodeName, dnsSubdomainFaults(nodeName));
   if (persistentVolumeName !== undefined)
     faults.allInvalid(
@@ -42,7 +46,9 @@ const internalForm = ({ spec: { attacher, source, nodeName } }: DeepReadonly<Vol
   Attacher: attacher,
   Source: {
     PersistentVolumeName: source?.persistentVolumeName ?? null,
-    InlineVolumeSpec: source?.inlineVolumeSpec ?? null,
+    InlineVolumeSpec: source?.inlineVolumeSpec
+      ? goStruct('PersistentVolumeSpec', source.inlineVolumeSpec)
+      : null,
   },
   NodeName: nodeName,
 });

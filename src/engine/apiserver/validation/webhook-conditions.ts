@@ -10,3 +10,5 @@ export function validate(configuration: DeepReadonly<KubeObject>): readonly Reas
 }
 
 export const validateUpdate = validate;
+
+export { warnings } from './static-names.ts';

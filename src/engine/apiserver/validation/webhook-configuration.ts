@@ -6,8 +6,8 @@ import { dnsSubdomainFaults } from '../../api/names.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { validateSelector } from './affinity.ts';
+import { validateLenientMetadata } from './lenient-metadata.ts';
 import { type CompileFault, validateMatchConditions } from './match-conditions.ts';
-import { validateMetadata } from './metadata.ts';
 
 export interface Rule {
   readonly operations?: readonly string[];
@@ -47,12 +47,14 @@ export const validate = (configuration: DeepReadonly<KubeObject>): readonly Reas
 
 export const validateUpdate = validate;
 
+export { warnings } from './static-names.ts';
+
 export function causesOf(
   configuration: DeepReadonly<KubeObject>,
   compileFault: CompileFault,
 ): readonly ReasonCause[] {
   const { webhooks = [] } = configuration as { webhooks?: readonly Webhook[] };
-  const faults = validateMetadata(configuration.metadata);
+  const faults = validateLenientMetadata(configuration.metadata);
   const names = new Set<string>();
   for (const [index, webhook] of webhooks.entries()) {
     const at = `webhooks[${index}]`;

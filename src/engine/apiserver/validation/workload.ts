@@ -93,7 +93,7 @@ export function validateTemplate(template: DeepReadonly<PodTemplateSpec>, field:
   validateAnnotations(annotations, faults, 'annotations');
   const pod = { metadata, spec, status: {} } as DeepReadonly<Pod>;
   if (annotations) rareFields().validateAnnotations(pod, faults, 'annotations');
-  validatePodSpec(spec, '', faults);
+  validatePodSpec(spec, {}, faults);
   if (annotations) rareFields().validateAnnotationsMatch(pod, faults);
   if (spec.ephemeralContainers?.length)
     faults.forbidden('spec.ephemeralContainers', 'ephemeral containers not allowed in pod template');

@@ -12,6 +12,7 @@ import {
   type PodSpec,
   type Quantity,
   refused,
+  StatusError,
   type Toleration,
 } from '#engine';
 
@@ -30,7 +31,8 @@ export const RuntimeClass = {
   admit(attributes, { server }) {
     const { spec } = attributes.object as Pod;
     const name = spec.runtimeClassName;
-    if (!name) return;
+    if (name === undefined) return;
+    if (name === '') throw new StatusError(500, '', 'resource name may not be empty');
     const found = server.lookup<RuntimeClassObject>('node.k8s.io', 'runtimeclasses', '', name);
     if (!found) throw refused(attributes, `pod rejected: RuntimeClass "${name}" not found`);
     const fixed = found.overhead?.podFixed;

@@ -1,0 +1,24 @@
+/** Decoding drops empty lists and maps, but a real server's messages show them as `[]` and `{}` instead of `null`. */
+import type { ApiRequest } from '../../api/client.ts';
+import { jsonIfValid } from '../../api/json-if-valid.ts';
+import type { ReasonCause } from '../../api/status.ts';
+
+const NULL_VALUE = /^(Invalid|Unsupported) value: null/;
+
+/** `sent` is the object before decoding, if that isn't the request's body. */
+export function withSentEmpties(
+  causes: readonly ReasonCause[],
+  { body, bodyText = '' }: ApiRequest,
+  sent: unknown = body ?? jsonIfValid(bodyText),
+): readonly ReasonCause[] {
+  return causes.map((cause) => {
+    const { message = '', field = '' } = cause;
+    if (!NULL_VALUE.test(message)) return cause;
+    const value = (field.match(/[^.[\]]+/g) ?? []).reduce(
+      (at, key) => (at as Readonly<Record<string, unknown>> | undefined)?.[key],
+      sent,
+    );
+    const text = JSON.stringify(value);
+    return text === '[]' || text === '{}' ? { ...cause, message: message.replace('null', text) } : cause;
+  });
+}

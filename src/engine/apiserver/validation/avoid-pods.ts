@@ -1,0 +1,32 @@
+/** A Node's old `preferAvoidPods` annotation. Source: pkg/apis/core/validation `ValidateAvoidPodsInNodeAnnotations`. */
+import type { Faults } from '../../api/faults.ts';
+import { DecodeFault, decodeAs } from '../../api/go-json/go-decoder.ts';
+import { parseJson } from '../../api/go-json/json-text.ts';
+import { SyntaxFault } from '../../api/go-json/json-values.ts';
+import { goType } from '../../api/go-types/every-type.ts';
+import type { DeepReadonly, ObjectMeta, OwnerReference } from '../../api/object.ts';
+
+const KEY = 'scheduler.alpha.kubernetes.io/preferAvoidPods';
+
+interface AvoidPods {
+  readonly preferAvoidPods?: readonly {
+    readonly podSignature?: { readonly podController?: OwnerReference };
+  }[];
+}
+
+export function validateAvoidPods({ annotations }: DeepReadonly<ObjectMeta>, faults: Faults): void {
+  const text = annotations?.[KEY];
+  if (!text) return;
+  try {
+    const { preferAvoidPods = [] } = decodeAs(goType('core.AvoidPods'), parseJson(text)).value as AvoidPods;
+    preferAvoidPods.forEach(({ podSignature }, i) => {
+      const field = `metadata.annotations.${KEY}[${i}].PodSignature`;
+      if (!podSignature?.podController) faults.required(field);
+      else if (!podSignature.podController.controller)
+        faults.invalid(`${field}.PodController.Controller`, false, 'must point to a controller');
+    });
+  } catch (error) {
+    if (!(error instanceof SyntaxFault || error instanceof DecodeFault)) throw error;
+    faults.invalid('metadata.annotations.AvoidPods', KEY, error.message);
+  }
+}
