@@ -3,7 +3,7 @@
 import type { KubeObject } from '../api/object.ts';
 import type { PolicyRule } from '../api/rbac-v1.ts';
 import { StatusError } from '../api/status.ts';
-import { readKubeconfig, withTypes } from './discovery.ts';
+import { readKubeconfig, warnIfAmbiguous, withTypes } from './discovery.ts';
 import { CommandError, ExitError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { apiPathOf } from './open-api-client.ts';
@@ -108,6 +108,7 @@ const knownVerbs =
 async function typeOf(session: Session, word: string): Promise<ResourceType | undefined> {
   if (word === '*') return undefined;
   readKubeconfig(session);
+  warnIfAmbiguous(session, word);
   try {
     return await withTypes(session, (types) => findType(word, types), 2);
   } catch (error) {

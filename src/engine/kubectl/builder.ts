@@ -72,7 +72,7 @@ export async function visitInfos(
   const targets = namesFiles(session)
     ? await inFiles(session, words, errors)
     : await targetsOf(session, words);
-  if (targets.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
+  if (targets.length === 0 && !namesFiles(session)) throw nothingNamed(session);
   return {
     infos: visitTargets(session, targets, errors, every),
     errors,
@@ -135,6 +135,14 @@ Example resource specifications include:
    '<resource> <name>'
    '<resource>'`;
 
+/** The error for a command line without a type or a file. */
+export const nothingNamed = ({ flags }: Session): CommandError =>
+  new CommandError(
+    flags.on('all') || flags.get('selector') || flags.get('field-selector')
+      ? 'at least one resource must be specified to use a selector'
+      : MISSING,
+  );
+
 /** A target of a file says which namespace it's in. */
 export interface FileTarget extends Target {
   readonly name: string;
@@ -162,6 +170,8 @@ export async function* visitFiles(
   words: readonly string[],
   errors: Error[],
 ): AsyncGenerator<FileTarget> {
+  if (words[0]?.includes('/'))
+    throw new CommandError('resource/name arguments cannot be provided when a path is specified');
   if (words.length > 0)
     throw new CommandError(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',

@@ -2,7 +2,7 @@
 
 import type { KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
-import { fileFlags, MISSING, namesFiles, selectionFlags, visitFiles, visitTargets } from './builder.ts';
+import { fileFlags, namesFiles, nothingNamed, selectionFlags, visitFiles, visitTargets } from './builder.ts';
 import { answersYes } from './confirmation.ts';
 import { deleteOptions } from './delete-options.ts';
 import { targetsOf } from './discovery.ts';
@@ -44,9 +44,12 @@ type Doomed = Subject & { readonly source?: string };
 
 export async function deleteResources(session: Session): Promise<void> {
   const { flags } = session;
-  if (flags.get('raw'))
+  if (flags.get('raw')) {
+    if (flags.on('force')) session.stderr += immediately;
+    if (flags.on('interactive')) throw new CommandError('--interactive can not be used with --raw');
     return (await session.environment.sim.load(() => import('./raw.ts'))).sendRaw(session, 'DELETE');
-  if (flags.args.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
+  }
+  if (flags.args.length === 0 && !namesFiles(session)) throw nothingNamed(session);
   const dryRun = await dryRunOf(session);
   const body = deleteOptions(session, dryRun, gracePeriod(flags));
   const selector = ['selector', 'field-selector'].find((name) => flags.get(name));

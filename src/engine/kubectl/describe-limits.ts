@@ -1,9 +1,11 @@
 /**
  * `kubectl describe` for Namespaces and what limits the objects in them. Source: k8s.io/kubectl/pkg/describe/describe.go.
  */
+import { canonicalQuantity } from '../api/canonical-quantities.ts';
 import type { LimitRange, LimitRangeItem, Namespace, ResourceQuota } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { PodDisruptionBudget } from '../api/policy-v1.ts';
+import { binaryMultiples, quantityValue } from '../api/quantities.ts';
 import { longTime } from './describe-object.ts';
 import { type Described, tableLines } from './describer.ts';
 import { selectorText } from './selector-text.ts';
@@ -78,7 +80,22 @@ export function describeResourceQuota(about: Described): void {
   about.line('Name', quota.metadata.name);
   about.line('Namespace', quota.metadata.namespace);
   scopeLines(about, quota, { level: 0, bullet: ' * ' });
-  tableLines(about.text, 0, ['Resource', 'Used', 'Hard'], amountsOf(quota));
+  const rows = amountsOf(quota).map(([resource, used = '', hard = '']) => [
+    resource,
+    inFormOf(hard, used),
+    hard,
+  ]);
+  tableLines(about.text, 0, ['Resource', 'Used', 'Hard'], rows);
+}
+
+/** What's used is shown in the same kind of unit as the limit, binary or decimal. */
+function inFormOf(hard: string, used: string): string {
+  if (hard.endsWith('i') === used.endsWith('i')) return used;
+  const amount = quantityValue(used);
+  if (!hard.endsWith('i') || amount < 1_024) return canonicalQuantity(String(amount));
+  const [suffix = '', size = 1] =
+    Object.entries(binaryMultiples).findLast(([, each]) => amount % each === 0) ?? [];
+  return `${amount / size}${suffix}`;
 }
 
 const amountsOf = ({ status }: DeepReadonly<ResourceQuota>): string[][] =>

@@ -1,5 +1,6 @@
 /** What all descriptions share: labels, annotations, times, events; and an object of which no more is known. */
 import type { Event } from '../api/core-v1.ts';
+import { goText } from '../api/go-values.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import { age } from '../api/tables.ts';
 import { utf8 } from '../api/utf8.ts';
@@ -124,30 +125,28 @@ function fields(text: TabbedText, level: number, value: Readonly<Record<string, 
     if (Array.isArray(field)) {
       text.line(level, `${title}:`);
       for (const item of field) {
-        if (typeof item === 'object' && item !== null)
+        if (typeof item === 'object' && item !== null && !Array.isArray(item))
           fields(text, level + 1, item as Record<string, unknown>);
-        else text.line(level + 1, String(item));
+        else text.line(level + 1, goText(item));
       }
     } else if (typeof field === 'object' && field !== null) {
       text.line(level, `${title}:`);
       fields(text, level + 1, field as Record<string, unknown>);
     } else {
-      text.line(level, `${title}:\t${field === null ? '<nil>' : field}`);
+      text.line(level, `${title}:\t${goText(field)}`);
     }
   }
 }
 
 /** `creationTimestamp` is `Creation Timestamp`, `uid` is `UID`. Source: `smartLabelFor`. */
 function titled(field: string): string {
-  if (/[^A-Za-z]/.test(field)) return field;
-  return field
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
-    .split(' ')
-    .map((word) => {
-      const upper = word.toUpperCase();
-      return ['API', 'URL', 'UID', 'OSB', 'GUID'].includes(upper)
-        ? upper
-        : `${upper.slice(0, 1)}${word.slice(1)}`;
-    })
+  if (/[^A-Za-z-]/.test(field)) return field;
+  // Two or more capitals stay together with a word that follows them, as in `HTTPPort`.
+  return (field.match(/[A-Z]{2,}[A-Z][a-z]+|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|-+/g) ?? [])
+    .map((word) =>
+      /^(api|url|g?uid)$/i.test(word)
+        ? word.toUpperCase()
+        : word.replace(/^./, (first) => first.toUpperCase()),
+    )
     .join(' ');
 }

@@ -11,6 +11,7 @@ import { isDefaultClass } from '../api/default-class.ts';
 import type { DeepReadonly } from '../api/object.ts';
 import type { CSINode, StorageClass } from '../api/storage-v1.ts';
 import { age } from '../api/tables.ts';
+import type { VolumeAttributesClass } from '../api/volume-attributes-class-v1.ts';
 import { longTime } from './describe-object.ts';
 import { attributesText, sourceLines, sourceOf } from './describe-volumes.ts';
 import { type Described, yesOrNo } from './describer.ts';
@@ -180,5 +181,15 @@ export async function describeCsiNode(about: Described): Promise<void> {
     }
     if (topologyKeys) text.line(3, `Topology Keys:\t[${topologyKeys.join(' ')}]`);
   }
+  about.eventLines(events);
+}
+
+export async function describeVolumeAttributesClass(about: Described): Promise<void> {
+  const { metadata, driverName, parameters } = about.object as VolumeAttributesClass;
+  const events = await about.events();
+  about.line('Name', metadata.name);
+  about.line('Annotations', setText(metadata.annotations));
+  about.line('DriverName', driverName);
+  about.line('Parameters', setText(parameters));
   about.eventLines(events);
 }

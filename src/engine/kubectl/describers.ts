@@ -1,5 +1,6 @@
 /** Which description each kind has. */
 import { describeAutoscaler } from './describe-autoscaler.ts';
+import { describeCertificateRequest } from './describe-certificate-request.ts';
 import { describeCronJob, describeJob } from './describe-jobs.ts';
 import {
   describeLimitRange,
@@ -28,6 +29,7 @@ import {
   describePersistentVolume,
   describePersistentVolumeClaim,
   describeStorageClass,
+  describeVolumeAttributesClass,
 } from './describe-storage.ts';
 import {
   describeDaemonSet,
@@ -59,6 +61,7 @@ const describers: Readonly<Record<string, Describer>> = {
   'HorizontalPodAutoscaler.autoscaling': describeAutoscaler,
   'CronJob.batch': describeCronJob,
   'Job.batch': describeJob,
+  'CertificateSigningRequest.certificates.k8s.io': describeCertificateRequest,
   'EndpointSlice.discovery.k8s.io': describeEndpointSlice,
   'Ingress.networking.k8s.io': describeIngress,
   'IngressClass.networking.k8s.io': describeIngressClass,
@@ -73,6 +76,7 @@ const describers: Readonly<Record<string, Describer>> = {
   'PriorityClass.scheduling.k8s.io': describePriorityClass,
   'CSINode.storage.k8s.io': describeCsiNode,
   'StorageClass.storage.k8s.io': describeStorageClass,
+  'VolumeAttributesClass.storage.k8s.io': describeVolumeAttributesClass,
 };
 
 export const describerOf = ({ kind, group }: ResourceType): Describer | undefined =>

@@ -144,6 +144,13 @@ export async function withTypes<T>(
 /** How often kubectl looks up a word: as a short name (twice), a resource and a kind. Without a slash, also as a category. */
 const LOOKUPS = 4;
 
+/** Two built-in types have the same short name. */
+export function warnIfAmbiguous(session: Session, word: string): void {
+  if (/^ev(\/|$)/.test(word))
+    session.stderr +=
+      'Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n';
+}
+
 /** The types and names behind a verb. */
 export async function targetsOf(
   session: Session,
@@ -151,9 +158,7 @@ export async function targetsOf(
   lookups?: number,
 ): Promise<Target[]> {
   if (args.length === 0) return [];
-  if (/^ev(\/|$)/.test(args[0] ?? ''))
-    session.stderr +=
-      'Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n';
+  warnIfAmbiguous(session, args[0] ?? '');
   // kubectl first takes `events.events.k8s.io` for RESOURCE.VERSION.GROUP, and asks the server if there's no such type.
   if (/^[^./]+\.(?!v\d)[^./]+\.[^/]/.test(args[0] ?? '')) await typesNow(session, LOOKUPS);
   return withTypes(

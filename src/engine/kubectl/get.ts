@@ -3,7 +3,7 @@
 import type { KubeList, KubeObject } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { targetsOf } from './discovery.ts';
-import { aggregate, CommandError, usageError } from './errors.ts';
+import { AggregateCommandError, aggregate, CommandError, usageError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
 import { verbose } from './klog.ts';
 import { listError } from './lists.ts';
@@ -58,8 +58,11 @@ export async function get(session: Session): Promise<void> {
   const output = flags.get('output') || flags.get('template');
   if (output && output !== 'wide') {
     const fetched = await fetchAll<KubeObject | KubeList>(session, targets, accept.json, {});
-    if (fetched.answers.length === 0 && flags.on('ignore-not-found') && fetched.errors.length > 0)
-      throw aggregate(fetched.errors);
+    const isEmpty = fetched.answers.every(({ pages }) => pages.flatMap(itemsOf).length === 0);
+    if (isEmpty && (isSingle(targets) || flags.on('ignore-not-found'))) {
+      if (fetched.errors.length > 0) throw aggregate(fetched.errors);
+      return;
+    }
     // An unknown format is refused only now: the real one asks the server first, too.
     const printer = (await printerFor(session, { forGet: true, sorted: true })) as Printer;
     const expectsTable = flags.on('server-print') && !/custom-columns|json|^yaml$/.test(flags.get('output'));
@@ -97,7 +100,7 @@ function check({ flags }: Session): void {
     throw new CommandError(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     );
-  if (flags.on('show-labels') && output && output !== 'wide')
+  if (flags.on('show-labels') && !flags.get('raw') && output && output !== 'wide')
     throw new CommandError(`--show-labels option cannot be used with ${output} printer`);
   if (flags.on('output-watch-events') && !watches)
     throw new CommandError('--output-watch-events option can only be used with --watch or --watch-only');
@@ -113,6 +116,8 @@ async function chosenTargets(session: Session): Promise<Target[]> {
     if (failure) throw failure;
     return targets;
   }
+  if (flags.args.length === 0 && (flags.on('watch') || flags.on('watch-only')))
+    throw (await session.environment.sim.load(() => import('./builder.ts'))).nothingNamed(session);
   if (flags.args.length === 0) {
     session.stderr +=
       'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n';
@@ -193,6 +198,9 @@ async function fetchPages<T>(
   return pages;
 }
 
+const isSingle = (targets: readonly Target[]): boolean =>
+  targets.length === 1 && targets[0]?.name !== undefined;
+
 /** One list of all that was found; an object that was asked for alone stays alone. */
 function printObjects(
   session: Session,
@@ -201,22 +209,14 @@ function printObjects(
   printer: Printer,
   sort: Sorter,
 ): void {
-  const single = targets.length === 1 && targets[0]?.name !== undefined;
-  const [only] = answers;
-  const failure = aggregate(errors);
-  if (single && !only) {
-    if (failure) throw failure;
-    return;
-  }
-  if (single && only) {
-    session.stdout += printer(only.pages[0] as unknown as Printable);
-    return;
-  }
   const found = answers.flatMap(({ pages }) => pages.flatMap((page) => itemsOf(page)));
-  if (found.length === 0 && !failure && session.flags.on('ignore-not-found')) return;
+  if (isSingle(targets)) {
+    session.stdout += printer(found[0] as Printable);
+    return;
+  }
   const items = sort('objects', found, (item) => item);
   session.stdout += printer({ apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: '' }, items });
-  if (failure) throw failure;
+  if (errors.length > 0) throw aggregate(errors);
 }
 
 /** Items of a list carry neither kind nor apiVersion on the wire; kubectl puts them back. */
@@ -255,8 +255,8 @@ function printTables(
   });
   const text = texts.filter((part) => part !== '').join(flags.on('no-headers') ? '' : '\n');
   session.stdout += text;
-  const failure = aggregate(errors);
-  if (failure) throw failure;
+  // Unless the command names one object, even a single error is printed as one of several.
+  if (errors.length > 0) throw isSingle(targets) ? errors[0] : new AggregateCommandError(errors);
   if (text === '' && !flags.on('ignore-not-found')) sayNothingFound(session, targets);
 }
 

@@ -3,7 +3,7 @@
 import { goJson } from '../api/go-values.ts';
 import { StatusError } from '../api/status.ts';
 import { findCommand } from './command-path.ts';
-import { CommandError } from './errors.ts';
+import { AggregateCommandError, CommandError } from './errors.ts';
 import { readValue } from './flag-values.ts';
 import { type FlagSpecs, parseFlags } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
@@ -76,7 +76,8 @@ export async function invocationOf(words: readonly string[], around: CommandOpti
 
 /** With `-v`, kubectl logs the error in full before it prints it. */
 function logError(session: Session, error: unknown): void {
-  if (error instanceof StatusError && error.status.reason !== 'Invalid') {
+  if (error instanceof AggregateCommandError) for (const each of error.errors) logError(session, each);
+  else if (error instanceof StatusError && error.status.reason !== 'Invalid') {
     const { kind: _kind, apiVersion: _version, ...status } = error.status;
     const shown = session.accept === accept.json ? error.status : status;
     verbose(session, 4, 'helpers.go:246', `server response object: %s[${goJson(shown, '  ', false)}]`);

@@ -114,6 +114,7 @@ export class JsonPath {
 
 /** `name`, `.name`, `{name}` and `{.name}` all mean the same. Source: kubectl `RelaxedJSONPathExpression`. */
 export function relaxed(expression: string): string {
+  if (expression === '') return '';
   const part = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(expression);
   if (!part) {
     throw new CommandError(

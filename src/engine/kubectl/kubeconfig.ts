@@ -32,7 +32,10 @@ export interface Kubeconfig {
   readonly credentials?: () => Promise<Credentials>;
 }
 
-export type Credentials = Pick<Kubeconfig, 'certificate' | 'headers'>;
+export type Credentials = Pick<Kubeconfig, 'certificate' | 'headers'> & {
+  /** In RFC 3339. After this time, kubectl runs the plugin again before each request. */
+  readonly expiresAt?: string;
+};
 
 /** How kubectl checks the server's certificate. */
 export interface TlsConfig {

@@ -8,6 +8,7 @@ import {
   type CommandDefaults,
   loadPreference,
   type OptionDefault,
+  type Preference,
   preferenceError,
 } from './kuberc-file.ts';
 import type { Session } from './session.ts';
@@ -26,6 +27,7 @@ export function preferred(words: readonly string[], around: CommandOptions): Pre
   const aliases = preference?.aliases ?? [];
   const defaults = preference?.defaults ?? preference?.overrides ?? [];
   check(aliases, defaults);
+  if (preference) checkPolicy(preference);
   const typed = findCommand(words);
   const at = words.findIndex((word) => !word.startsWith('-'));
   const alias = typed.name ? undefined : aliases.find(({ name }) => name === words[at]);
@@ -76,6 +78,22 @@ function check(aliases: readonly Alias[], defaults: readonly CommandDefaults[]):
     .flatMap(({ options }) => options ?? [])
     .find(({ name }) => name.startsWith('-'));
   if (dashed) throw preferenceError(`flag name ${dashed.name} should be in long form without dashes`);
+}
+
+function checkPolicy({
+  credentialPluginPolicy: policy = '',
+  credentialPluginAllowlist: list,
+}: Preference): void {
+  if (!['', 'AllowAll', 'DenyAll', 'Allowlist'].includes(policy))
+    throw preferenceError(`unknown plugin policy: ${quote(policy)}`);
+  if (policy !== 'Allowlist' && list)
+    throw preferenceError(
+      `misconfigured credential plugin allowlist: plugin policy is "${policy}" but allowlist is non-nil`,
+    );
+  if (policy === 'Allowlist' && !list?.length)
+    throw preferenceError(
+      `credential plugin policy set to "Allowlist", but allowlist is ${list ? 'empty; use "DenyAll" policy instead' : 'unspecified'}`,
+    );
 }
 
 function expanded(alias: Alias, words: readonly string[], at: number): CommandPath {

@@ -10,8 +10,10 @@ import { aggregate, CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { forEach } from './for-each.ts';
 import { type Pairs, parsePairs, resourcesAndPairs } from './pairs.ts';
-import { reportingOf, writeQuery, writingFlags } from './reporting.ts';
+import { reportingFor, writeQuery, writingFlags } from './reporting.ts';
+import { dryRunOf } from './run.ts';
 import type { Session } from './session.ts';
+import { sorted } from './sorted.ts';
 
 const flags = (manager: string): FlagSpecs => ({
   ...writingFlags(manager),
@@ -59,7 +61,9 @@ async function change(session: Session, field: Field): Promise<void> {
   }
   if (pairs.length === 0 && !flags.on('list'))
     throw new CommandError(`at least one ${word} update is required`);
-  const { dryRun, report } = await reportingOf(session);
+  // `label` only reads `-o` when it prints, so a bad format doesn't stop the change.
+  const dryRun = await dryRunOf(session);
+  let reporting = field === 'annotations' ? await reportingFor(session, dryRun) : undefined;
   const found = await visitInfos(session, resources);
   if (flags.get('resource-version') && !found.single)
     throw new CommandError('--resource-version may only be used with a single resource');
@@ -75,8 +79,8 @@ async function change(session: Session, field: Field): Promise<void> {
     const patch = { metadata: { [field]: changes, ...(version && { resourceVersion: version }) } };
     const hasChanged = Object.keys(changes).length > 0;
     let after = hasChanged ? (applyMergePatch(info.object, patch) as KubeObject) : info.object;
-    if (dryRun !== 'client' && !flags.on('list') && (hasChanged || field === 'annotations')) {
-      const body = recorded(session, hasChanged || !info.object.metadata[field] ? patch : {});
+    if (writes && (hasChanged || field === 'annotations')) {
+      const body = sorted(recorded(session, hasChanged || !info.object.metadata[field] ? patch : {}));
       const saved = await patchObject(session, info, body, writeQuery(session, dryRun), {
         contentType: 'application/merge-patch+json',
       });
@@ -84,7 +88,8 @@ async function change(session: Session, field: Field): Promise<void> {
       if (field === 'annotations') after = saved;
     }
     if (flags.on('list')) return list(session, { ...info, object: after }, field, found.single);
-    report(after, field === 'labels' ? outcomeOf(before, wanted) : 'annotated');
+    reporting ??= await reportingFor(session, dryRun);
+    reporting.report(after, field === 'labels' ? outcomeOf(before, wanted) : 'annotated');
   });
 }
 

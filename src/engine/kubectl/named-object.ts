@@ -13,7 +13,7 @@ export const labelSelectorOf = ({ command, flags }: Session): string =>
 /** A name doesn't go with flags that choose objects. */
 export function checkNamed(session: Session, { type }: Target): void {
   const { command, flags } = session;
-  const selectsAll = flags.on('all') && !/ (label|annotate)$/.test(command);
+  const selectsAll = flags.on('all') && !/ (label|annotate|wait)$/.test(command);
   if (labelSelectorOf(session) || flags.get('field-selector') || selectsAll)
     throw new CommandError('name cannot be provided when a selector is specified');
   if (type.namespaced && flags.on('all-namespaces'))

@@ -95,7 +95,7 @@ interface Ports<T> {
 /** `8080:80`, `80`, `:80` for any local port, or with a port's name. */
 function portsOf(spec: string, pod: Pod, service: Service | undefined): Ports<string> {
   const [first = '', named = first] = spec.split(/:(.*)/s);
-  if (!named) throw new CommandError('remote port cannot be empty');
+  if (!named && first) throw new CommandError('remote port cannot be empty');
   const front = service && servicePort(service, named);
   const target =
     front && (service.spec?.clusterIP === 'None' ? front.port : (front.targetPort ?? front.port));

@@ -15,6 +15,8 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
   const [file, ...others] = flags.all('filename');
   if (others.length > 0 || (file === undefined && method.startsWith('P')))
     throw usageError(command, '--raw can only use a single local file or stdin');
+  if (method !== 'GET' && flags.on('recursive'))
+    throw new CommandError('--raw and --recursive are mutually exclusive');
   if (flags.get('output')) throw new CommandError('--raw and --output are mutually exclusive');
   if (!url.startsWith('/'))
     throw new CommandError(`--raw must be a valid URL path: parse ${quote(url)}: invalid URI for request`);

@@ -89,7 +89,8 @@ type Types = readonly ResourceType[];
 export function findType(word: string, types: Types = resourceTypes): ResourceType {
   const text = word.toLowerCase();
   const found = types.find(({ plural, short, kind, group, version }) =>
-    [plural, kind.toLowerCase(), ...short].some(
+    // Only a short name has to be in lowercase.
+    [plural, kind.toLowerCase(), ...short.filter((name) => word.startsWith(name))].some(
       (name) =>
         text === name ||
         (text.startsWith(`${name}.`) && `${name}.${group}`.startsWith(text)) ||

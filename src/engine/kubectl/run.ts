@@ -99,9 +99,9 @@ function buildPod(flags: Flags): Readonly<Record<string, unknown>> {
   // region: generator
   const [name = '', ...words] = flags.args;
   if (!name) throw new CommandError('Parameter: name is required');
-  const labels = parseLabels(flags.get('labels')) ?? { run: name };
-  const annotations = parseAnnotations(flags.all('annotations'));
   const env = flags.all('env').map(parseEnv);
+  const annotations = parseAnnotations(flags.all('annotations'));
+  const labels = parseLabels(flags.get('labels')) ?? { run: name };
   const port = flags.get('port');
   const pullPolicy = flags.get('image-pull-policy');
   const container = {

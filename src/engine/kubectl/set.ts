@@ -61,13 +61,12 @@ export async function setImage(session: Session): Promise<void> {
   if (session.flags.on('all') && session.flags.get('selector'))
     throw new CommandError('cannot set --all and --selector at the same time');
   if (resources.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
-  refuseMixedForms(resources);
+  const found = await infosOf(session, resources);
   if (images.length === 0) throw new CommandError('at least one image update is required');
   if (images.length > 1 && '*' in changes)
     throw new CommandError(
       'all containers are already specified by *, but saw more than one container_name=container_image pairs',
     );
-  const found = await infosOf(session, resources);
   await changeEach(session, found, {
     operation: 'image updated',
     failure: 'failed to patch image update to pod template: ',

@@ -22,6 +22,8 @@ export const refused = (server: string, message?: string): CommandError =>
   );
 
 const RETRIES_MAX = 10;
+/** How much of a response that isn't a Status goes into an error. */
+const TEXT_CHARS_MAX = 2_048;
 
 const texts: Readonly<Record<number, readonly [reason: string, message: string]>> = {
   400: ['BadRequest', 'the server rejected our request for an unknown reason'],
@@ -85,7 +87,7 @@ export async function errorOf(request: KubectlRequest, response: ApiResponse): P
     return genericError(
       request,
       status,
-      typeof body === 'string' && /^(text\/|$)/.test(type) ? body.trim() : 'unknown',
+      typeof body === 'string' && /^(text\/|$)/.test(type) ? body.slice(0, TEXT_CHARS_MAX).trim() : 'unknown',
     );
   if (type && type !== 'application/json')
     return new CommandError(`serializer for ${headers['content-type']} doesn't exist`);
@@ -118,7 +120,7 @@ export function printWarnings(session: Session, { headers }: ApiResponse): void 
     /(\d{3}) \S+ "((?:\\.|[^"\\])*)"/g,
   )) {
     const text = quoted.replace(/\\(.)/g, '$1');
-    if (code !== '299' || session.warnings.has(text)) continue;
+    if (code !== '299' || !text || session.warnings.has(text)) continue;
     session.warnings.add(text);
     session.stderr += `Warning: ${text}\n`;
   }

@@ -11,9 +11,9 @@ import {
   fileFlags,
   inFiles,
   infoOf,
-  MISSING,
   namesFiles,
   namespaceOf,
+  nothingNamed,
   readTarget,
   selectionFlags,
 } from './builder.ts';
@@ -53,13 +53,13 @@ type Condition = (object: KubeObject) => boolean;
 
 export async function wait(session: Session): Promise<void> {
   const { flags } = session;
-  if (flags.args.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
   const conditions = (flags.changed('for') && !flags.all('for').length ? [''] : flags.all('for')).map(
     conditionOf,
   );
   if (conditions.length === 0) throw new CommandError('unrecognized condition: []');
   const deletes = conditions.includes('delete');
   const printer = await printerFor(session, { sorted: true });
+  if (flags.args.length === 0 && !namesFiles(session)) throw nothingNamed(session);
   const errors: Error[] = [];
   const targets = namesFiles(session)
     ? await inFiles(session, flags.args, errors)

@@ -560,3 +560,27 @@ objects:
       ports: [{ port: 80 }]
       endpoints:
         [{ addresses: [10.244.0.2], conditions: { ready: true }, targetRef: { kind: Pod, name: nginx } }]
+  rare:
+    - apiVersion: certificates.k8s.io/v1
+      kind: CertificateSigningRequest
+      metadata: { name: jane }
+      spec:
+        signerName: example.com/a
+        expirationSeconds: 86400
+        usages: [client auth]
+        request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlJQlREQ0I4d0lCQURBNE1RMHdDd1lEVlFRRERBUnFZVzVsTVF3d0NnWURWUVFLREFOa1pYWXhEREFLQmdOVgpCQW9NQTI5d2N6RUxNQWtHQTFVRUJoTUNWVk13V1RBVEJnY3Foa2pPUFFJQkJnZ3Foa2pPUFFNQkJ3TkNBQVRJCnZRK0xYYW8rRlBoeWpvTlBZZXdzZDg1ek1VRjNQSXhUWkd1M0hCUU9lNlhOUGpVYml5RGl6eUZzdzU3cTZUSEMKMVFiOGRsb0xIMzBiWGFGdmRhNUVvRmt3VndZSktvWklodmNOQVFrT01Vb3dTREJHQmdOVkhSRUVQekE5Z2dsaApMbVY0WVcxd2JHV0NDV0l1WlhoaGJYQnNaWWNFQ2dBQUFZY1EvUUFBQUFBQUFBQUFBQUFBQUFBQUFvRU5ZVUJsCmVHRnRjR3hsTG1OdmJUQUtCZ2dxaGtqT1BRUURBZ05JQURCRkFpQWVTOW41SnNvdWRkUzVvMzhrdW9JOEtmYVcKM1hoM1NrMmIybDF4UlJYNnpnSWhBTUt1ZlhQMUNSS2dHSzNBdmpveWRHQ09IMXk2bHBBZDRuQytPVFlrL3RUNQotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K
+    - apiVersion: storage.k8s.io/v1
+      kind: VolumeAttributesClass
+      metadata: { name: gold }
+      driverName: example.com
+      parameters: { iops: "500", tier: a }
+    - apiVersion: v1
+      kind: ResourceQuota
+      metadata: { name: mixed }
+      spec: { hard: &mixed { requests.memory: 1Gi, limits.memory: 2G, requests.storage: 1Gi } }
+      status: { hard: *mixed, used: { requests.memory: "1048576", limits.memory: 1Mi, requests.storage: 1M } }
+    - apiVersion: apps/v1
+      kind: ControllerRevision
+      metadata: { name: any }
+      revision: 1
+      data: { podIPs: [a, [1, 2], null], HTTPPort: 80, my-key: 1.5, selfUrl: a, hostIPC: true, osb: a, x509: a }

@@ -2,6 +2,7 @@
 
 import { base64 } from '../../api/base64.ts';
 import { jsonKind } from '../../api/go-json/go-decoder.ts';
+import { goTimeFault, utcTime } from '../../api/go-json/go-time.ts';
 import { SyntaxFault } from '../../api/go-json/json-values.ts';
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { TransportError } from '../../api/transport-error.ts';
@@ -19,7 +20,9 @@ import { Files } from './loader.ts';
 
 interface ExecCredential {
   readonly apiVersion?: string;
+  readonly kind?: string;
   readonly status?: {
+    readonly expirationTimestamp?: string;
     readonly token?: string;
     readonly clientCertificateData?: string;
     readonly clientKeyData?: string;
@@ -104,12 +107,30 @@ function decoded(stdout: string): ExecCredential {
       ? jsonOrFault(stdout, "couldn't get version/kind; json parse error: ")
       : (readYaml(stdout).value ?? {});
     if (jsonKind(value) !== 'object') throw new CommandError(noKindIn(value));
+    checkFields(value as ExecCredential);
     return value as ExecCredential;
   } catch (error) {
     throw error instanceof SyntaxFault || error instanceof CommandError
       ? failed(`decoding stdout: ${error.message}`)
       : error;
   }
+}
+
+/** Throws a CommandError for what Go can't read as an ExecCredential. */
+function checkFields({ apiVersion = '', kind = 'ExecCredential', status }: ExecCredential): void {
+  if (kind !== 'ExecCredential')
+    throw new CommandError(
+      `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "pkg/client/auth/exec/exec.go:64"`,
+    );
+  for (const field of ['token', 'clientCertificateData', 'clientKeyData'] as const) {
+    const type = jsonKind(status?.[field] ?? '');
+    if (type !== 'string')
+      throw new CommandError(
+        `json: cannot unmarshal ${type} into Go struct field ExecCredentialStatus.status.${field} of type string`,
+      );
+  }
+  const fault = status?.expirationTimestamp && goTimeFault(String(status.expirationTimestamp), 0);
+  if (fault) throw new CommandError(fault);
 }
 
 function credentialsIn(
@@ -121,7 +142,7 @@ function credentialsIn(
       `exec plugin is configured to use API version ${wanted}, plugin returned version ${apiVersion}`,
     );
   if (!status) throw failed("exec plugin didn't return a status field");
-  const { token, clientCertificateData: certificate, clientKeyData: key } = status;
+  const { token, clientCertificateData: certificate, clientKeyData: key, expirationTimestamp } = status;
   if (!token && !certificate && !key) throw failed("exec plugin didn't return a token or cert/key pair");
   if (!certificate !== !key) throw failed('exec plugin returned only certificate or key, not both');
   const fault = certificate && keyPairFault(String(certificate), String(key));
@@ -129,5 +150,6 @@ function credentialsIn(
   return {
     ...(token && { headers: { authorization: `Bearer ${token}` } }),
     ...(certificate && { certificate: parseCertificate(certificate) }),
+    ...(expirationTimestamp && { expiresAt: utcTime(expirationTimestamp, 0) }),
   };
 }

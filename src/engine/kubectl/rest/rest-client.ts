@@ -8,7 +8,7 @@ import type { ApiStatus } from '../../api/status.ts';
 import { logStreamEvent } from '../../api/stream-log.ts';
 import { TransportError } from '../../api/transport-error.ts';
 import type { Simulation } from '../../sim/simulation.ts';
-import { formatDuration } from '../../sim/time.ts';
+import { formatDuration, rfc3339 } from '../../sim/time.ts';
 import { ExitError, INTERRUPTED } from '../errors.ts';
 import type { Credentials } from '../kubeconfig.ts';
 import type { Client, KubectlRequest, Session } from '../session.ts';
@@ -67,6 +67,7 @@ export class RestClient implements Client {
     try {
       const transport = await this.#connected();
       if ('status' in transport) throw new TransportError(String(transport.body).trim());
+      await this.#renewCredentials();
       const watch = await this.#stoppable(transport, this.#authorized(sent));
       done?.({ status: 200, headers: watch.headers ?? { 'content-type': accept.json }, body: undefined });
       const { timeout } = session.config;
@@ -177,6 +178,7 @@ export class RestClient implements Client {
     // A request that switches protocols needs a connection of its own.
     const transport = await (request.headers?.upgrade ? this.#dial() : this.#connected());
     if ('status' in transport) return transport;
+    await this.#renewCredentials();
     for (let sent = request, count = 1; ; count++) {
       const response = await transport.roundTrip(this.#authorized(sent));
       this.#dropIfClosed(sent, response);
@@ -193,6 +195,12 @@ export class RestClient implements Client {
     const isHttp2 = server.startsWith('https:') && allowsHttp2(session.environment.env);
     if (isHttp2 && isLastRequest(certificate, this.#authorized(request), status))
       session.transport = undefined;
+  }
+
+  async #renewCredentials(): Promise<void> {
+    const { expiresAt } = this.#credentials ?? {};
+    if (expiresAt && expiresAt < rfc3339(this.#sim.now))
+      this.#credentials = await this.#session.config.credentials?.();
   }
 
   #authorized(request: ApiRequest): ApiRequest {
