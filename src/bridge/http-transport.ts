@@ -10,6 +10,7 @@ import type { KubeObject, WatchEvent } from '../engine/api/object.ts';
 import type { OutputPiece, OutputStream, PortForwarder } from '../engine/api/pod-streams.ts';
 import { requestTarget } from '../engine/api/request-text.ts';
 import { CommandError } from '../engine/kubectl/errors.ts';
+import { PrintedError } from '../engine/kubectl/printed-error.ts';
 import { refused } from '../engine/kubectl/unexpected-answers.ts';
 import { Channel } from '../engine/sim/channel.ts';
 import type { Simulation } from '../engine/sim/simulation.ts';
@@ -28,10 +29,10 @@ export class HttpTransport implements Transport {
     this.#agent = secureAgent ?? new Agent({ keepAlive: true });
     this.#sim = sim;
     const url = URL.parse(server.includes('://') ? server : `http://${server}`);
-    if (!url || url.protocol !== (secureAgent ? 'https:' : 'http:'))
-      throw new CommandError(
-        `this kubectl can't connect to ${server}. Use an address like http://HOST:PORT.`,
-      );
+    if (!url || url.protocol !== (secureAgent ? 'https:' : 'http:')) {
+      const message = `this kubectl can't connect to ${server}. Use an address like http://HOST:PORT.`;
+      throw new PrintedError(`error: ${message}`, message);
+    }
     this.#server = url;
   }
 
