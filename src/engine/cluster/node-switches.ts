@@ -1,6 +1,6 @@
 /** Stops and starts a node's kubelet, its containerd, or the whole machine. */
 import { CriError } from '../api/cri-v1.ts';
-import { destroyCgroup, powerOff, recover } from '../containerd/accidents.ts';
+import { abortStops, destroyCgroup, powerOff, recover } from '../containerd/accidents.ts';
 import type { Node } from '../containerd/task.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { stopKubelet, successorOf } from '../kubelet/restart.ts';
@@ -33,6 +33,10 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
         powerOff(sim.shared.get(runtime) as Node);
         follow(true);
       });
+    const stopRuntime = (): void => {
+      follow();
+      abortStops(sim.shared.get(runtime) as Node);
+    };
     const startRuntime = async (): Promise<void> => {
       await sim.inStep(17, () => recover(sim.shared.get(runtime) as Node));
       follow();
@@ -42,6 +46,6 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
       { step: 16, outages: [name, runtime, stopped(name), stopped(runtime)], stop: power, start: power },
     ];
     yield [name, { step: 16, outages: [stopped(name)], stop: follow, start: follow }];
-    yield [runtime, { step: 17, outages: [stopped(runtime)], stop: follow, start: startRuntime }];
+    yield [runtime, { step: 17, outages: [stopped(runtime)], stop: stopRuntime, start: startRuntime }];
   }
 }

@@ -31,6 +31,11 @@ export function powerOff(node: Node): void {
   for (const sandbox of node.sandboxes.values()) noteSandboxExit(node, sandbox, UNKNOWN_EXIT_CODE);
 }
 
+/** containerd has stopped. It forgets the grace periods that are running. */
+export function abortStops({ tasks }: Node): void {
+  for (const { abortStop } of tasks.values()) abortStop?.();
+}
+
 /** containerd has started again, and asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
 export async function recover(node: Node): Promise<void> {
   for (const owner of runningOn(node)) {

@@ -67,22 +67,32 @@ async function stop(node: Node, task: Task, signal: number, grace: Micros): Prom
   await exitContainer(node, task, exitCode ?? 128 + SIGKILL);
 }
 
-/** The exit code with which the program ends after a signal, or undefined if it goes on. */
+/**
+ * The exit code with which the program ends after a signal, or undefined if it goes on. Rejects with a CriError if
+ * containerd is stopped in the meantime.
+ */
 async function endAfter(
   { sim }: Node,
-  { processes }: Task,
+  task: Task,
   signal: number,
   grace: Micros,
 ): Promise<number | undefined> {
+  const { processes } = task;
   // A server that nobody has looked at ends like any other.
   if (!processes) return signal === SIGKILL ? 128 + SIGKILL : 0;
   if (processes.exitCode !== undefined) return processes.exitCode;
-  return sim.block<number | undefined>('a container to end', (wake) => {
+  const outcome = await sim.block<number | 'aborted' | undefined>('a container to end', (wake) => {
     const cancel = signal === SIGKILL ? undefined : sim.after(grace, () => wake(undefined));
-    processes.whenOver.push((exitCode) => {
+    const end = (how: number | 'aborted'): void => {
       cancel?.();
-      wake(exitCode);
-    });
+      wake(how);
+    };
+    processes.whenOver.push(end);
+    task.abortStop = () => end('aborted');
     if (signal) processes.main?.signal(signal);
   });
+  task.abortStop = undefined;
+  if (outcome !== 'aborted') return outcome;
+  task.stopping = false;
+  throw new CriError('Unavailable', 'error reading from server: EOF');
 }

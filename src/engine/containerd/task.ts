@@ -87,6 +87,8 @@ export interface Task {
   isRecovered?: boolean;
   /** Its shim has been killed, so containerd can't send it signals. */
   isOrphaned?: boolean;
+  /** Makes the request fail that's waiting for it to stop. */
+  abortStop?: (() => void) | undefined;
   /** A stop signal was sent: the program ends by that. */
   stopping?: boolean;
 }

@@ -22,6 +22,7 @@ import { Probes } from './probes.ts';
 import { gatesHaveMoved } from './readiness-gates.ts';
 import { Allocation } from './resize.ts';
 import { containersOf, mayRestartAll, mustRestartAll } from './restart-rules.ts';
+import { isSidecar } from './sidecars.ts';
 import { StartFailures } from './start-failure.ts';
 import {
   containersNamed,
@@ -102,6 +103,8 @@ export class PodWatch implements Watch {
         'Pod sandbox changed, it will be killed and re-created.',
       );
     await killPod(context, pod);
+    // PLEG has to see a sidecar end before it's removed.
+    if (pod.spec.initContainers?.some(isSidecar)) await context.pleg.relist(this.#worker.uid);
     // Init containers run again in the new sandbox.
     for (const { name } of start.length > 0 ? (pod.spec.initContainers ?? []) : [])
       await removeContainers(context, containersNamed(runtime, name));

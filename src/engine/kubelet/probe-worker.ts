@@ -4,9 +4,10 @@
  */
 import type { Container, ContainerStatus, Pod, PodStatus, Probe } from '../api/core-v1.ts';
 import { type DeepReadonly, objectKey } from '../api/object.ts';
-import { EPOCH_SECONDS, parseRfc3339, seconds } from '../sim/time.ts';
+import { micros, seconds } from '../sim/time.ts';
 import { isTerminal } from './full-status.ts';
 import { type ProbeResult, type ProbeTarget, runProbe } from './probe.ts';
+import { isTrusted, restartOf, startOf } from './restart-times.ts';
 import type { WorkerContext } from './worker-context.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
@@ -73,9 +74,11 @@ export class ProbeWorker {
   }
 
   async #run(): Promise<void> {
-    const { sim } = this.#context;
+    const { sim, random } = this.#context;
     sim.step = 23;
     const period = seconds(this.#probe.periodSeconds ?? 10);
+    // This keeps a kubelet that has just started from running all probes at once.
+    if (sim.now - restartOf(this.#context) < period) await sim.sleep(micros(random.below(period)));
     for (let next = sim.now; await this.#check(); ) {
       next = Math.max(next + period, sim.now) as typeof next;
       if (!this.#triggered && next > sim.now)
@@ -110,18 +113,18 @@ export class ProbeWorker {
       results.delete(`${this.#containerId} ${this.kind}`);
       this.#containerId = id;
       this.#onHold = false;
-      if (!results.has(`${id} ${this.kind}`)) this.#set(initial[this.kind]);
+      if (!isTrusted(this.#context, container) || !results.has(`${id} ${this.kind}`))
+        this.#set(initial[this.kind]);
     }
     if (this.#onHold || !container.state?.running) return true;
     if (!this.#isDue(container)) return true;
     return this.#probeOnce(pod, status, id.replace('containerd://', ''));
   }
 
-  #isDue({ state, started }: DeepReadonly<ContainerStatus>): boolean {
-    const startedAt = (parseRfc3339(state?.running?.startedAt ?? '') ?? 0) - EPOCH_SECONDS;
-    const age = Math.floor(this.#context.sim.now / 1_000_000 - startedAt);
+  #isDue(container: DeepReadonly<ContainerStatus>): boolean {
+    const age = Math.floor((this.#context.sim.now - startOf(container)) / 1_000_000);
     if (age < (this.#probe.initialDelaySeconds ?? 0)) return false;
-    return (this.kind === 'startup') !== (started === true);
+    return (this.kind === 'startup') !== (container.started === true);
   }
 
   async #probeOnce(

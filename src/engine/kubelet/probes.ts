@@ -3,6 +3,7 @@ import type { Container, PodStatus } from '../api/core-v1.ts';
 import { type DeepReadonly, deepCopy } from '../api/object.ts';
 import { isTrue, podConditions, statusOf } from './full-status.ts';
 import { type Probed, type ProbeKind, ProbeWorker } from './probe-worker.ts';
+import { isTrusted } from './restart-times.ts';
 import { isSidecar, longRunning } from './sidecars.ts';
 import type { Worker, WorkerContext } from './worker-context.ts';
 
@@ -29,7 +30,13 @@ export class Probes {
 
   /** Begins to probe, once the pod's volumes are there. */
   start(): void {
+    if (this.#probes) return;
     const worker = this.#worker;
+    for (const { name } of longRunning(worker.pod)) {
+      const status = statusOf(worker.pod.status, name);
+      if (status && !isTrusted(this.#context, status))
+        this.#results.delete(`${status.containerID} readiness`);
+    }
     const probed: Probed = {
       pod: () => worker.pod,
       results: this.#results,
@@ -41,7 +48,7 @@ export class Probes {
       isCanceled: () => worker.terminating,
       changed: (...change) => this.#changed(...change),
     };
-    this.#probes ??= longRunning(worker.pod).flatMap((container) =>
+    this.#probes = longRunning(worker.pod).flatMap((container) =>
       kinds.flatMap((kind) => {
         const probe = container[`${kind}Probe`];
         return probe ? [new ProbeWorker(this.#context, probed, container, kind, probe)] : [];

@@ -7,6 +7,7 @@ import { stopOrphans } from './garbage.ts';
 import { Kubelet } from './kubelet.ts';
 import { LeaseRenewal } from './lease-renewal.ts';
 import { announce, checkNetwork, conditionsOf, reportNode } from './node-status.ts';
+import { restartTimes } from './restart-times.ts';
 import { succeeds } from './succeeds.ts';
 
 /** Its containers keep running. */
@@ -35,6 +36,7 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean, destroyCgroup: Destr
   await pause('400ms');
   // Without a runtime, the program exits, and the machine starts it again.
   while (kubelet.cri.refusal) await pause('10s');
+  restartTimes.set(kubelet, sim.now);
   pleg.relistedAt = sim.now;
   events.start();
   events.record(node, 'Normal', 'Starting', 'Starting kubelet.');

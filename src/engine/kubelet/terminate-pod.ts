@@ -26,6 +26,8 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   emit('sync.started', { pod, updateType: isRemoved ? 'kill' : 'terminating', phase });
   if (phase === 'Running' && !volumes.mounted.has(uid)) remount(context, worker.pod);
   watch.report();
+  // An init container that exits with 0 at its stop signal doesn't change this.
+  const wasInitialized = isTrue(statuses.get(worker.pod), 'Initialized');
   const { metadata, spec } = worker.pod;
   const isEvicted = watch.ending?.reason === 'Evicted';
   const asked = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
@@ -48,7 +50,7 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   removeFromDisk(context, podDirectory(worker.pod));
   sim.step = 23;
   worker.finished = true;
-  if (workers.has(uid)) statuses.set(worker.pod, finalStatus(statuses.get(worker.pod)), true);
+  if (workers.has(uid)) statuses.set(worker.pod, finalStatus(statuses.get(worker.pod), wasInitialized), true);
   else statuses.forget(uid);
   // A pod that has ended by itself keeps its containers, and with them their logs.
   if (worker.pod.metadata.deletionTimestamp || isEvicted)
@@ -104,14 +106,11 @@ async function stop(
 }
 
 /** What wasn't seen to end has ended all the same, unless its turn had never come. */
-function finalStatus(status: DeepReadonly<PodStatus>): PodStatus {
+function finalStatus(status: DeepReadonly<PodStatus>, wasInitialized: boolean): PodStatus {
   const final = deepCopy<PodStatus>(status);
   const { initContainerStatuses: init = [], containerStatuses = [] } = final;
   const reached = init.findLastIndex(({ state, lastState }) => !state?.waiting || lastState?.terminated);
-  const begun = [
-    ...init.slice(0, Math.max(reached, 0) + 1),
-    ...(isTrue(status, 'Initialized') ? containerStatuses : []),
-  ];
+  const begun = [...init.slice(0, Math.max(reached, 0) + 1), ...(wasInitialized ? containerStatuses : [])];
   for (const container of begun)
     if (!container.state?.terminated)
       container.state = {

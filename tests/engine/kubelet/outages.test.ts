@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Authorizer, Cluster, noOpinion } from '#engine';
 import { Node } from '../../../src/engine/apiserver/authorizers/node.ts';
-import { containerOf, createPod, nginx, output, reached } from './pods.ts';
+import { containerOf, createPod, nginx, output, reached, shell } from './pods.ts';
 
 async function withWeb(): Promise<Cluster> {
   const cluster = new Cluster({ nodes: 1 });
@@ -169,4 +169,38 @@ test("the first status is skipped if the Node authorizer doesn't know the Pod ye
     { status: { conditions: expect.arrayContaining([hasSandbox]) } },
     { status: { phase: 'Running' } },
   ]);
+});
+
+test('if containerd is stopped during a grace period, the period starts over', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'slow', {
+    containers: [shell('app', 'sleep 600')],
+    terminationGracePeriodSeconds: 8,
+  });
+  await cluster.until({ pod: 'slow', phase: 'Running' });
+  await cluster.kubectl('delete pod slow --wait=false');
+  await cluster.ssh('node-1', 'sleep 2; systemctl stop containerd; sleep 3; systemctl start containerd');
+  await cluster.sleep('10s');
+  expect(reached(cluster, 'exited')).toEqual([]);
+  expect(await output(cluster, 'events')).toMatch(/FailedKillPod.*error reading from server: EOF/);
+  await cluster.sleep('20s');
+  expect(cluster.pod('slow')).toBeUndefined();
+});
+
+test.each([
+  ['1s', true],
+  ['20s', false],
+])('a kubelet that restarts %s after a container reports it as not ready: %s', async (age, isUnready) => {
+  const cluster = new Cluster({ nodes: 1 });
+  await createPod(cluster, 'web', {
+    containers: [{ ...nginx, readinessProbe: { tcpSocket: { port: 80 } } }],
+  });
+  await cluster.until({ pod: 'web', condition: 'Ready' });
+  await cluster.sleep(age);
+  const since = cluster.now;
+  await cluster.ssh('node-1', 'systemctl restart kubelet');
+  await cluster.sleep('30s');
+  const reported = cluster.trace.ofKind('status.generated').filter(({ at }) => at > since);
+  expect(reported.some(({ data }) => !data.status.containerStatuses?.[0]?.ready)).toBe(isUnready);
+  expect(containerOf(cluster, 'web')?.ready).toBe(true);
 });

@@ -31,6 +31,8 @@ export interface Played {
 /** The cluster has run for a while, so its loops are at any point of their rounds. */
 const LEAD_MS = 1_000;
 const LEAD_SPREAD_MS = 10_000;
+/** The garbage collector's round is longer. It only shows while containerd is stopped. */
+const GARBAGE_ROUND_MS = 60_000;
 /** The engine's kubectl takes about this long to send its first request. */
 const USUAL_START_UP_MS = 70;
 const START_UP_MS_MAX = 1_000;
@@ -49,7 +51,10 @@ export type Speed = 'usual' | 'slow kubectl' | 'recorded';
 export async function play(original: Recording, seed = 1, speed: Speed = 'usual'): Promise<Played> {
   const recording = delayed(
     original,
-    LEAD_MS + (seed > 1 ? new RandomStream(seed, 'lead').below(LEAD_SPREAD_MS) : 0),
+    LEAD_MS +
+      (seed > 1
+        ? new RandomStream(seed, 'lead').below(stopsRuntime(original) ? GARBAGE_ROUND_MS : LEAD_SPREAD_MS)
+        : 0),
   );
   const cluster = new Cluster({
     seed,
@@ -104,6 +109,11 @@ export async function play(original: Recording, seed = 1, speed: Speed = 'usual'
     watched: new Map(await Promise.all(watches)),
   };
 }
+
+const stopsRuntime = (recording: Recording): boolean =>
+  entriesOf(recording, 'action').some(({ action }) =>
+    /\b(containerd|runtime)\b(?![- ]shim)/.test(String(action)),
+  );
 
 /** With cgroup v1, a container with a memory limit has no `memory.oom.group`. On v2, that's a setting of the kubelet. */
 const killsSingleProcesses = (recording: Recording): boolean =>
