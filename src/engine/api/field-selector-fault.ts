@@ -3,7 +3,7 @@ import { splitTerms } from './selectors.ts';
 
 export function fieldSelectorFault(text: string): string {
   for (const term of splitTerms(text).sort()) {
-    const [, value] = /(?:!=|==?)([\s\S]*)$/.exec(term.replace(/^[^=!]*/, '')) ?? [];
+    const [, value] = /(?:!=|==?)([\s\S]*)$/.exec(term) ?? [];
     if (value === undefined) return `invalid selector: '${text}'; can't understand '${term}'`;
     const wrong = value.replace(/^(?:[^\\=]|\\[\\,=])*/, '');
     if (wrong.startsWith('=')) return 'invalid field selector: unescaped character in value: 61';

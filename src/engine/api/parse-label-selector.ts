@@ -42,18 +42,15 @@ export function parseLabelSelector(text: string): Selector {
     if (negated) next();
     const key = next();
     if (!isIdentifier(key)) fail(`found '${key}', expected: identifier`);
-    const [fault] = qualifiedNameFaults(key);
+    const fault = qualifiedNameFaults(key).join('; ');
     if (fault) fail(`<nil>: Invalid value: ${JSON.stringify(key)}: ${fault}`);
     if (negated) return (labels) => labelOf(labels, key) === undefined;
     if (peek() === '' || peek() === ',') return (labels) => labelOf(labels, key) !== undefined;
     const operator = next();
     if (operator === '>' || operator === '<') {
       const bound = exactValue();
-      if (!/^[+-]?\d+$/.test(bound)) {
-        fail(
-          `values[0]: Invalid value: ${JSON.stringify(bound)}: for 'Gt', 'Lt' operators, the value must be an integer`,
-        );
-      }
+      const noInteger = `values[0]: Invalid value: ${JSON.stringify(bound)}: for 'Gt', 'Lt' operators, the value must be an integer`;
+      checkValues(key, [bound], /^[+-]?\d+$/.test(bound) ? [] : [noInteger]);
       return (labels) => {
         const value = labelOf(labels, key);
         if (value === undefined || !/^[+-]?\d+$/.test(value)) return false;
@@ -63,11 +60,17 @@ export function parseLabelSelector(text: string): Selector {
     const positive = operator === '=' || operator === '==' || operator === 'in';
     if (!operators.includes(operator)) fail(`found '${operator}', expected: ${operators.join(', ')}`);
     const values = operator === 'in' || operator === 'notin' ? list() : [exactValue()];
-    values.forEach((value, index) => {
-      const [wrong] = labelValueFaults(value);
-      if (wrong) fail(`values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: ${wrong}`);
-    });
+    checkValues(key, values);
     return (labels) => requirementMatches(labelOf(labels, key), positive ? 'In' : 'NotIn', values);
+  }
+
+  function checkValues(key: string, values: readonly string[], earlier: readonly string[] = []): void {
+    const faults = [...earlier];
+    values.forEach((value, index) => {
+      const wrong = labelValueFaults(value).join('; ');
+      if (wrong) faults.push(`values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: ${wrong}`);
+    });
+    if (faults.length > 0) fail(faults.length > 1 ? `[${faults.join(', ')}]` : faults.join());
   }
 
   function exactValue(): string {

@@ -85,7 +85,7 @@ export interface FieldRequirement {
 }
 
 /** In a value, a backslash stands before each backslash, comma and equals sign, and before nothing else. */
-const fieldTerm = /^((?:\\.|[^\\=!])*)(!=|==?)((?:[^\\=]|\\[\\,=])*)$/;
+const fieldTerm = /^((?:(?!!=)[^=])*)(!=|==?)((?:[^\\=]|\\[\\,=])*)$/;
 
 /**
  * Parses `metadata.name=nginx,status.phase!=Failed`. Throws a SelectorError; field-selector-fault.ts says why.
@@ -93,8 +93,8 @@ const fieldTerm = /^((?:\\.|[^\\=!])*)(!=|==?)((?:[^\\=]|\\[\\,=])*)$/;
  */
 export const parseFieldSelector: (text: string) => readonly FieldRequirement[] = memoized((text) => {
   const requirements: FieldRequirement[] = [];
-  for (const term of splitTerms(text)) {
-    if (term === '') continue;
+  for (const term of splitTerms(text).sort()) {
+    if (/^(!=|==?)$/.test(term)) continue;
     const part = fieldTerm.exec(term);
     if (!part) throw new SelectorError();
     const [, field = '', operator, value = ''] = part;

@@ -4,6 +4,7 @@
  */
 import { Faults } from '../api/faults.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
+import { parseLabelSelector } from '../api/parse-label-selector.ts';
 import { type FieldRequirement, parseFieldSelector, SelectorError } from '../api/selectors.ts';
 import { badRequest, type ReasonCause } from '../api/status.ts';
 import type { AuthorizerAttributes } from '../plugin-api/authorization/authorizer.ts';
@@ -102,10 +103,23 @@ function attributesOf(
       user,
       fieldSelector,
     },
-    errors: broken
-      ? [`${field} ${fieldSelector.length > 0 ? 'partially ' : ''}ignored due to parse error`]
-      : [],
+    errors: [
+      ...(broken
+        ? [`${field} ${fieldSelector.length > 0 ? 'partially ' : ''}ignored due to parse error`]
+        : []),
+      ...labelErrors(asked?.labelSelector?.rawSelector ?? ''),
+    ],
   };
+}
+
+function labelErrors(selector: string): readonly string[] {
+  try {
+    parseLabelSelector(selector);
+    return [];
+  } catch (error) {
+    if (!(error instanceof SelectorError)) throw error;
+    return ['spec.resourceAttributes.labelSelector ignored due to parse error'];
+  }
 }
 
 /** What of a selector can be understood, and whether there is more. */

@@ -4,8 +4,8 @@
  */
 import { goQuote } from '../api/go-quote.ts';
 import { type DeepReadonly, deepEqual, type KubeObject } from '../api/object.ts';
-import type { PolicyRule, Role, RoleBinding } from '../api/rbac-v1.ts';
-import { forbidden, notFound } from '../api/status.ts';
+import type { ClusterRole, PolicyRule, Role, RoleBinding } from '../api/rbac-v1.ts';
+import { forbidden, notFound, StatusError } from '../api/status.ts';
 import type { AuthorizerAttributes } from '../plugin-api/authorization/authorizer.ts';
 import { findRole, rulesGranted } from '../plugin-api/authorization/rbac-rules.ts';
 import type { RequestContext } from './request-context.ts';
@@ -23,9 +23,31 @@ export function confirmRole(
   if (user.groups.includes('system:masters') || onlyForTheCollector(role, old)) return;
   if (isAllowed(context, 'escalate', info.resource, info.name)) return;
   confirmNoEscalation(context, role, role.rules ?? []);
+  confirmAggregation(context, role, old);
 }
 
 // endregion
+
+const everything: readonly PolicyRule[] = [
+  { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
+  { verbs: ['*'], nonResourceURLs: ['*'] },
+];
+
+/** An aggregationRule can collect any rule, so only a user who may do everything can write a role that has one. */
+function confirmAggregation(
+  context: RequestContext,
+  role: DeepReadonly<ClusterRole>,
+  old: DeepReadonly<ClusterRole> | undefined,
+): void {
+  if (![role, old].some((each) => each?.aggregationRule?.clusterRoleSelectors?.length)) return;
+  try {
+    confirmNoEscalation(context, role, everything);
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    const why = 'must have cluster-admin privileges to use the aggregationRule';
+    throw forbidden({ group: GROUP, resource: 'clusterroles' }, role.metadata.name ?? '', why);
+  }
+}
 
 /** The same for the role of a binding. Throws a 404 if there's no such role. */
 export function confirmBinding(

@@ -1,13 +1,18 @@
 /** Formats of texts that schemas name. Source: k8s.io/kube-openapi/pkg/validation/strfmt. */
+
 import { dnsLabelFaults, dnsSubdomainFaults } from '../../api/name-faults.ts';
 import { parseDuration, parseTimestamp } from '../../cel/library/time.ts';
 import { addressFaults, parseCidr } from '../validation/ip-addresses.ts';
+import { isCardNumber, isIsbn10, isIsbn13 } from './check-digits.ts';
 
 const uuid = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i;
+const rgb = /^rgb\(\s*(0|[1-9]\d*)\s*,\s*(0|[1-9]\d*)\s*,\s*(0|[1-9]\d*)\s*\)$/;
 
 const formats: Readonly<Record<string, (text: string) => boolean>> = {
+  bsonobjectid: (text) => /^[0-9a-f]{24}$/i.test(text),
   byte: (text) => /^[A-Za-z0-9+/]*={0,2}$/.test(text) && text.length % 4 === 0,
   cidr: (text) => parseCidr(text) !== undefined,
+  creditcard: (text) => isCardNumber(text.replace(/\D/g, '')),
   date: (text) => parseTimestamp(`${text}T00:00:00Z`) !== undefined,
   datetime: (text) => parseTimestamp(text.toUpperCase()) !== undefined,
   duration: (text) => durationNanos(text) !== undefined,
@@ -19,10 +24,21 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
     /^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?(\.[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)*$/.test(text),
   ipv4: (text) => !text.includes(':') && addressFaults(text).length === 0,
   ipv6: (text) => text.includes(':') && addressFaults(text).length === 0,
+  isbn: (text) => isIsbn10(text) || isIsbn13(text),
+  isbn10: isIsbn10,
+  isbn13: isIsbn13,
   mac: (text) => /^([0-9A-Fa-f]{2}[:-]){5}[0-9A-Fa-f]{2}$/.test(text),
+  rgbcolor: (text) =>
+    rgb
+      .exec(text)
+      ?.slice(1)
+      .every((part) => Number(part) < 256) ?? false,
+  ssn: (text) => /^\d{3}[- ]\d{2}[- ]\d{4}$/.test(text),
   uri: (text) => /^([a-z][a-z0-9+.-]*:|\/)\S*$/i.test(text),
   uuid: (text) => uuid.test(text),
+  uuid3: (text) => uuid.test(text) && text.replaceAll('-', '')[12] === '3',
   uuid4: (text) => uuid.test(text) && /^.{12}4...[89ab]/i.test(text.replaceAll('-', '')),
+  uuid5: (text) => uuid.test(text) && /^.{12}5...[89ab]/i.test(text.replaceAll('-', '')),
 };
 
 /** A format that isn't known says nothing. */

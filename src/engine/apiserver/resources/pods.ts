@@ -116,4 +116,5 @@ function withEndTimes(container: ContainerStatus): ContainerStatus {
 function syncAddresses({ status }: Pod): void {
   const { podIP, podIPs } = status ?? {};
   if (podIP && podIPs?.[0]?.ip !== podIP) status.podIPs = [{ ip: podIP }];
+  else if (!podIP && podIPs?.[0]?.ip) status.podIP = podIPs[0].ip;
 }

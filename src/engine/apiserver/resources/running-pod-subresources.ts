@@ -5,6 +5,7 @@
 import type { Container, Pod } from '../../api/core-v1.ts';
 import { type DeepReadonly, deepCopy, deepEqual } from '../../api/object.ts';
 import type { Subresource } from '../resource.ts';
+import { checkDebugSecrets } from './debug-secrets.ts';
 import { take } from './kept-metadata.ts';
 import { connectTo, podLog } from './kubelet-connections.ts';
 import { checkResize } from './pod-resize.ts';
@@ -20,6 +21,7 @@ export const runningPodSubresources: Readonly<Record<string, Subresource<Pod>>> 
         else delete draft.spec.ephemeralContainers;
         countGeneration(draft, old);
       },
+      checkValid: checkDebugSecrets,
       loadValidation: () => import('../validation/ephemeral-containers.ts'),
     },
   },

@@ -1,5 +1,7 @@
+import type { Volume } from '../../api/core-v1.ts';
 import type { VolumeAttachment } from '../../api/storage-v1.ts';
 import { age } from '../../api/tables.ts';
+import { defaultVolumeSource } from '../defaults/optional-fields.ts';
 import type { Resource } from '../resource.ts';
 import { columnsOf } from './column-texts.ts';
 import { nameColumn } from './columns.ts';
@@ -15,6 +17,10 @@ export const volumeAttachments: Resource<VolumeAttachment> = {
   namespaced: false,
   returnsDeleted: true,
   allowUnconditionalUpdate: false,
+  defaults: ({ spec }) => {
+    const inline = spec?.source?.inlineVolumeSpec;
+    if (inline) defaultVolumeSource(inline as Omit<Volume, 'name'>);
+  },
   prepareForCreate: (draft) => {
     draft.status = { attached: false };
   },

@@ -75,6 +75,7 @@ export const resourceClaimTemplate: Validation<ResourceClaimTemplate> = {
   },
   validateUpdate: ({ spec }, old) => {
     const faults = new Faults();
+    validateClaim(spec?.spec, 'spec.spec', faults);
     if (!semanticEqual(spec, old.spec))
       faults.invalid(
         'spec',

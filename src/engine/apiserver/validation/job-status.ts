@@ -22,6 +22,7 @@ export function validateUpdate(job: DeepReadonly<Job>, old: DeepReadonly<Job>): 
   validateUncounted(status, faults);
   validateConditions(job, status, was, faults);
   validateIndexes(job, status, was, faults);
+  validateRemaining(job, status, was, faults);
   validateChanges(job, status, was, faults);
   return faults.causes;
 }
@@ -42,7 +43,7 @@ function validateConditions(job: DeepReadonly<Job>, status: Status, was: Status,
   const changed = (...types: readonly string[]): boolean =>
     types.some((type) => has(status, type) !== has(was, type));
   const refuse = (why: string): void => invalidWithoutValue(faults, 'status.conditions', why);
-  const { startTime, completionTime, active = 0, terminating = 0, ready, uncountedTerminatedPods } = status;
+  const { startTime, completionTime, active = 0, uncountedTerminatedPods } = status;
   const isComplete = has(status, 'Complete');
   const finishes = isFinished(status) !== isFinished(was);
   if (isComplete && has(status, 'Failed') && changed('Complete', 'Failed'))
@@ -78,9 +79,16 @@ function validateConditions(job: DeepReadonly<Job>, status: Status, was: Status,
         uncountedTerminatedPods,
         'must be empty for finished job',
       );
-    if (terminating > 0 && (finishes || terminating !== was.terminating))
-      faults.invalid('status.terminating', terminating, 'terminating>0 is invalid for finished job');
   }
+}
+
+/** What a real server checks after the indexes. */
+function validateRemaining(job: DeepReadonly<Job>, status: Status, was: Status, faults: Faults): void {
+  const refuse = (why: string): void => invalidWithoutValue(faults, 'status.conditions', why);
+  const { active = 0, terminating = 0, ready } = status;
+  const isComplete = has(status, 'Complete');
+  if (isFinished(status) && terminating > 0 && (!isFinished(was) || terminating !== was.terminating))
+    faults.invalid('status.terminating', terminating, 'terminating>0 is invalid for finished job');
   if (ready !== undefined && ready > active && (ready !== was.ready || active !== was.active))
     faults.invalid('status.ready', ready, 'cannot set more ready pods than active');
   const isMet = has(status, 'SuccessCriteriaMet');

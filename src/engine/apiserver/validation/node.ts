@@ -76,7 +76,7 @@ function validateTaints({ metadata, spec }: DeepReadonly<Node>, faults: Faults):
 
 function validateTaintList(taints: readonly DeepReadonly<Taint>[], path: string, faults: Faults): void {
   const seen = new Set<string>();
-  taints.forEach(({ key = '', value = '', effect = '' }, i) => {
+  taints.forEach(({ key = '', value = '', effect = '', timeAdded = null }, i) => {
     const field = `${path}[${i}]`;
     faults.allInvalid(`${field}.key`, key, qualifiedNameFaults(key));
     const wrong = labelValueFaults(value);
@@ -85,7 +85,7 @@ function validateTaintList(taints: readonly DeepReadonly<Taint>[], path: string,
     else faults.oneOf(`${field}.effect`, effect, taintEffects);
     const what = `${effect} ${key}`;
     if (seen.has(what)) {
-      const taint = JSON.stringify({ Key: key, Value: value, Effect: effect, TimeAdded: null });
+      const taint = JSON.stringify({ Key: key, Value: value, Effect: effect, TimeAdded: timeAdded });
       const message = `Duplicate value: ${taint}: taints must be unique by key and effect pair`;
       faults.causes.push({ reason: 'FieldValueDuplicate', message, field });
     }

@@ -141,7 +141,7 @@ export function validateClaimSpec(
       kind !== dataSource.kind ||
       name !== dataSource.name
     )
-      faults.invalid(field, `${field}.dataSource`, 'must match dataSourceRef');
+      faults.invalid(field, {}, 'must match dataSourceRef');
   }
   if (attributesClass)
     faults.allInvalid(

@@ -2,7 +2,7 @@
 import { Faults } from '../../api/faults.ts';
 import { dnsSubdomainFaults, pathSegmentFaults } from '../../api/names.ts';
 import type { IPAddress, ServiceCIDR } from '../../api/networking-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import type { Validation } from '../resource.ts';
 import { addressFaults, cidrFaults, parseCidr } from './ip-addresses.ts';
 import { validateMetadata } from './metadata.ts';
@@ -10,18 +10,7 @@ import { validateMetadata } from './metadata.ts';
 export const ipAddress = {
   validate: ({ metadata, spec }: DeepReadonly<IPAddress>) => {
     const faults = validateMetadata(metadata, addressFaults);
-    const { parentRef } = spec ?? {};
-    if (!parentRef) {
-      faults.required('spec.parentRef');
-      return faults.causes;
-    }
-    const { group, resource, name, namespace } = parentRef;
-    if (group) faults.allInvalid('spec.parentRef.group', group, dnsSubdomainFaults(group));
-    for (const [part, text] of Object.entries({ resource, name })) {
-      if (!text) faults.required(`spec.parentRef.${part}`);
-      else faults.allInvalid(`spec.parentRef.${part}`, text, pathSegmentFaults(text));
-    }
-    if (namespace) faults.allInvalid('spec.parentRef.namespace', namespace, pathSegmentFaults(namespace));
+    validateParent(spec, faults);
     return faults.causes;
   },
   validateUpdate: ({ spec }: DeepReadonly<IPAddress>, old: DeepReadonly<IPAddress>) => {
@@ -31,11 +20,23 @@ export const ipAddress = {
       const { group = '', resource = '', namespace = '', name = '' } = each.parentRef;
       return { Group: group, Resource: resource, Namespace: namespace, Name: name };
     });
-    if (!now) faults.required('spec.parentRef');
+    if (!deepEqual(now, was)) validateParent(spec, faults);
     faults.immutable('spec.parentRef', now, was);
     return faults.causes;
   },
 } satisfies Validation<IPAddress>;
+
+function validateParent(spec: DeepReadonly<IPAddress>['spec'], faults: Faults): void {
+  const { parentRef } = spec ?? {};
+  if (!parentRef) return faults.required('spec.parentRef');
+  const { group, resource, name, namespace } = parentRef;
+  if (group) faults.allInvalid('spec.parentRef.group', group, dnsSubdomainFaults(group));
+  for (const [part, text] of Object.entries({ resource, name })) {
+    if (!text) faults.required(`spec.parentRef.${part}`);
+    else faults.allInvalid(`spec.parentRef.${part}`, text, pathSegmentFaults(text));
+  }
+  if (namespace) faults.allInvalid('spec.parentRef.namespace', namespace, pathSegmentFaults(namespace));
+}
 
 export const serviceCidr = {
   validate: ({ metadata, spec }: DeepReadonly<ServiceCIDR>) => {

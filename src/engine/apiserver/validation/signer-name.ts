@@ -13,12 +13,13 @@ export function validateSignerName(name: string, field: string, faults: Faults):
       name,
       "must be a fully qualified domain and path of the form 'example.com/signer-name'",
     );
-  for (const fault of dnsSubdomainFaults(domain))
-    faults.invalid(field, domain, `validating label "${domain}": ${fault}`);
+  for (const label of domain.split('.'))
+    for (const fault of dnsLabelFaults(label))
+      faults.invalid(field, domain, `validating label "${label}": ${fault}`);
   if (domain.split('.').length < 2)
     faults.invalid(field, domain, 'should be a domain with at least two segments separated by dots');
   for (const label of path.split('.'))
-    for (const fault of dnsLabelFaults(label))
+    for (const fault of dnsSubdomainFaults(label))
       faults.invalid(field, path, `validating label "${label}": ${fault}`);
   if (name.length > PATH_BYTES_MAX) faults.tooLong(field, PATH_BYTES_MAX);
 }
