@@ -154,6 +154,14 @@ test('Tab completes verbs, flags, kinds and the names in the live cluster, and l
   await expect(input).not.toBeFocused();
 });
 
+for (const line of ['top pods', 'kubectl top pods | head -2', 'kubectl top pods; kubectl get pods -w'])
+  test(`${line}: the note about metrics-server is above the table`, async ({ page }) => {
+    await page.goto(handoff);
+    await type(page, line);
+    await expect(answerOf(page)).toHaveText(/^kubectl top needs metrics-server, [^\n]+\nNAME +CPU/);
+    expect((await answerOf(page).textContent())?.match(/metrics-server/g)).toHaveLength(1);
+  });
+
 test('help is the real one', async ({ page }) => {
   await page.goto(handoff);
   for (const line of ['run --help', 'kubectl help run', 'help run']) {

@@ -72,8 +72,12 @@ export async function answerPrompt(
   let interruptedAt: Micros | undefined;
   const edited: EditedFile[] = [];
   let typed: string | undefined;
+  const intro = earlier ? METRICS_NOTE : '';
+  let unsaid = intro;
   const asked: Terminal['pace'] = async (progress) => {
-    const verdict = await pace(progress);
+    const stderr = unsaid + progress.stderr;
+    unsaid = '';
+    const verdict = await pace({ ...progress, stderr });
     if (progress.opens) {
       const { name, text } = progress.opens;
       edited.push({ name, text: typeof verdict === 'object' && 'saved' in verdict ? verdict.saved : text });
@@ -102,11 +106,11 @@ export async function answerPrompt(
   const notes = (request.kind === 'kubectl' ? newIdleKinds(cluster.trace, before) : [])
     .map((note) => `${note}\n`)
     .join('');
-  const intro = earlier ? METRICS_NOTE : '';
+  const screen = intro + (result.screen ?? result.stdout + result.stderr) + notes;
   return {
     ...result,
     stderr: intro + result.stderr + notes,
-    ...(result.screen && { screen: intro + result.screen + notes }),
+    ...((intro || result.screen) && { screen }),
     ...(earlier && { earlier }),
     startedAt,
     endedAt: cluster.now,
