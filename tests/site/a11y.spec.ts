@@ -77,11 +77,34 @@ test('the first Tab offers to skip to the text', async ({ page }) => {
   await expect(page.getByRole('main')).toBeFocused();
 });
 
+for (const viewport of [desktop, phone])
+  test(`${viewport.width} px: the second Tab offers to skip to the prompt, and Escape leads back`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    const skip = page.getByRole('link', { name: 'Skip to the kubectl prompt' });
+    for (const path of ['1-client/tcp-and-tls/', '4-node/', 'playground/']) {
+      await page.goto(path);
+      await page.keyboard.press('Tab');
+      await page.keyboard.press('Tab');
+      await expect(skip, path).toBeFocused();
+      await expect(skip, path).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('Enter');
+      const line = page.getByRole('textbox', { name: 'kubectl command' });
+      await expect(line, path).toBeFocused();
+      await expect(line, path).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('Escape');
+      await expect(skip, path).toBeFocused();
+    }
+    await page.goto('glossary/');
+    await expect(skip).toHaveCount(0);
+  });
+
 test('title, steps, search and theme are reached by Tab, in reading order, and show it', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('3-handoff/score/');
   const reached: (string | null)[] = [];
-  for (const _ of 'skip title steps search theme'.split(' ')) {
+  for (const _ of 'skip skip title steps search theme'.split(' ')) {
     await page.keyboard.press('Tab');
     const focused = page.locator(':focus');
     reached.push(await focused.evaluate((element) => element.ariaLabel ?? element.textContent.trim()));
@@ -89,7 +112,14 @@ test('title, steps, search and theme are reached by Tab, in reading order, and s
       'solid',
     );
   }
-  expect(reached).toEqual(['Skip to the text', 'One Pod', 'Step 14: Score', 'Search', 'Theme: system']);
+  expect(reached).toEqual([
+    'Skip to the text',
+    'Skip to the kubectl prompt (Alt+K)',
+    'One Pod',
+    'Step 14: Score',
+    'Search',
+    'Theme: system',
+  ]);
 });
 
 test('the steps are one stop, and the arrow keys choose one', async ({ page }) => {

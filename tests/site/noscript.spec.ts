@@ -30,6 +30,7 @@ test('contents, steps and pager work', async ({ page }) => {
 test('nothing that needs a script pretends to work without one', async ({ page }) => {
   await page.goto('1-client/');
   await expect(page.getByRole('button', { name: 'Theme' })).toBeHidden();
+  await expect(page.getByText('Skip to the kubectl prompt')).toBeHidden();
 });
 
 test('a true-or-false question shows why after an answer', async ({ page }) => {

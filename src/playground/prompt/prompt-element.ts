@@ -10,7 +10,7 @@ const PASTED_CHARS_MAX = 2_000_000;
 export class PromptElement extends HTMLElement {
   #prompt: Promise<Prompt> | undefined;
   #isLoaded = false;
-  /** Where the focus was before Alt+K. */
+  /** Where the focus was before Alt+K or the skip link. */
   #before: Element | null | undefined;
   #disconnect = new AbortController();
 
@@ -46,6 +46,9 @@ export class PromptElement extends HTMLElement {
     for (const control of this.querySelectorAll<HTMLButtonElement>(':disabled')) control.disabled = false;
     this.addEventListener('paste', (event) => this.#limit(event), { signal });
     document.addEventListener('keydown', (event) => this.#jump(event), { signal });
+    document
+      .querySelector('.skip.to-prompt')
+      ?.addEventListener('click', (event) => this.#enter(event), { signal });
     void firstInteraction()
       .then(() => this.#open())
       .then((prompt) => prompt.warm())
@@ -68,16 +71,24 @@ export class PromptElement extends HTMLElement {
 
   /** Alt+K leads to the prompt, and Escape back. */
   #jump(event: KeyboardEvent): void {
-    const line = this.querySelector('textarea');
-    if (event.altKey && !event.ctrlKey && !event.metaKey && event.code === 'KeyK') {
-      event.preventDefault();
-      if (document.activeElement !== line) this.#before = document.activeElement;
-      document.querySelector<HTMLElement>('.dock [data-sheet="kubectl"]')?.click();
-      line?.focus({ preventScroll: true });
-    } else if (event.key === 'Escape' && document.activeElement === line && this.#before) {
+    if (event.altKey && !event.ctrlKey && !event.metaKey && event.code === 'KeyK') this.#enter(event);
+    else if (
+      event.key === 'Escape' &&
+      document.activeElement === this.querySelector('textarea') &&
+      this.#before
+    ) {
       (this.#before as HTMLElement).focus({ preventScroll: true });
       this.#before = undefined;
     }
+  }
+
+  /** Moves the focus to the prompt. In a narrow window, its sheet opens first. */
+  #enter(event: Event): void {
+    event.preventDefault();
+    const line = this.querySelector('textarea');
+    if (document.activeElement !== line) this.#before = document.activeElement;
+    document.querySelector<HTMLElement>('.dock [data-sheet="kubectl"]')?.click();
+    line?.focus({ preventScroll: true });
   }
 
   /** The prompt gets a key that was pressed while it was loading. */
