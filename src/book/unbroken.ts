@@ -1,11 +1,11 @@
-/** Names such as `node-1` and `--labels` in the text: browsers would break them after the hyphen. */
+/** Names such as `node-1` and `--labels` in the text: browsers would break them after the hyphen. `70 ms` stays whole, too. */
 
 const tokens = /<!--[\s\S]*?-->|<(\/?)([a-zA-Z][\w-]*)(?:"[^"]*"|'[^']*'|[^>"'])*>|[^<]+/g;
 /** Sections have the output of programs, which stays as it is when they run again. */
 const closed = /^(?:pre|section|svg|script|style|template|textarea)$/;
 /** Longer ones have to break on a phone. */
 const inCode = /(?<!\S)(?=\S{2,24}(?!\S))\S*-\S*/g;
-const inText = /\b[a-z]+-\d+\b/g;
+const inText = /\b[a-z]+-\d+\b|\b\d+(?:[.,]\d+)* (?:ms|[kMG]i?B)\b/g;
 
 /** The HTML with an element around each of these names, which keeps it on one line. */
 export function withUnbrokenNames(html: string): string {

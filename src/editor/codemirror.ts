@@ -23,6 +23,7 @@ import {
   lineNumbers,
   WidgetType,
 } from '@codemirror/view';
+import { lineWrapping } from './codemirror-breaks.ts';
 import { codeColors } from './codemirror-theme.ts';
 import type { Editor, EditorOptions, Problem } from './editor.ts';
 
@@ -88,7 +89,7 @@ export function createEditor(options: EditorOptions): Editor {
         lineNumbers(),
         drawSelection(),
         // As in the printed code: a phone shows no more than 40 letters of a line.
-        EditorView.lineWrapping,
+        lineWrapping,
         indentUnit.of('  '),
         indentOnInput(),
         bracketMatching(),

@@ -2,7 +2,9 @@
  * The text of a cell in its card where no editor is open. The book's own lines are in their colors; the reader's are
  * plain, and marked, until the editor colors them.
  */
+import { withBlockBreaks } from '../book/code-breaks.ts';
 import type { CellElement } from './cell-element.ts';
+import { escapeHtml } from './html.ts';
 
 const originals = new WeakMap<CellElement, ReadonlyMap<string, Element>>();
 
@@ -35,6 +37,6 @@ function linesOf(code: Element): Map<string, Element> {
 function ownLine(text: string): Element {
   const line = document.createElement('span');
   line.className = 'line own';
-  line.textContent = text;
+  line.innerHTML = withBlockBreaks(escapeHtml(text));
   return line;
 }

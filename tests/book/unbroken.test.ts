@@ -8,6 +8,12 @@ test('flags and the names of nodes', () => {
   );
 });
 
+test('a number stays with its unit', () => {
+  expect(withUnbrokenNames('<p>It took 1,085.5 ms for 3 messages.</p>')).toBe(
+    '<p>It took <span class="unbroken">1,085.5 ms</span> for 3 messages.</p>',
+  );
+});
+
 test('long names can break, and programs and pictures stay as they are', () => {
   for (const html of [
     '<code>--authorization-mode=Node,RBAC</code>',

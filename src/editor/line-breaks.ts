@@ -1,0 +1,15 @@
+/** Where a line of code may wrap on a narrow screen. Left alone, browsers cut long expressions in the middle of a word. */
+
+/** Shorter ones fit on a line of the smallest phone. */
+const longRuns = /\S{26,}/g;
+/** After a bracket or a separator, or before the dot or the `?.` of a property. */
+const joints = /(?<=[([<|,;:=/])(?=[^\s)\]<|,;:=/>])|(?<=[\w)\]])(?=\??\.[A-Za-z#])/g;
+
+/** Browsers would break `--image` and `node-1` after a hyphen. */
+export const hyphenated: RegExp = /(?<![\w-])(?:--?[a-z]+|[a-z]+-\d+\b)/gi;
+
+/** The offsets in the text where it may wrap, in addition to its spaces. */
+export const breaksIn = (text: string): readonly number[] =>
+  [...text.matchAll(longRuns)].flatMap((run) =>
+    [...run[0].matchAll(joints)].map(({ index }) => run.index + index),
+  );

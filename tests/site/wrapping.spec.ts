@@ -1,0 +1,78 @@
+/** Long lines on a phone: code wraps between its words, and a wrapped line stays apart from its neighbors. */
+import type { Locator } from '@playwright/test';
+import { cell, editorOf, pageOf, rewrite } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { expect, phone, stepPages, test } from './fixtures.ts';
+
+test.use({ viewport: phone });
+
+/** The words and flags that are on two lines. Only one that's longer than a line has to be, such as a digest. */
+const brokenWords = (code: Locator): Promise<string[]> =>
+  code.evaluateAll((elements) =>
+    elements.flatMap((element) => {
+      const broken: string[] = [];
+      const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+      const range = new Range();
+      while (texts.nextNode()) {
+        const text = texts.currentNode as Text;
+        const words = text.parentElement?.closest('pre, .cm-line') ? /(?<![\w-])--[a-z]+|\w+/g : /\w+/g;
+        for (const { index, 0: word } of text.data.matchAll(words)) {
+          range.setStart(text, index);
+          range.setEnd(text, index + word.length);
+          const lines = new Set([...range.getClientRects()].map(({ y }) => Math.round(y)));
+          if (lines.size > 1 && word.length < 30) broken.push(word);
+        }
+      }
+      return broken;
+    }),
+  );
+
+test('no step breaks a word of its code', async ({ page }) => {
+  test.slow();
+  for (const path of [...stepPages, 'playground/']) {
+    await page.goto(path);
+    await page.locator('main details, [data-folded]').evaluateAll((closed) => {
+      for (const element of closed) {
+        element.setAttribute('open', '');
+        element.removeAttribute('data-folded');
+      }
+    });
+    expect.soft(await brokenWords(page.locator('main :is(code, .picture pre)')), path).toEqual([]);
+  }
+});
+
+test('neither does a line that the reader wrote, in the editor or outside it', async ({ page }) => {
+  const file = 'first-breath/four-processes.ts';
+  await chooseEditor(page, 'codemirror');
+  await page.goto(pageOf(file));
+  const card = cell(page, file);
+  await rewrite(card, (source) => source.replace('execve|', 'execve|mount|'));
+  await expect(card.locator('.line.own')).toContainText('execve|mount|');
+  expect(await brokenWords(card.locator('[data-part="code"]'))).toEqual([]);
+  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(editorOf(card)).toContainText('execve|mount|');
+  expect(await brokenWords(editorOf(card))).toEqual([]);
+});
+
+test('the title page’s events are evenly spaced, and each time is next to its first line', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('');
+  for (const [width, height] of [
+    [360, 780],
+    [1024, 768],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    const events = await page.locator('.story li').evaluateAll((items) =>
+      items.map((item) => {
+        const { top, bottom } = (item.lastElementChild as Element).getBoundingClientRect();
+        return { top, bottom, time: (item.firstElementChild as Element).getBoundingClientRect().top };
+      }),
+    );
+    const gaps = events.slice(1).map(({ top }, at) => top - (events[at]?.bottom ?? 0));
+    expect(Math.min(...gaps), `at ${width}`).toBeGreaterThanOrEqual(6);
+    expect(Math.max(...gaps) - Math.min(...gaps), `at ${width}`).toBeLessThan(1);
+    for (const { top, time } of events) expect(Math.abs(time - top), `at ${width}`).toBeLessThan(5);
+  }
+});
