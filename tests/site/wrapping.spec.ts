@@ -76,3 +76,9 @@ test('the title page’s events are evenly spaced, and each time is next to its 
     for (const { top, time } of events) expect(Math.abs(time - top), `at ${width}`).toBeLessThan(5);
   }
 });
+
+test('before the run, the first and the last event are on a phone’s first screen', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('');
+  await expect(page.getByText('kubectl says nginx is running')).toBeInViewport({ ratio: 1 });
+});
