@@ -5,7 +5,8 @@ const tokens = /<!--[\s\S]*?-->|<(\/?)([a-zA-Z][\w-]*)(?:"[^"]*"|'[^']*'|[^>"'])
 const closed = /^(?:pre|section|svg|script|style|template|textarea)$/;
 /** Longer ones have to break on a phone. */
 const inCode = /(?<!\S)(?=\S{2,24}(?!\S))\S*-\S*/g;
-const inText = /\b[a-z]+-\d+\b|\b\d+(?:[.,]\d+)* (?:ms|[kMG]i?B)\b/g;
+const inText = /\b[a-z]+-\d+\b/g;
+const beforeUnit = /(?<=\d) (?=(?:ms|[kMG]i?B)\b)/g;
 
 /** The HTML with an element around each of these names, which keeps it on one line. */
 export function withUnbrokenNames(html: string): string {
@@ -18,6 +19,7 @@ export function withUnbrokenNames(html: string): string {
       return token;
     }
     if (within > 0 || token.startsWith('<')) return token;
-    return token.replace(code > 0 ? inCode : inText, '<span class="unbroken">$&</span>');
+    const text = code > 0 ? token : token.replace(beforeUnit, '\u00a0');
+    return text.replace(code > 0 ? inCode : inText, '<span class="unbroken">$&</span>');
   });
 }

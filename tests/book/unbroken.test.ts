@@ -10,7 +10,7 @@ test('flags and the names of nodes', () => {
 
 test('a number stays with its unit', () => {
   expect(withUnbrokenNames('<p>It took 1,085.5 ms for 3 messages.</p>')).toBe(
-    '<p>It took <span class="unbroken">1,085.5 ms</span> for 3 messages.</p>',
+    '<p>It took 1,085.5\u00a0ms for 3 messages.</p>',
   );
 });
 
