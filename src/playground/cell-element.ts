@@ -19,7 +19,7 @@ type Edit = readonly [text: string, replacement: string];
 const BUSY_AFTER_MS = 150;
 
 /** What a cell's status line may say. */
-export type Tone = 'running' | 'done' | 'failed';
+export type Tone = 'running' | 'done' | 'solved' | 'failed';
 
 /** `one-pod:text`, at a cell whose text is another now: what made it so; `shown` is no change of the reader's work. */
 export type TextChange = CustomEvent<{ readonly reason: Reason | 'shown' }>;

@@ -169,7 +169,7 @@ export class CellRun {
     const changes = solved ? await this.#changes(events) : [];
     cell.area('checks').replaceChildren(...results.map(checkItem), ...changes);
     cell.dataset['solved'] = String(solved);
-    cell.say(solved ? 'Solved' : 'Not solved yet', solved ? 'done' : 'failed');
+    cell.say(solved ? 'Solved' : 'Not solved yet', solved ? 'solved' : 'failed');
     if (solved && !('foreign' in cell.dataset)) await cell.keep().then((kept) => kept?.solved());
   }
 }

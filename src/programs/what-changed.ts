@@ -4,25 +4,27 @@ import type { TraceEvent } from '#engine';
 export interface Change {
   /** As typed, such as `kubectl delete pod report-tuesday`. */
   readonly command: string;
-  /** Short sentences, such as `web gets the node north.` */
+  /** Short sentences, such as `web gets the node north.` Each one appears once. */
   readonly effects: readonly string[];
 }
 
 /** The commands after the first `from` events that changed something, in order. Pure, over the trace. */
 export function whatChanged(events: readonly TraceEvent[], from: number): Change[] {
   const byId = new Map(events.map((event) => [event.id, event]));
-  const changes = new Map<number, { command: string; effects: string[] }>();
+  const changes = new Map<number, { command: string; effects: Set<string> }>();
   for (const event of events.slice(from)) {
     if (event.kind === 'command.started') {
-      changes.set(event.id, { command: event.data.line, effects: [] });
+      changes.set(event.id, { command: event.data.line, effects: new Set() });
       continue;
     }
     const effect = effectOf(event);
     if (effect === undefined) continue;
     for (let cause = byId.get(event.cause ?? 0); cause; cause = byId.get(cause.cause ?? 0))
-      changes.get(cause.id)?.effects.push(effect);
+      changes.get(cause.id)?.effects.add(effect);
   }
-  return [...changes.values()].filter(({ effects }) => effects.length > 0);
+  return [...changes.values()]
+    .filter(({ effects }) => effects.size > 0)
+    .map(({ command, effects }) => ({ command, effects: [...effects] }));
 }
 
 function effectOf({ kind, data }: TraceEvent): string | undefined {

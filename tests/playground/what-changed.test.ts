@@ -13,3 +13,9 @@ test('what solved a mystery: the command, and what the Pods did because of it', 
   ]);
   expect(whatChanged(events, events.length)).toEqual([]);
 });
+
+test('an object that is stored many times is mentioned once', async () => {
+  const { events } = await runCell('first-breath/never-up.solution.ts');
+  const effects = whatChanged(events, 0).at(-1)?.effects;
+  expect(effects?.filter((effect) => effect === 'shop is stored.')).toHaveLength(1);
+});
