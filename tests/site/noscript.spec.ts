@@ -1,6 +1,6 @@
 /** The book without JavaScript: everything can be read, and every link works. */
 import { steps } from '../../src/engine/trace/steps.ts';
-import { desktop, expect, stepPages, test } from './fixtures.ts';
+import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 
 test.use({ javaScriptEnabled: false });
 
@@ -31,6 +31,8 @@ test('nothing that needs a script pretends to work without one', async ({ page }
   await page.goto('1-client/');
   await expect(page.getByRole('button', { name: 'Theme' })).toBeHidden();
   await expect(page.getByText('Skip to the kubectl prompt')).toBeHidden();
+  await page.setViewportSize(phone);
+  await expect(page.getByRole('button')).toHaveCount(0);
 });
 
 test('a true-or-false question shows why after an answer', async ({ page }) => {

@@ -330,6 +330,19 @@ test('a manifest is written next to the prompt, kept, applied and compared', asy
   await expect(answerOf(page)).toHaveText('manifest.yaml pod.yaml');
 });
 
+test('in the editor, a new line keeps the indentation', async ({ page }) => {
+  await page.goto(handoff);
+  await type(page, 'vi new.yaml');
+  const editor = page.getByRole('textbox', { name: 'is saved as you type' });
+  await editor.pressSequentially('spec:\n  containers:\n- name: web\nargs:\n- a:b\n- c');
+  const text = 'spec:\n  containers:\n  - name: web\n    args:\n    - a:b\n    - c';
+  await expect(editor).toHaveValue(text);
+  await editor.press('Enter');
+  await editor.press('Escape');
+  await type(page, 'vi new.yaml');
+  await expect(editor).toHaveValue(`${text}\n    `);
+});
+
 test('curl reaches nginx through port-forward', async ({ page }) => {
   await page.goto(handoff);
   await type(page, '-n default port-forward nginx 8080:80');

@@ -1,5 +1,6 @@
 /** The prompt's editor, for manifests and for `kubectl edit`: a text field in place of the log and the command. */
 import './edit-field.css';
+import { keepIndentation } from './indentation.ts';
 import type { PageFiles } from './page-files.ts';
 
 export interface EditField {
@@ -62,6 +63,7 @@ function openField(prompt: HTMLElement, label: string, text: string, names: read
   field.querySelector('label')?.append(label);
   const area = field.querySelector('textarea') as HTMLTextAreaElement;
   area.value = text;
+  keepIndentation(area);
   const over = new AbortController();
   let close: (button?: string) => void = () => {};
   const pressed = new Promise<string | undefined>((resolve) => {

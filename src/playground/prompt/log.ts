@@ -12,6 +12,7 @@ export class Log {
 
   constructor(element: HTMLElement) {
     this.#element = element;
+    stayAtTheEnd(element);
   }
 
   clear(): void {
@@ -96,6 +97,15 @@ export class Answer {
   #scroll(): void {
     this.#log.scrollTop = this.#log.scrollHeight;
   }
+}
+
+/** The last line stays in view when the log's height changes, unless the reader has scrolled up. */
+function stayAtTheEnd(log: HTMLElement): void {
+  let height = 0;
+  new ResizeObserver(() => {
+    if (height === 0 || log.scrollTop + height >= log.scrollHeight - 2) log.scrollTop = log.scrollHeight;
+    height = log.clientHeight;
+  }).observe(log);
 }
 
 function entry(kind: string, text: string): HTMLElement {
