@@ -329,8 +329,8 @@ export class Cluster implements Displayable {
 
   /**
    * Runs a command line on a node, as root: `await cluster.ssh('node-1', 'ip route')`. Besides everyday commands, a
-   * node has `crictl`, `ip`, `lsns` and `dmesg`. `ps` shows the processes of its containers. If the command fails, the
-   * call doesn't throw. A command is stopped after five minutes on the cluster's clock.
+   * node has `crictl`, `journalctl`, `ip`, `lsns` and `dmesg`. `ps` shows the processes of its containers. If the command
+   * fails, the call doesn't throw. A command is stopped after five minutes on the cluster's clock.
    */
   ssh(node: string, line: string): Promise<CommandResult> {
     return this.#ask(`ssh('${node}')`, ({ ssh }) => ssh(this.#sim, node, line));

@@ -72,6 +72,7 @@ export class Containerd implements CriRuntime {
     this.#sim = sim;
     this.#node = {
       sim,
+      trace,
       name,
       emit: trace.emitter(name),
       random: sim.random(name),

@@ -29,7 +29,7 @@ const BOOT = micros(0);
 const INIT: Daemon = { line: '/sbin/init', cgroup: '/init.scope', pid: 1, since: BOOT };
 
 /** systemd starts a service again if something else ends it. */
-const services = {
+export const services = {
   containerd: { line: '/usr/bin/containerd', pid: 104, restartAfter: '5s' },
   kubelet: {
     line: '/usr/bin/kubelet --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml',

@@ -11,6 +11,7 @@ import { execute } from '../userland/execute.ts';
 import { Shell } from '../userland/shell/shell.ts';
 import { runEverything, runPrograms } from './container-processes.ts';
 import { crictl } from './crictl.ts';
+import { journalctl } from './journalctl.ts';
 import { kernelOf } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
 import { podNetwork } from './pod-network.ts';
@@ -37,6 +38,7 @@ export async function runOnNode(
     namespaces: nodeNamespaces,
     execute: (process) => {
       if (process.command === 'systemctl') return systemctl(node, process).finally(() => runEverything(node));
+      if (process.command === 'journalctl') return journalctl(node, process);
       return process.command === 'crictl' ? crictl(node, process) : execute(process);
     },
   });

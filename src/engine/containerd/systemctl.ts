@@ -5,7 +5,8 @@ import { type Node, nodeNameOf } from './task.ts';
 
 type Systemd = (change: { readonly stop: string } | { readonly start: string }) => Promise<void>;
 
-const units = new Map([
+/** The services, with their descriptions. */
+export const units: ReadonlyMap<string, string> = new Map([
   ['kubelet', 'kubelet: The Kubernetes Node Agent'],
   ['containerd', 'containerd container runtime'],
 ]);

@@ -16,13 +16,14 @@ import type { Runc } from '../runc/runc.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { EPOCH_SECONDS, type Micros } from '../sim/time.ts';
-import type { Emit } from '../trace/trace.ts';
+import type { Emit, Trace } from '../trace/trace.ts';
 import type { ImageStore } from './image-store.ts';
 import type { RegistryImage } from './registry.ts';
 
 /** containerd, as its parts see it. */
 export interface Node {
   readonly sim: Simulation;
+  readonly trace: Trace;
   /** `containerd/node-1` */
   readonly name: string;
   readonly emit: Emit;

@@ -1,9 +1,11 @@
 /** What all descriptions share: labels, annotations, times, events; and an object of which no more is known. */
+
 import type { Event } from '../api/core-v1.ts';
 import { goText } from '../api/go-values.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import { age } from '../api/tables.ts';
 import { utf8 } from '../api/utf8.ts';
+import { monthName } from '../sim/months.ts';
 import { type Micros, parseRfc3339 } from '../sim/time.ts';
 import { textUpTo } from './cut-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
@@ -51,7 +53,6 @@ function shortened(line: string): string {
 }
 
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** `Mon, 23 Nov 2026 21:20:09 +0000`, as Go's RFC1123Z. */
 export function longTime(time: string | null | undefined): string {
@@ -59,7 +60,7 @@ export function longTime(time: string | null | undefined): string {
   if (!time || seconds === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const [, year, month, day, clock] = /^(\d+)-(\d+)-(\d+)T([\d:]{8})/.exec(time) ?? [];
   const weekday = weekdays[(Math.floor(seconds / 86_400) + 4) % 7];
-  return `${weekday}, ${day} ${months[Number(month) - 1]} ${year} ${clock} +0000`;
+  return `${weekday}, ${day} ${monthName(month)} ${year} ${clock} +0000`;
 }
 
 export function eventLines(

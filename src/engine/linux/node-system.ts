@@ -7,7 +7,9 @@ import { diskOf } from './machine.ts';
 import { overlay } from './overlay.ts';
 
 const tools =
-  'crictl curl free ip kill netstat pgrep ping pkill ps ss sudo sysctl systemctl uptime wget'.split(' ');
+  'crictl curl free ip journalctl kill netstat pgrep ping pkill ps ss sudo sysctl systemctl uptime wget'.split(
+    ' ',
+  );
 
 const KUBELET_CONFIG = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration

@@ -1,8 +1,10 @@
 /** The headers that a real API server adds to its responses. No client in the engine reads them, so runs do without. */
+
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { ApiResponse } from '../api/client.ts';
 import { objectsFromTheStart } from '../apiserver/resources/objects-from-the-start.ts';
+import { monthName } from '../sim/months.ts';
 import { RandomStream } from '../sim/random.ts';
 import { EPOCH_SECONDS, type Micros, rfc3339 } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -71,11 +73,10 @@ function etag(body: unknown): string {
 }
 
 const weekdaysFrom1970 = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** `Mon, 23 Nov 2026 21:24:28 GMT`. */
 export function httpDate(at: Micros): string {
   const [year, month, day, time] = rfc3339(at).split(/[-TZ]/);
   const days = Math.floor((EPOCH_SECONDS + at / 1_000_000) / 86_400);
-  return `${weekdaysFrom1970[days % 7]}, ${day} ${months[Number(month) - 1]} ${year} ${time} GMT`;
+  return `${weekdaysFrom1970[days % 7]}, ${day} ${monthName(month)} ${year} ${time} GMT`;
 }

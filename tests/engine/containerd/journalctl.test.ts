@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { Pods } from './pods.ts';
+
+test('the journal says when containerd stopped, and what the kubelet made of that', async () => {
+  const pods = await new Pods().run('box');
+  await pods.ssh('systemctl stop containerd; sleep 2');
+  expect((await pods.ssh('journalctl -u containerd --no-pager')).split('\n')).toEqual([
+    'Nov 23 21:24:28 node-1 systemd[1]: Started containerd.service - containerd container runtime.',
+    'Nov 23 21:24:34 node-1 systemd[1]: Stopped containerd.service - containerd container runtime.',
+  ]);
+  expect(await pods.ssh('sudo journalctl -xeu kubelet.service -n 1')).toMatch(
+    /^Nov 23 21:24:35 node-1 kubelet\[228\]: E1123 21:24:35\.\d{6} {5}228 generic\.go:312\] "GenericPLEG: Unable to retrieve pods" err="rpc error: code = Unavailable .*containerd\.sock.*"$/,
+  );
+  expect(await pods.ssh('journalctl -u containerd | wc -l', 'node-2')).toBe('1');
+});
+
+test("a Pod's errors are in the journal of its node, with the id of the kubelet that's running", async () => {
+  const pods = new Pods();
+  await pods.ssh('systemctl restart kubelet');
+  await pods.run('typo', { image: 'ngnix' });
+  const pid = await pods.ssh('pgrep kubelet');
+  expect(pid).not.toBe('228');
+  expect(await pods.ssh('journalctl -r -u kubelet | head -1')).toMatch(
+    new RegExp(
+      `kubelet\\[${pid}\\]: .*"Error syncing pod, skipping" err="ImagePullBackOff: .* pod="default/typo"$`,
+    ),
+  );
+});
+
+test.each([
+  ['-u docker', '-- No entries --'],
+  ['-n 0', '-- No entries --'],
+  ...['-f', '--since today', '-n many', '-u kubelet -u containerd', 'kubelet'].map((options) => [
+    options,
+    'On this page, journalctl takes one -u with kubelet or containerd, -n with a number of lines, and -r.',
+  ]),
+])('journalctl %s says: %s', async (options, answer) => {
+  expect(await new Pods().ssh(`journalctl ${options}`)).toBe(answer);
+});
