@@ -180,7 +180,7 @@ function profileOf(session: Session, isInPod: boolean): Partial<Container> {
 
 async function inPod(
   session: Session,
-  { metadata: { name } }: Pod,
+  { metadata: { name }, spec: { ephemeralContainers: earlier } }: Pod,
   program: readonly string[],
 ): Promise<Debugged> {
   const target = session.flags.get('target');
@@ -190,12 +190,19 @@ async function inPod(
     ...profileOf(session, true),
     ...(target && { targetContainerName: target }),
   };
+  // Without it, the new container would come first.
+  const order = earlier && {
+    '$setElementOrder/ephemeralContainers': [
+      ...earlier.map((each) => ({ name: each.name })),
+      { name: container },
+    ],
+  };
   const pod = await session.request<Pod>({
     method: 'PATCH',
     accept: accept.protobuf,
     path: `${pathOf(session, name)}/ephemeralcontainers`,
     headers: { 'content-type': 'application/strategic-merge-patch+json' },
-    body: { spec: { ephemeralContainers: [sorted(added)] } },
+    body: { spec: { ...order, ephemeralContainers: [sorted(added)] } },
   });
   return { pod, container };
 }

@@ -73,7 +73,9 @@ export function containerStatuses(input: StatusInput): Pick<PodStatus, Lists> {
   const { initContainers = [], containers, ephemeralContainers = [] } = input.pod.spec;
   const init = initContainers.map((container) => {
     const status = withHistory(container, input);
-    return isSidecar(container) ? status : { ...status, ready: status.state?.terminated?.exitCode === 0 };
+    // While all containers restart, it keeps what it had.
+    const isKept = isSidecar(container) || status.state?.waiting?.reason === RESTARTING_ALL.reason;
+    return isKept ? status : { ...status, ready: status.state?.terminated?.exitCode === 0 };
   });
   const ephemeral = ephemeralContainers.map((container) => {
     const { started, ...status } = withHistory(container as Spec, input);
@@ -146,7 +148,7 @@ function stateOf({
 
 /** @param isStopped no container will be started again */
 export function podPhase(
-  { pod, runtime }: StatusInput,
+  { pod, runtime, previous }: StatusInput,
   status: PodStatus,
   isStopped: boolean,
 ): NonNullable<PodStatus['phase']> {
@@ -167,6 +169,13 @@ export function podPhase(
   const once = initContainers.filter((container) => !isSidecar(container));
   if (once.some((container) => endOf(container)?.exitCode && !comesBack(container))) return 'Failed';
   if (once.some(runs) || containersOf(pod).some((container) => !runs(container) && !endOf(container)))
+    return 'Pending';
+  // After all containers were removed for a restart, a sidecar that has just started makes the pod pending once more.
+  const isStarting = (container: Spec) => runs(container) && !statusOf(previous, container.name)?.started;
+  if (
+    initContainers.some(isStarting) &&
+    containers.every(({ name }) => containersNamed(runtime, name).length === 0)
+  )
     return 'Pending';
   if (longRunning(pod).some(runs) || (!isStopped && containers.some(comesBack))) return 'Running';
   return containers.every((container) => endOf(container)?.exitCode === 0) ? 'Succeeded' : 'Failed';

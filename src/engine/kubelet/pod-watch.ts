@@ -120,9 +120,8 @@ export class PodWatch implements Watch {
    * Sets the status for what is known now. Returns whether the pod has run its course. Its phase only says so when its
    * sandbox is stopped, too, and never changes after that.
    */
-  report(isStopped = false): boolean {
+  report(isStopped = false, pod: DeepReadonly<Pod> = this.pod): boolean {
     const { sim, statuses, pleg, hostIP, events, workers } = this.#context;
-    const { pod } = this;
     const previous = statuses.get(pod);
     if (isTerminal(previous.phase) || !workers.has(this.#worker.uid)) return true;
     const runtime = pleg.status(this.#worker.uid);

@@ -25,6 +25,8 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   const { phase = 'Pending' } = statuses.get(worker.pod);
   emit('sync.started', { pod, updateType: isRemoved ? 'kill' : 'terminating', phase });
   if (phase === 'Running' && !volumes.mounted.has(uid)) remount(context, worker.pod);
+  // A sync works on the pod as it was at its start.
+  const seen = watch.pod;
   watch.report();
   // An init container that exits with 0 at its stop signal doesn't change this.
   const wasInitialized = isTrue(statuses.get(worker.pod), 'Initialized');
@@ -39,7 +41,8 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   );
   watch.probes.stop();
   sim.step = 23;
-  watch.report(true);
+  watch.report(true, seen);
+  const { generation } = worker.pod.metadata;
   sim.step = 16;
   emit('sync.finished', { pod });
 
@@ -50,7 +53,11 @@ export async function terminatePod(context: WorkerContext, worker: Worker, watch
   removeFromDisk(context, podDirectory(worker.pod));
   sim.step = 23;
   worker.finished = true;
-  if (workers.has(uid)) statuses.set(worker.pod, finalStatus(statuses.get(worker.pod), wasInitialized), true);
+  const final = finalStatus(statuses.get(worker.pod), wasInitialized);
+  if (generation && generation !== seen.metadata.generation)
+    for (const part of [final, ...(final.conditions ?? [])])
+      if (part.observedGeneration === seen.metadata.generation) part.observedGeneration = generation;
+  if (workers.has(uid)) statuses.set(worker.pod, final, true);
   else statuses.forget(uid);
   // A pod that has ended by itself keeps its containers, and with them their logs.
   if (worker.pod.metadata.deletionTimestamp || isEvicted)

@@ -129,7 +129,7 @@ export interface Watch {
   readonly allocation: { readonly canGoOn: boolean };
   readonly probes: { stop(): void };
   ending: Ending | undefined;
-  report(isStopped?: boolean): boolean;
+  report(isStopped?: boolean, pod?: DeepReadonly<Pod>): boolean;
 }
 
 /** Why the kubelet itself makes a pod fail. */

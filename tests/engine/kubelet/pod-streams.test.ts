@@ -222,3 +222,12 @@ test('the kubelet does not ask for a Pod for ever that was deleted by force', as
   );
   expect(refused.filter(({ at }) => at > cluster.now - 45_000_000)).toEqual([]);
 });
+
+test('a second debug container comes after the first', async () => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.kubectl('run web --image nginx');
+  await cluster.until({ pod: 'web', phase: 'Running' });
+  for (const name of ['first', 'second'])
+    await cluster.kubectl(`debug web --image busybox -c ${name} -- true`);
+  expect(cluster.pod('web')?.spec.ephemeralContainers?.map(({ name }) => name)).toEqual(['first', 'second']);
+});

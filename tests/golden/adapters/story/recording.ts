@@ -93,8 +93,11 @@ function withEarlierResources(timeline: readonly Entry[], gone: ReadonlySet<unkn
     const { resources } = status;
     const recorded = JSON.stringify(resources);
     const before = known.get(entry['name']);
-    const memory = isNoLimit(resources.limits) && before?.kept.limits?.['memory'];
-    const own = memory ? { ...resources, limits: { ...resources.limits, memory } } : resources;
+    const memory = before?.kept.limits?.['memory'];
+    const { memory: _, ...others } = resources.limits ?? {};
+    const limits = { ...others, ...(memory !== undefined && { memory }) };
+    const isReadBack = isNoLimit(resources.limits) && Object.keys(limits).length > 0;
+    const own = isReadBack ? { ...resources, limits } : resources;
     const kept = before && (gone.has(entry.id) || before.recorded === recorded) ? before.kept : own;
     known.set(entry['name'], { recorded, kept });
     return { ...entry, status: { ...status, resources: kept } };
