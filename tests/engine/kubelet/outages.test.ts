@@ -1,6 +1,6 @@
 /** A node without its kubelet, its runtime, or power. */
 import { expect, test } from 'vitest';
-import { type Authorizer, Cluster, noOpinion } from '#engine';
+import { type Authorizer, Cluster, noOpinion, type Pod } from '#engine';
 import { Node } from '../../../src/engine/apiserver/authorizers/node.ts';
 import { containerOf, createPod, nginx, output, reached, shell } from './pods.ts';
 
@@ -201,6 +201,8 @@ test.each([
   await cluster.ssh('node-1', 'systemctl restart kubelet');
   await cluster.sleep('30s');
   const reported = cluster.trace.ofKind('status.generated').filter(({ at }) => at > since);
-  expect(reported.some(({ data }) => !data.status.containerStatuses?.[0]?.ready)).toBe(isUnready);
+  expect(reported.some(({ data }) => !(data.status as Pod['status']).containerStatuses?.[0]?.ready)).toBe(
+    isUnready,
+  );
   expect(containerOf(cluster, 'web')?.ready).toBe(true);
 });
