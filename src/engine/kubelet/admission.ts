@@ -53,6 +53,16 @@ function check(context: WorkerContext, pod: DeepReadonly<Pod>): Objection | unde
     return { reason: 'Evicted', message: 'The node had condition: [MemoryPressure]. ' };
   const sysctl = unsafeSysctl(pod);
   if (sysctl) return { reason: 'SysctlForbidden', message: `forbidden sysctl: "${sysctl}" not allowlisted` };
+  if ((pod.metadata.labels?.['kubernetes.io/os'] ?? 'linux') !== 'linux')
+    return {
+      reason: 'PodOSSelectorNodeLabelDoesNotMatch',
+      message: "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label",
+    };
+  if ((pod.spec.os?.name ?? 'linux') !== 'linux')
+    return {
+      reason: 'PodOSNotSupported',
+      message: "Failed to admit pod as the OS field doesn't match node OS",
+    };
   const tooBig = shortage(context, pod);
   if (tooBig) return tooBig;
   const failed = (reason: string, why: string): Objection => ({

@@ -16,7 +16,7 @@ const START_MICROS = millis(4);
 
 /** Fields of a pod's spec or status that only a PodWatch understands. */
 const unusualFields =
-  /(Probe|Containers|Statuses|DeadlineSeconds|Secrets|Rules|Gates|requests|Selector|Affinity|hostPort|sysctls|ArmorProfile|ReadOnly)":/;
+  /(Probe|Containers|Statuses|DeadlineSeconds|Secrets|Rules|Gates|requests|Selector|Affinity|hostPort|sysctls|ArmorProfile|ReadOnly|"os)":/;
 
 export class PodWorker implements Worker<PodWatch> {
   readonly uid: string;
@@ -113,6 +113,7 @@ export class PodWorker implements Worker<PodWatch> {
       this.#context.networkError !== undefined ||
       (metadata.generation ?? 1) > 1 ||
       !status.conditions ||
+      metadata.labels?.['kubernetes.io/os'] !== undefined ||
       (!this.#synced && unusualFields.test(specText(spec) + JSON.stringify(status))) ||
       [...sandboxes, ...containers].some(({ state }) => !/_(READY|RUNNING)/.test(state))
     );

@@ -49,6 +49,20 @@ test('a volume that no container uses is not mounted', async () => {
 });
 
 test.each([
+  ['PodOSNotSupported', `--overrides '{"spec":{"os":{"name":"windows"}}}'`],
+  ['PodOSSelectorNodeLabelDoesNotMatch', '--labels kubernetes.io/os=windows'],
+  ['Running', `--labels kubernetes.io/os=linux --overrides '{"spec":{"os":{"name":"linux"}}}'`],
+])(
+  'the scheduler ignores the operating system that a Pod names, but the kubelet says %s',
+  async (status, flags) => {
+    const cluster = new Cluster({ nodes: 1 });
+    await cluster.kubectl(`run web --image nginx ${flags}`);
+    await cluster.sleep('15s');
+    expect((await output(cluster, 'get pod web --no-headers')).split(/ +/)[2]).toBe(status);
+  },
+);
+
+test.each([
   [
     'OutOfcpu',
     { containers: [{ ...nginx, resources: { requests: { cpu: '5' } } }] },
