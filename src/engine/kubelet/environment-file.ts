@@ -1,7 +1,7 @@
 /** The files that `fileKeyRef` reads. Source: pkg/kubelet/util/env/env_util.go, 1.36.4. */
 
 /** One entry: a blank line, a comment, `NAME='value'`, or a name that's empty because a space follows its `=`. */
-const entry = /[ \t]*(?:#.*|([^=\n]*[^=\s])=(?:'([^']*)'[ \t]*(?:#.*)?|[ \t].*))?(?:\n|$)/gy;
+const entry = /[ \t]*(?:#.*|([^=\s](?:[^=\n]*[^=\s])?)=(?:'([^']*)'[ \t]*(?:#.*)?|[ \t].*))?(?:\n|$)/gy;
 
 /** The variable's first value, or '' if it has none. Undefined if a line before it is malformed. */
 export function valueIn(text: string, key: string): string | undefined {

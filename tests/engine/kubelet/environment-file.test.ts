@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { valueIn } from '../../../src/engine/kubelet/environment-file.ts';
+
+test('a variable may be indented and have a comment', () => {
+  expect(valueIn("  B='1'\n A='2' # two\n", 'A')).toBe('2');
+});
+
+test('a line with a million spaces is refused', () => {
+  expect(valueIn(`${' '.repeat(1_000_000)}A`, 'A')).toBeUndefined();
+});
