@@ -31,9 +31,11 @@ const scripts = [
   },
 ];
 
-/** Astro marks the modules of MDX with a directive that means nothing to the bundler, which says so for each of them. */
-const withoutDirectives = (level, log, handler) => {
-  if (log.code !== 'MODULE_LEVEL_DIRECTIVE') handler(level, log);
+const onLog = (level, log, handler) => {
+  // Astro marks the modules of MDX with a directive that means nothing to the bundler, which says so for each of them.
+  if (log.code === 'MODULE_LEVEL_DIRECTIVE') return;
+  // Code that should load on demand would be part of the page's first download, so this stops the build.
+  handler(log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' ? 'error' : level, log);
 };
 
 const site = surroundings.site && new URL(surroundings.site);
@@ -61,7 +63,7 @@ export default defineConfig({
       // light-dark() came with Safari 17.5: for these, the style sheets get another way to say the same.
       cssTarget: ['safari16.4', 'ios16.4', 'chrome111', 'firefox121'],
       assetsInlineLimit: (file) => file.endsWith('.woff2'),
-      rolldownOptions: { onLog: withoutDirectives, output: { codeSplitting: { groups: scripts } } },
+      rolldownOptions: { onLog, output: { codeSplitting: { groups: scripts } } },
     },
     experimental: { renderBuiltUrl: () => ({ relative: true }) },
   },

@@ -6,7 +6,6 @@ import { objectKey } from '../api/object.ts';
 import {
   addPluginStatus,
   type CycleState,
-  countReasons,
   type Diagnosis,
   newDiagnosis,
   type PostFilterResult,
@@ -15,6 +14,7 @@ import { podInfoOf } from '../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../plugin-api/scheduling/status.ts';
 import type { EventData } from '../trace/events.ts';
+import { fitErrorMessage } from './fit-error.ts';
 import type { QueuedPodInfo } from './queue.ts';
 import type { ScheduleResult, SchedulingContext, SearchContext } from './scheduling-context.ts';
 
@@ -60,17 +60,6 @@ async function release(
 ): Promise<void> {
   await framework.runUnreserve(pod, node, state);
   cache.forget(pod);
-}
-
-/** The text that people see in FailedScheduling. Source: framework/types.go, `FitError.Error`. */
-export function fitErrorMessage(nodeCount: number, diagnosis: Diagnosis): string {
-  let message = `0/${nodeCount} nodes are available:`;
-  if (diagnosis.preFilterMessage !== '') message += ` ${diagnosis.preFilterMessage}.`;
-  else {
-    const counts = countReasons(diagnosis.nodeToStatus, nodeCount);
-    if (counts.length > 0) message += ` ${counts.join(', ')}.`;
-  }
-  return diagnosis.postFilterMessage === '' ? message : `${message} ${diagnosis.postFilterMessage}`;
 }
 
 /** Why a cycle has failed, and the node that preemption makes free; undefined leaves an earlier nomination as it is. */

@@ -1,0 +1,12 @@
+/** The text that people see in FailedScheduling. Source: framework/types.go, `FitError.Error`. */
+import { countReasons, type Diagnosis } from '../plugin-api/scheduling/framework.ts';
+
+export function fitErrorMessage(nodeCount: number, diagnosis: Diagnosis): string {
+  let message = `0/${nodeCount} nodes are available:`;
+  if (diagnosis.preFilterMessage !== '') message += ` ${diagnosis.preFilterMessage}.`;
+  else {
+    const counts = countReasons(diagnosis.nodeToStatus, nodeCount);
+    if (counts.length > 0) message += ` ${counts.join(', ')}.`;
+  }
+  return diagnosis.postFilterMessage === '' ? message : `${message} ${diagnosis.postFilterMessage}`;
+}
