@@ -1,4 +1,5 @@
 import type { ShikiTransformer } from 'shiki';
+import { lineClasses } from '../editor/indentation.ts';
 
 /**
  * Each color of the two themes that code in the book has, as the class of src/styles/code.css that carries it: a style
@@ -21,7 +22,8 @@ const classesForStyles: ShikiTransformer = {
   pre(pre) {
     delete pre.properties['style'];
   },
-  line(line) {
+  line(line, number) {
+    line.properties['class'] = lineClasses(this.source.split('\n')[number - 1] ?? '');
     line.children = line.children.flatMap((child) => {
       if (child.type !== 'element') return [child];
       const { style } = child.properties;
@@ -35,9 +37,20 @@ const classesForStyles: ShikiTransformer = {
   },
 };
 
+/** Text that's lined up in columns is unreadable if it wraps, so src/styles/code.css makes it fit instead. */
+const fittedColumns: ShikiTransformer = {
+  name: 'fitted-columns',
+  pre(pre) {
+    const lines = this.source.trimEnd().split('\n');
+    if (this.options.lang !== 'text' || !lines.every((line) => /\S {2,}\S/.test(line))) return;
+    this.addClassToHast(pre, 'columns');
+    pre.properties['style'] = `--characters:${Math.max(...lines.map(({ length }) => length))}`;
+  },
+};
+
 /** How the commands in the text are colored. For TypeScript there's highlight.ts, which gives the same colors. */
 export const codeTheme = {
   themes: { light: 'github-light-high-contrast' as const, dark: 'github-dark-high-contrast' as const },
   defaultColor: 'light-dark()' as const,
-  transformers: [classesForStyles],
+  transformers: [classesForStyles, fittedColumns],
 };

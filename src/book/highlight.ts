@@ -4,6 +4,7 @@
  */
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { highlightCode, styleTags, tags as t, tagHighlighter } from '@lezer/highlight';
+import { lineClasses } from '../editor/indentation.ts';
 import { escapeHtml } from '../playground/html.ts';
 
 const constant = t.constant(t.variableName);
@@ -51,14 +52,16 @@ const constantWords =
 
 /** One `<span class="line">` for each line. */
 export function highlight(code: string): string {
-  let html = '<span class="line">';
+  const starts = code.split('\n').map((line) => `<span class="${lineClasses(line)}">`);
+  let line = 0;
+  let html = starts[line] ?? '';
   const put = (text: string, names: string): void => {
     const isConstant = (names === PLAIN || names === 'hl-variable') && constantWords.test(text);
     const name = isConstant ? 'hl-constant' : names;
     html += name && name !== PLAIN ? `<span class="${name}">${escapeHtml(text)}</span>` : escapeHtml(text);
   };
   highlightCode(code, parser.parse(code), highlighter, put, () => {
-    html += '</span>\n<span class="line">';
+    html += `</span>\n${starts[++line]}`;
   });
   return `${html}</span>`;
 }

@@ -1,6 +1,7 @@
 /** Makes CodeMirror wrap long lines at the same places as the printed code. */
 import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
+import { indentClass } from './indentation.ts';
 import { breaksIn, hyphenated } from './line-breaks.ts';
 
 const joint = Decoration.mark({ class: 'joint' });
@@ -15,9 +16,22 @@ const marks = EditorView.decorations.of(({ state, viewport: { from, to } }) => {
   return Decoration.set([...joints, ...names], true);
 });
 
+const indents = EditorView.decorations.of(({ state, viewport: { from, to } }) => {
+  const lines = [...state.sliceDoc(from, to).matchAll(/^ .*/gm)];
+  return Decoration.set(
+    lines.map(({ index, 0: line }) => Decoration.line({ class: indentClass(line) }).range(from + index)),
+  );
+});
+
 export const lineWrapping: Extension = [
   EditorView.lineWrapping,
   marks,
+  indents,
+  // CodeMirror's own padding would replace the one in code.css.
+  EditorView.theme({
+    '.cm-line': { paddingLeft: 'calc(6px + var(--hang))' },
+    '.cm-line *': { textIndent: '0' },
+  }),
   // A space without width, which isn't part of the program.
   EditorView.theme({ '.joint::after': { content: '"\\200b"' } }),
 ];

@@ -2,8 +2,8 @@
 
 /** Shorter ones fit on a line of the smallest phone. */
 const longRuns = /\S{26,}/g;
-/** After a bracket or a separator, or before the dot or the `?.` of a property. */
-const joints = /(?<=[([<|,;:=/])(?=[^\s)\]<|,;:=/>])|(?<=[\w)\]])(?=\??\.[A-Za-z#])/g;
+/** After a bracket or a separator, before the dot or the `?.` of a property, or between two values in a template. */
+const joints = /(?<=[([<|,;:=/])(?=[^\s)\]<|,;:=/>])|(?<=[\w)\]}])(?=\??\.[A-Za-z#])|(?<=\})(?=\$\{)/g;
 
 /** Browsers would break `--image` and `node-1` after a hyphen. */
 export const hyphenated: RegExp = /(?<![\w-])(?:--?[a-z]+|[a-z]+-\d+\b)/gi;

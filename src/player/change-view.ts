@@ -1,5 +1,6 @@
 /** What a reader's change did, moment by moment: the run with it beside the run without it. */
 import type { TraceEvent } from '#engine';
+import { withIndents } from '../editor/indentation.ts';
 import { compareDecisions, decisionOf } from '../engine/scheduler/decision.ts';
 import type { DiffEntry } from '../engine/trace/diff.ts';
 import { escapeHtml } from '../playground/html.ts';
@@ -95,7 +96,7 @@ function drawDivergence({ entry, chain, line }: Divergence): string {
 
 function dataDiff(entry: DiffEntry): string {
   if (entry.kind !== 'changed') return '';
-  return `<pre class="yaml">${yamlDiff(entry.before.data, entry.after.data)}</pre>`;
+  return `<pre class="yaml">${withIndents(yamlDiff(entry.before.data, entry.after.data))}</pre>`;
 }
 
 function yamlDiff(before: unknown, after: unknown): string {

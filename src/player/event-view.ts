@@ -1,6 +1,7 @@
 /** The event at the player's position: what it says, what caused it, and what it caused. */
 import type { TraceEvent } from '#engine';
 import { enableByteButtons } from '../byte-viewer/byte-buttons.ts';
+import { withIndents } from '../editor/indentation.ts';
 import { steps } from '../engine/trace/steps.ts';
 import { escapeHtml } from '../playground/html.ts';
 import { toYaml } from '../programs/object-text.ts';
@@ -51,7 +52,7 @@ function drawEvent(event: TraceEvent, { run, element }: ViewedPlayer): string {
             .join('')}${rest > 0 ? `<li>and ${rest} more</li>` : ''}</ul>`,
         ),
     '</dl>',
-    `<pre tabindex="0" aria-label="What the event says"><code>${escapeHtml(toYaml(event.data))}</code></pre>`,
+    `<pre tabindex="0" aria-label="What the event says"><code>${withIndents(escapeHtml(toYaml(event.data)))}</code></pre>`,
   ].join('');
 }
 

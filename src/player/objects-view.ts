@@ -1,4 +1,6 @@
 /** The objects in etcd at the player's position: one of them as YAML, with what its last write changed. */
+
+import { withIndents } from '../editor/indentation.ts';
 import { type EtcdState, type KeyVersion, liveKeys, objectOf } from '../engine/history/etcd.ts';
 import { escapeHtml } from '../playground/html.ts';
 import { lineDiff, toYaml } from '../programs/object-text.ts';
@@ -102,5 +104,5 @@ function yaml(version: KeyVersion): string {
       const [tag, sign] = change === 'added' ? ['ins', '+'] : ['del', '-'];
       return `<${tag}>${sign} ${escapeHtml(text)}</${tag}>\n`;
     });
-  return `<pre class="yaml" tabindex="0" aria-label="The object, with what its last write changed"><code>${marked.join('')}</code></pre>`;
+  return `<pre class="yaml" tabindex="0" aria-label="The object, with what its last write changed"><code>${withIndents(marked.join(''))}</code></pre>`;
 }

@@ -3,6 +3,7 @@
  * plain, and marked, until the editor colors them.
  */
 import { withBlockBreaks } from '../book/code-breaks.ts';
+import { lineClasses } from '../editor/indentation.ts';
 import type { CellElement } from './cell-element.ts';
 import { escapeHtml } from './html.ts';
 
@@ -36,7 +37,7 @@ function linesOf(code: Element): Map<string, Element> {
 
 function ownLine(text: string): Element {
   const line = document.createElement('span');
-  line.className = 'line own';
+  line.className = `${lineClasses(text)} own`;
   line.innerHTML = withBlockBreaks(escapeHtml(text));
   return line;
 }

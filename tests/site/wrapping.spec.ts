@@ -27,7 +27,49 @@ const brokenWords = (code: Locator): Promise<string[]> =>
     }),
   );
 
-test('no step breaks a word of its code', async ({ page }) => {
+/**
+ * The lines that wrap, and continue to the left of their own start. Indents count up to 16 spaces, and only if a phone has
+ * room for the line's longest word after them.
+ */
+const linesThatLoseTheirIndent = (blocks: Locator): Promise<string[]> =>
+  blocks.evaluateAll((elements) =>
+    elements.flatMap((element) => {
+      const lines: { text: string; start?: DOMRect; isLost?: boolean }[] = [{ text: '' }];
+      const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+      const range = new Range();
+      while (texts.nextNode()) {
+        const node = texts.currentNode as Text;
+        for (const { index, 0: piece } of node.data.matchAll(/\n| |[^\n ]+/g)) {
+          if (piece === '\n') lines.push({ text: '' });
+          const line = lines.at(-1);
+          if (!line || piece === '\n') continue;
+          line.text += piece;
+          if (piece === ' ' && (line.start || line.text.length <= 16)) continue;
+          range.setStart(node, index);
+          range.setEnd(node, index + piece.length);
+          for (const box of range.getClientRects()) {
+            line.start ??= box;
+            if (box.top > line.start.top + 8 && box.left < line.start.left - 1) line.isLost = true;
+          }
+        }
+      }
+      const hasRoom = (text: string): boolean =>
+        (text.match(/\w+/g) ?? []).every(({ length }) => length >= 30 || text.search(/\S/) + length <= 28);
+      return lines.filter(({ isLost, text }) => isLost && hasRoom(text)).map(({ text }) => text);
+    }),
+  );
+
+/** The lines of a table in the text that take more than one row. */
+const wrappedRows = (blocks: Locator): Promise<string[]> =>
+  blocks.evaluateAll((elements) =>
+    elements
+      .flatMap((element) => [...element.querySelectorAll<HTMLElement>('.line')])
+      .filter((line) => line.offsetHeight > 1.5 * Number.parseFloat(getComputedStyle(line).lineHeight))
+      .map((line) => line.textContent)
+      .filter((text) => /\S {2,}\S/.test(text)),
+  );
+
+test('no step breaks a word of its code, loses an indent or wraps a table', async ({ page }) => {
   test.slow();
   for (const path of [...stepPages, 'playground/']) {
     await page.goto(path);
@@ -38,6 +80,13 @@ test('no step breaks a word of its code', async ({ page }) => {
       }
     });
     expect.soft(await brokenWords(page.locator('main :is(code, .picture pre)')), path).toEqual([]);
+    expect.soft(await linesThatLoseTheirIndent(page.locator('main pre')), path).toEqual([]);
+    expect
+      .soft(
+        await wrappedRows(page.locator('main pre:is([data-language="text"], [data-language="plaintext"])')),
+        path,
+      )
+      .toEqual([]);
   }
 });
 
@@ -53,6 +102,36 @@ test('neither does a line that the reader wrote, in the editor or outside it', a
   await expect(editorOf(card)).toContainText('execve|mount|');
   expect(await brokenWords(editorOf(card))).toEqual([]);
 });
+
+test('a long line that the reader wrote keeps its indent, in the editor and outside it', async ({ page }) => {
+  const file = 'first-breath/four-processes.ts';
+  await chooseEditor(page, 'codemirror');
+  await page.goto(pageOf(file));
+  const card = cell(page, file);
+  await rewrite(card, (source) => `      // ${'a long comment '.repeat(6)}\n${source}`);
+  await expect(card.locator('.line.own')).toContainText('a long comment');
+  expect(await linesThatLoseTheirIndent(card.locator('.line.own'))).toEqual([]);
+  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(editorOf(card)).toContainText('a long comment');
+  expect(await linesThatLoseTheirIndent(card.locator('.cm-line'))).toEqual([]);
+});
+
+for (const hasTouch of [false, true])
+  test.describe(hasTouch ? 'with touch' : 'without touch', () => {
+    test.use({ hasTouch });
+    for (const reducedMotion of ['reduce', 'no-preference'] as const)
+      test(`the title page shows the whole command (motion: ${reducedMotion})`, async ({ page }) => {
+        await page.emulateMedia({ reducedMotion });
+        await page.goto('');
+        const line = page.getByRole('textbox', { name: 'kubectl command' });
+        await expect(page.getByRole('button', { name: 'Run ↵' })).toBeEnabled();
+        for (const width of [320, 360, 390, 480, 768, 1024, 1440]) {
+          await page.setViewportSize({ width, height: 844 });
+          const hidden = await line.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+          expect.soft(hidden, `at ${width}`).toBeLessThanOrEqual(0);
+        }
+      });
+  });
 
 test('the title page’s events are evenly spaced, and each time is next to its first line', async ({
   page,

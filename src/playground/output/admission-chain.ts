@@ -4,6 +4,7 @@
  */
 
 import type { ChainLink, View } from '#engine';
+import { withIndents } from '../../editor/indentation.ts';
 import { counted } from '../../player/story/count-words.ts';
 import { toYaml } from '../../programs/object-text.ts';
 import { escapeHtml } from '../html.ts';
@@ -73,5 +74,5 @@ function operationLine({ op, path, value: written }: Operation): string {
   const text = toYaml(value);
   const short = !text.includes('\n') && text.length <= 60;
   if (short) return `<ins>+ ${escapeHtml(`${field}: ${text}`)}</ins>`;
-  return `<details><summary><ins>+ ${escapeHtml(field)}</ins></summary><pre class="yaml">${escapeHtml(text)}</pre></details>`;
+  return `<details><summary><ins>+ ${escapeHtml(field)}</ins></summary><pre class="yaml">${withIndents(escapeHtml(text))}</pre></details>`;
 }

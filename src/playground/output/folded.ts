@@ -2,6 +2,7 @@
  * Folds away what a reader doesn't need first. It takes no script: a closed `<details>` hides what follows line 20 in
  * the same container (output.css), and where a browser can't do that, everything is shown.
  */
+import { withIndents } from '../../editor/indentation.ts';
 
 /** Lines or rows that are always shown. */
 export const LINES_SHOWN = 20;
@@ -16,7 +17,8 @@ export const folded = (body: string, hidden: number, what: string): string =>
   `<div class="folded">${body}<details><summary><span class="more">Show ${hidden} more ${what}</span><span class="less">Show less</span></summary></details></div>`;
 
 /** A `<pre>` with its lines, which are HTML already. */
-export function foldedLines(lines: readonly string[], className: string): string {
+export function foldedLines(html: readonly string[], className: string): string {
+  const lines = html.map(withIndents);
   const pre = (text: string): string => `<pre class="${className}">${text}</pre>`;
   if (!isLong(lines.length)) return pre(lines.join('\n'));
   const [first, rest] = [lines.slice(0, LINES_SHOWN), lines.slice(LINES_SHOWN)];
