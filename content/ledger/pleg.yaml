@@ -12,10 +12,10 @@ claims:
     - { ledger: c41 }
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.RequestRelist }
   where-it-went:
-    - { cell: first-breath/noticed.ts, holds: [886.5ms, 906.5ms] }
+    - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms'] }
   exit-noticed:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
-    - { cell: first-breath/noticed.ts, holds: [886.5ms, 906.5ms, 2.8865s, 3.57735s, ContainerDied] }
+    - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms', '2887 ms', '3577 ms', ContainerDied] }
   unhealthy:
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.Healthy }
     - { source: pkg/kubelet/runtime.go, function: runtimeState.runtimeErrors }

@@ -1,4 +1,4 @@
-import { Cluster, formatDuration } from '#engine';
+import { Cluster } from '#engine';
 
 const cluster = new Cluster();
 const command =
@@ -7,7 +7,7 @@ await cluster.kubectl(command);
 await cluster.sleep('5s');
 
 for (const { at, kind, data } of cluster.trace.events) {
-  const time = formatDuration(at).padStart(10);
+  const time = `${Math.round(at / 1000)} ms`.padStart(7);
   if (kind === 'container.state')
     console.log(
       time,
