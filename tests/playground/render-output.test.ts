@@ -81,6 +81,13 @@ test('everything after line 20 is folded, and still there', () => {
   expect(renderOutputs([log(lines.slice(0, 22).join('\n'))])).not.toContain('<details');
 });
 
+test('a long output after a short introduction isn’t folded away as a whole', () => {
+  const body = Array.from({ length: 28 }, (_, index) => `line ${index + 1}`).join('\n');
+  const html = renderOutputs([log('POST /pods'), log('252 bytes of JSON:'), log(body), log('The end')]);
+  expect(html.indexOf('line 20')).toBeLessThan(html.search(/class="rest"|<details/));
+  expect(textOf(html)).toContain('Show 8 more lines');
+});
+
 test('an error is never folded', () => {
   const error: Output = { kind: 'error', error: { name: 'TypeError', message: 'no such thing' } };
   const html = renderOutputs([

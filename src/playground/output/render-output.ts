@@ -24,12 +24,15 @@ export async function warmViews(output: HTMLElement): Promise<void> {
 
 export const otherViews = onDemand(() => import('./other-views.ts'));
 
+/** Fewer lines than this only introduce what follows, so the next output is shown with them, however long it is. */
+const INTRO_LINES = 3;
+
 /** All that a program showed. What follows the first 20 lines is closed, except for errors. */
 export function renderOutputs(outputs: readonly Output[]): string {
   const lines = outputs.map(({ kind, ...rest }) => ('text' in rest ? rest.text.split('\n').length : 0));
   let shown = 0;
   let before = 0;
-  while (shown < outputs.length && (shown === 0 || before + (lines[shown] ?? 0) <= LINES_SHOWN))
+  while (shown < outputs.length && (before < INTRO_LINES || before + (lines[shown] ?? 0) <= LINES_SHOWN))
     before += lines[shown++] ?? 0;
   const rest = outputs.slice(shown).filter(({ kind }) => kind !== 'error');
   const hidden = lines.slice(shown).reduce((sum, each) => sum + each, 0);
