@@ -105,7 +105,7 @@ export class CellRun {
       await this.start();
       return cell.say(`${refused.message} It ran from the beginning instead.`, 'failed');
     }
-    const output = await cell.load('the output', () => complete(() => renderOutputs(outputs)));
+    const output = await cell.load('the output', async () => complete(() => renderOutputs(outputs)));
     if (this.#run !== run) return;
     delete cell.dataset['state'];
     if (output === undefined) return;
