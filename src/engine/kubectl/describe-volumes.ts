@@ -1,6 +1,7 @@
 /** A Pod's volumes in `kubectl describe`. Source: k8s.io/kubectl/pkg/describe/describe.go, `describeVolumes`. */
 import type { Volume } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { driverSourceOf } from './describe-drivers.ts';
 import { annotationLines, labelLines } from './describe-object.ts';
 import { TabbedText } from './tabbed-text.ts';
 
@@ -178,7 +179,8 @@ function outsideSourceOf(volume: DeepReadonly<Volume>): [string, unknown][] {
       FSType: fsType,
       ReadOnly: readOnly,
     });
-  if (!iscsi) return [];
+  // A PersistentVolume's source has no name.
+  if (!iscsi) return driverSourceOf(volume, volume.name === '');
   return Object.entries({
     Type: "ISCSI (an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod)",
     TargetPortal: iscsi.targetPortal,

@@ -7,6 +7,7 @@ import { SyntaxFault } from '../api/go-json/json-values.ts';
 import { readYaml } from '../api/go-yaml/read-yaml.ts';
 import { utf8 } from '../api/utf8.ts';
 import { CommandError } from './errors.ts';
+import { decoded } from './file-text.ts';
 
 /** Yields the values up to the first fault, which it throws as a CommandError. `source` is what the file is called. */
 export function* valuesOf(source: string, text: string): Generator<unknown> {
@@ -16,24 +17,6 @@ export function* valuesOf(source: string, text: string): Generator<unknown> {
     if (!(error instanceof SyntaxFault)) throw error;
     throw new CommandError(`error parsing ${source}: ${error.message}`);
   }
-}
-
-/** Without a byte order mark. A file in UTF-16 that was read as UTF-8 begins with two broken characters. */
-function decoded(text: string): string {
-  if (!/^(?:\ufffd\ufffd|\xff\xfe|\xfe\xff)/.test(text) || (text.length > 2 && !text.includes('\0')))
-    return text.replace(/^\ufeff/, '');
-  const rest = text.slice(2);
-  if (rest.includes('\ufffd'))
-    throw new SyntaxFault(
-      'the file is in UTF-16, and not all of its characters could be read. Save it as UTF-8',
-    );
-  const bytes = text.startsWith('\ufffd') ? utf8(rest) : Array.from(rest, (byte) => byte.charCodeAt(0));
-  // A manifest starts with an ASCII character, whose high byte is zero.
-  const [high, low] = bytes[0] === 0 ? [0, 1] : [1, 0];
-  let characters = '';
-  for (let at = 0; at + 1 < bytes.length; at += 2)
-    characters += String.fromCharCode((bytes[at + high] as number) * 256 + (bytes[at + low] as number));
-  return characters;
 }
 
 function* values(text: string): Generator<unknown> {

@@ -7,7 +7,7 @@ import { withoutPrefix, withTypes } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import { type FlagSpecs, quote } from './flags.ts';
 import { explained, type OpenApiDocument } from './open-api.ts';
-import { apiPathOf, openApiDocument } from './open-api-client.ts';
+import { apiPathOf, oldOpenApi, openApiDocument, servesVersion3 } from './open-api-client.ts';
 import { findType, type ResourceType } from './resources.ts';
 import type { Session } from './session.ts';
 
@@ -30,14 +30,19 @@ export async function explain(session: Session): Promise<void> {
   );
   const { group, version, plural } = type;
   const apiVersion = flags.get('api-version') || (group ? `${group}/${version}` : version);
+  const output = flags.get('output');
+  const options = { fields, isRecursive: flags.on('recursive') };
+  if (output === 'plaintext-openapiv2' || (output === 'plaintext' && !(await servesVersion3(session)))) {
+    const { explainedByVersion2 } = await session.environment.sim.load(() => import('./explain-v2.ts'));
+    const document = await oldOpenApi(session);
+    session.stdout += explainedByVersion2(document, { apiVersion, kind: type.kind, ...options });
+    return;
+  }
   const path = apiPathOf(apiVersion);
   const document = await openApiDocument<OpenApiDocument>(session, apiVersion);
   if (!document)
     throw new CommandError(`couldn't find resource for ${quote(`${apiVersion}, Resource=${plural}`)}`);
-  const output = flags.get('output');
-  if (output !== 'plaintext' && output !== 'plaintext-openapiv2')
-    throw new CommandError(`unrecognized format: ${output}`);
-  const options = { fields, isRecursive: flags.on('recursive') };
+  if (output !== 'plaintext') throw new CommandError(`unrecognized format: ${output}`);
   for (const text of explained(document, { path: `/${path}`, plural }, options)) session.stdout += text;
 }
 

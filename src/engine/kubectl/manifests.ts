@@ -66,6 +66,7 @@ export async function* visitManifests(
   const selector = await selectorOf(session);
   const { valuesOf } = await sim.load(() => import('./documents.ts'));
   const { checkKind, checkMetadata, checkFields } = await sim.load(() => import('./manifest-checks.ts'));
+  const { noteSkippedDocuments, withCause } = await sim.load(() => import('./file-notes.ts'));
   const faults: Error[] = [];
   const note = (error: unknown): undefined => {
     if (!(error instanceof CommandError)) throw error;
@@ -77,6 +78,7 @@ export async function* visitManifests(
     return manifest(session, source, object as KubeObject, namespace);
   };
   for (const { source, text } of sources) {
+    noteSkippedDocuments(session, source, text);
     try {
       for (const value of valuesOf(source, text)) {
         if (value === null) continue;
@@ -91,7 +93,7 @@ export async function* visitManifests(
         }
       }
     } catch (error) {
-      note(error);
+      note(withCause(session, error, text));
     }
   }
   errors.push(...faults);

@@ -31,6 +31,16 @@ async function urlOf(session: Session, apiVersion: string): Promise<string | und
   return index?.paths?.[apiPathOf(apiVersion)]?.serverRelativeURL;
 }
 
+export async function servesVersion3(session: Session): Promise<boolean> {
+  try {
+    await urlOf(session, 'v1');
+    return true;
+  } catch (error) {
+    if (isFailure(error)) return false;
+    throw error;
+  }
+}
+
 /** Undefined if the server doesn't have this version. */
 export async function openApiDocument<T>(session: Session, apiVersion: string): Promise<T | undefined> {
   const url = await urlOf(session, apiVersion);

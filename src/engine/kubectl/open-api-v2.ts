@@ -10,6 +10,7 @@ export interface Schema {
   /** The name of the definition that this schema stands for. */
   readonly ref: string | undefined;
   readonly type: string | undefined;
+  readonly description: string;
   readonly required: readonly string[];
   readonly properties: ReadonlyMap<string, Schema> | undefined;
   /** Of a list. */
@@ -58,6 +59,7 @@ function schemaOf(message: Uint8Array): Schema {
   return {
     ref: textAt(message, 1)?.replace('#/definitions/', ''),
     type: textAt(message, 22, 1),
+    description: textAt(message, 4) ?? '',
     required: at(message, 19).map(textOf),
     properties: properties && new Map(named(at(properties, 1)).map(([name, each]) => [name, schemaOf(each)])),
     items: items && schemaOf(items),

@@ -584,3 +584,26 @@ objects:
       metadata: { name: any }
       revision: 1
       data: { podIPs: [a, [1, 2], null], HTTPPort: 80, my-key: 1.5, selfUrl: a, hostIPC: true, osb: a, x509: a }
+  drivers:
+    - <<: *pod
+      spec:
+        containers: [*nginx]
+        volumes:
+          - { name: a, azureFile: &azureFile { secretName: s, shareName: files } }
+          - { name: b, azureDisk: { diskName: d, diskURI: "https://a.example/d.vhd" } }
+          - { name: c, cephfs: &cephfs { monitors: [a, b], secretRef: &secret { name: s } } }
+          - { name: d, rbd: &rbd { monitors: [a], image: i, readOnly: true } }
+          - { name: e, glusterfs: &glusterfs { endpoints: e, path: p } }
+          - { name: f, flexVolume: { driver: a/b, options: { b: "2", a: "1" } } }
+          - { name: g, cinder: &cinder { volumeID: v, fsType: ext4, secretRef: *secret } }
+          - { name: h, vsphereVolume: { volumePath: p } }
+          - { name: i, portworxVolume: { volumeID: v } }
+    - &volume
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: { name: a }
+      spec: { <<: &size { capacity: { storage: 1Gi }, accessModes: [ReadWriteOnce] }, azureFile: *azureFile }
+    - { <<: *volume, metadata: { name: b }, spec: { <<: *size, cephfs: *cephfs } }
+    - { <<: *volume, metadata: { name: c }, spec: { <<: *size, glusterfs: *glusterfs } }
+    - { <<: *volume, metadata: { name: d }, spec: { <<: *size, rbd: *rbd } }
+    - { <<: *volume, metadata: { name: e }, spec: { <<: *size, flexVolume: { driver: a/b } } }

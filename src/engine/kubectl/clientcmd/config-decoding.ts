@@ -6,18 +6,23 @@ import { printedAs } from '../../api/go-json/go-printer.ts';
 import { goType } from '../../api/go-types/every-type.ts';
 import { goText } from '../../api/go-values.ts';
 import { CommandError } from '../errors.ts';
+import { noteSkippedConfig, withCause } from '../file-notes.ts';
+import { decoded } from '../file-text.ts';
 import { quote } from '../flags.ts';
+import type { Session } from '../session.ts';
 import { sorted } from '../sorted.ts';
 import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
 /** Throws a CommandError with Go's words for a text that isn't a kubeconfig. */
-export async function parseConfig(path: string, text: string): Promise<Config> {
+export async function parseConfig(session: Session, path: string, text: string): Promise<Config> {
   try {
-    return configOf(await readValue(text));
+    noteSkippedConfig(session, path, text);
+    return configOf(await readValue(decoded(text)));
   } catch (error) {
-    throw new CommandError(`error loading config file "${path}": ${(error as Error).message}`);
+    const message = `error loading config file "${path}": ${(error as Error).message}`;
+    throw withCause(session, new CommandError(message), text);
   }
 }
 

@@ -5,7 +5,7 @@
 import { base64 } from '../../api/base64.ts';
 import { CommandError } from '../errors.ts';
 import type { Kubeconfig } from '../kubeconfig.ts';
-import type { KubectlEnvironment, Session } from '../session.ts';
+import type { Session } from '../session.ts';
 import type { Config } from './config-file.ts';
 
 const HOME = '/home/user';
@@ -59,7 +59,8 @@ export interface Loaded {
  * `--kubeconfig` names one file, which has to be there. Else `KUBECONFIG` may name several, and those that are missing
  * are passed over; else it is `~/.kube/config`. Throws a CommandError.
  */
-export async function loadConfig({ environment, flags }: Session, files: Files): Promise<Loaded> {
+export async function loadConfig(session: Session, files: Files): Promise<Loaded> {
+  const { environment, flags } = session;
   // region: precedence
   const explicit = flags.get('kubeconfig');
   if (explicit && !files.has(explicit) && !(isAtHome(explicit) && environment.kubeconfig.context))
@@ -70,7 +71,7 @@ export async function loadConfig({ environment, flags }: Session, files: Files):
   const names: string[] = [];
   const configs: Config[] = [];
   for (const name of named.filter(Boolean)) {
-    const config = await readConfig(name, files, environment);
+    const config = await readConfig(name, files, session);
     if (!config) continue;
     names.push(name);
     configs.push(config);
@@ -78,15 +79,12 @@ export async function loadConfig({ environment, flags }: Session, files: Files):
   return { names, configs, config: merge(configs) };
 }
 
-async function readConfig(
-  name: string,
-  files: Files,
-  { kubeconfig, sim }: KubectlEnvironment,
-): Promise<Config | undefined> {
+async function readConfig(name: string, files: Files, session: Session): Promise<Config | undefined> {
+  const { kubeconfig, sim } = session.environment;
   const path = absolute(name);
   if (!files.has(path)) return isAtHome(path) && kubeconfig.context ? configOf(kubeconfig) : undefined;
   return sim.load(async () =>
-    (await import('./config-decoding.ts')).parseConfig(shownPath(name), files.read(path)),
+    (await import('./config-decoding.ts')).parseConfig(session, shownPath(name), files.read(path)),
   );
 }
 

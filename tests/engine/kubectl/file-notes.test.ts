@@ -1,0 +1,56 @@
+/** A file that was saved or copied in an unusual way works like the clean file, or kubectl names the cause. */
+import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
+
+const map = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
+const config = 'apiVersion: v1\nkind: Config\ncurrent-context: home\n';
+const run = (line: string, a: string) => new Cluster().kubectl(line, { files: { a } });
+
+const damaged: [string, (text: string) => string][] = [
+  ['line 1 is a Markdown code fence', (text) => `\`\`\`yaml\n${text}\`\`\`\n`],
+  ['line 1 is a // comment', (text) => `// mine\n${text}`],
+  ['line 2 has a no-break space', (text) => text.replace('kind: ', 'kind:\u00a0')],
+  ['line 1 looks like UTF-16', (text) => Buffer.from(text, 'utf16le').toString()],
+];
+
+test.each(damaged)('a note says that %s', async (cause, damage) => {
+  for (const [line, text] of [
+    ['apply -f a', map('one')],
+    ['config view --kubeconfig a', config],
+  ] as const) {
+    const { stderr, exitCode } = await run(line, damage(text));
+    expect(stderr.split('\n')).toEqual([
+      expect.stringMatching(/^error: .* yaml: /),
+      expect.stringContaining(`Note: ${cause}`),
+      '',
+    ]);
+    expect(exitCode).toBe(1);
+  }
+});
+
+test('a code fence inside a value gets no note', async () => {
+  const { stderr } = await run('apply -f a', `${map('one')}data:\n  a: |\n    \`\`\`\n  b: c: d\n`);
+  expect(stderr).toMatch(/^error: .*mapping values are not allowed in this context\n$/);
+});
+
+test('a note says that documents are skipped if lines end with CR alone', async () => {
+  const { stdout, stderr } = await run(
+    'apply -f a',
+    `${map('one')}---\n${map('two')}`.replaceAll('\n', '\r'),
+  );
+  expect(stdout).toBe('configmap/one created\n');
+  expect(stderr).toContain('its lines end with CR alone');
+});
+
+test('a note says that a kubeconfig only has one document', async () => {
+  const notes = async (text: string) => (await run('config view --kubeconfig a', text)).stderr;
+  expect(await notes(`---\n---\n${config}`)).toBe(
+    'Note: kubectl only reads the first YAML document in a, and skips the rest.\n',
+  );
+  expect(await notes(`# mine\n---\n${config}---\n`)).toBe('');
+});
+
+test('a kubeconfig can be in UTF-16', async () => {
+  const text = Buffer.from(`\ufeff${config}`, 'utf16le').toString();
+  expect((await run('config current-context --kubeconfig a', text)).stdout).toBe('home\n');
+});
