@@ -3,6 +3,7 @@
 import type { Service } from '../api/core-v1.ts';
 import type { KubeList } from '../api/object.ts';
 import { targetsOf } from './discovery.ts';
+import { withSelection } from './lists.ts';
 import type { Session } from './session.ts';
 
 export async function clusterInfo(session: Session): Promise<void> {
@@ -16,11 +17,16 @@ export async function clusterInfo(session: Session): Promise<void> {
 
 async function printAddresses(session: Session, server: string): Promise<void> {
   await targetsOf(session, ['services']);
-  const { items } = await session.request<KubeList<Service>>({
-    method: 'GET',
-    path: `/api/v1/namespaces/${session.flags.get('namespace') || 'kube-system'}/services`,
-    query: { labelSelector: 'kubernetes.io/cluster-service=true' },
-  });
+  const query = { labelSelector: 'kubernetes.io/cluster-service=true' };
+  const { items } = await session
+    .request<KubeList<Service>>({
+      method: 'GET',
+      path: `/api/v1/namespaces/${session.flags.get('namespace') || 'kube-system'}/services`,
+      query,
+    })
+    .catch((error: unknown) => {
+      throw withSelection(error, '/v1, Resource=services', query);
+    });
   const line = (name: string, address: string): void => {
     session.stdout += `${name} is running at ${address}\n`;
   };

@@ -88,7 +88,7 @@ function describeContainer(
     stateLines(text, 'State', status.state);
     if (status.lastState?.terminated) stateLines(text, 'Last State', status.lastState);
     line('Ready', status.ready ? 'True' : 'False');
-    line('Restart Count', status.restartCount);
+    line('Restart Count', status.restartCount ?? 0);
   }
   resourceLines(text, container.resources);
   if (container.livenessProbe) line('Liveness', probeText(container.livenessProbe));

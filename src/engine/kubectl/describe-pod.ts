@@ -1,6 +1,7 @@
 /** `kubectl describe pod`. Source: k8s.io/kubectl/pkg/describe/describe.go, `describePod`. */
 import type { Container, ContainerStatus, Pod } from '../api/core-v1.ts';
 import type { DeepReadonly } from '../api/object.ts';
+import { qosClass } from '../api/qos-class.ts';
 import { age } from '../api/tables.ts';
 import type { Micros } from '../sim/time.ts';
 import { containerLines, resourceLines, spreadLines, tolerationLines } from './describe-containers.ts';
@@ -54,10 +55,12 @@ export function describePod(text: TabbedText, pod: DeepReadonly<Pod>, now: Micro
   conditionLines(text, 'Readiness Gates', readinessGates(pod));
   conditionLines(text, 'Conditions', status.conditions);
   volumeLines(text, spec.volumes);
-  line('QoS Class', status.qosClass);
+  line('QoS Class', status.qosClass || qosClass(pod));
   labelLines(text, 'Node-Selectors', spec.nodeSelector);
   tolerationLines(text, spec.tolerations);
   spreadLines(text, spec.topologySpreadConstraints);
+  if (spec.schedulingGroup)
+    text.line(0, `SchedulingGroup:\n  PodGroupName:\t${spec.schedulingGroup.podGroupName}`);
 }
 
 const readinessGates = ({ spec, status }: DeepReadonly<Pod>): { type: string; status: string }[] =>

@@ -1,9 +1,10 @@
 /**
  * What the API server serves, asked when kubectl's cache is empty or lacks a type: a custom resource, most often.
- * Source: k8s.io/client-go/discovery, `GroupsAndMaybeResources`, with both answers in their aggregated form.
+ * Source: k8s.io/client-go/discovery, `GroupsAndMaybeResources`.
  */
 
 import { logInCluster, SERVICE_ACCOUNT } from './clientcmd/in-cluster.ts';
+import type { GroupList } from './discovery-by-version.ts';
 import { quote } from './flags.ts';
 import { klog, logged, verbose } from './klog.ts';
 import { ifFound, isFailure, PrintedError } from './printed-error.ts';
@@ -23,7 +24,7 @@ export interface ServedType extends ResourceType {
   readonly categories: readonly string[];
 }
 
-interface GroupDiscovery {
+export interface GroupDiscovery {
   readonly metadata?: { readonly name?: string };
   readonly versions?: readonly {
     readonly version: string;
@@ -46,9 +47,9 @@ export async function discoverGroups(
   session: Session,
   query: Readonly<Record<string, string>> = { timeout: '32s' },
 ): Promise<readonly GroupDiscovery[]> {
-  const groups: GroupDiscovery[] = [];
+  const lists: GroupList[] = [];
   for (const path of ['/api', '/apis']) {
-    const asked = session.request<{ items?: readonly GroupDiscovery[] }>({
+    const asked = session.request<GroupList>({
       method: 'GET',
       path,
       query,
@@ -59,9 +60,14 @@ export async function discoverGroups(
     const answer = await (path === '/api' ? ifFound(asked) : asked);
     if (typeof answer === 'string')
       (await session.environment.sim.load(() => import('./json-input.ts'))).jsonOrFault(answer);
-    groups.push(...(answer?.items ?? []));
+    if (answer) lists.push(answer);
   }
-  return groups;
+  if (lists.every(({ items }) => items)) return lists.flatMap(({ items = [] }) => items);
+  const { groupsIn, withResources } = await session.environment.sim.load(
+    () => import('./discovery-by-version.ts'),
+  );
+  // Only a request for the cache has a timeout. The others just need the names of the groups.
+  return query.timeout ? withResources(session, lists.flatMap(groupsIn)) : lists.flatMap(groupsIn);
 }
 
 export const servedTypes = (groups: readonly GroupDiscovery[]): ServedType[] =>
@@ -186,5 +192,5 @@ export function cachedGroups(session: Session): readonly GroupDiscovery[] | unde
   const lists = ['/api', '/apis'].map(
     (path) => cacheOf(session).responses.get(path)?.body as { items: GroupDiscovery[] } | undefined,
   );
-  return lists.every(Boolean) ? lists.flatMap((list) => list?.items ?? []) : undefined;
+  return lists.every((list) => list?.items) ? lists.flatMap((list) => list?.items ?? []) : undefined;
 }

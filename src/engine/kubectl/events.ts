@@ -6,7 +6,7 @@ import { agesOf, compareTimes } from './describe-object.ts';
 import { targetsOf, withoutPrefix } from './discovery.ts';
 import { CommandError, ExitError } from './errors.ts';
 import type { FlagSpecs } from './flags.ts';
-import { listed } from './lists.ts';
+import { listed, withSelection } from './lists.ts';
 import { outputFlags, printerFor } from './output.ts';
 import type { Printable } from './printable.ts';
 import type { Session } from './session.ts';
@@ -63,7 +63,9 @@ export async function events(session: Session): Promise<void> {
     }
     throw new ExitError(session.interrupted ? 1 : 0);
   }
-  const { items } = (await listed(session, path, { ...selector, limit: '500' })) as KubeList<Event>;
+  const { items } = (await listed(session, path, { ...selector, limit: '500' }).catch((error: unknown) => {
+    throw withSelection(error, 'events', selector);
+  })) as KubeList<Event>;
   const found = items.filter(isWanted).sort((a, b) => compareTimes(timeOf(a), timeOf(b)));
   if (found.length === 0)
     session.stderr += everywhere

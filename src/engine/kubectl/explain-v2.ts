@@ -33,7 +33,7 @@ export function explainedByVersion2(document: unknown, question: Question): stri
   const title = `${fields.at(-1)} <${typeName(layers)}>`;
   const lines = [`KIND:     ${kind}`, `VERSION:  ${apiVersion}`, ''];
   if (properties && fields.length > 0) lines.push(`RESOURCE: ${title}`, '');
-  if (!properties && type && type !== 'object') lines.push(`FIELD:    ${title}`, '');
+  if (!properties && type) lines.push(`FIELD:    ${title}`, '');
   const description = layers.flatMap(({ description: text }, index) =>
     text ? [...(index > 0 ? [''] : []), ...wrapped(text)] : [],
   );
@@ -46,7 +46,9 @@ export function explainedByVersion2(document: unknown, question: Question): stri
 /** The schema, then what it refers to or holds, down to an object or a single value. */
 function layersOf(definitions: Definitions, schema: Schema): Schema[] {
   const inner = schema.ref ? definitions.schema(schema.ref) : (schema.items ?? schema.values);
-  return [schema, ...(inner ? layersOf(definitions, inner) : [])];
+  if (inner) return [schema, ...layersOf(definitions, inner)];
+  // The values of an object that allows any field have no type, and repeat the object's description.
+  return schema.type === 'object' && !schema.properties ? [schema, { ...schema, type: undefined }] : [schema];
 }
 
 /** kubectl ignores the rest of a path that goes on after a single value. */

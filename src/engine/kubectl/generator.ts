@@ -6,6 +6,7 @@ import { kindType } from '../api/go-types/every-type.ts';
 import type { KubeObject } from '../api/object.ts';
 import { recorded } from './change-cause.ts';
 import { CommandError } from './errors.ts';
+import { withFineQuantities } from './fine-quantities.ts';
 import type { FlagSpecs } from './flags.ts';
 import { typedWithLastApplied } from './last-applied.ts';
 import type { Session } from './session.ts';
@@ -36,7 +37,8 @@ export function asGoPrints(
   const struct = kindType(group, kind, apiVersion.split('/').at(-1));
   if (!struct) return object;
   try {
-    return { kind, apiVersion, ...(printedAs(struct, decodeAs(struct, object).value, 'whole') as object) };
+    const decoded = withFineQuantities(decodeAs(struct, object).value, object);
+    return { kind, apiVersion, ...(printedAs(struct, decoded, 'whole') as object) };
   } catch (error) {
     throw error instanceof DecodeFault ? new CommandError(error.message) : error;
   }

@@ -4,6 +4,7 @@
  * Source: text/template; k8s.io/cli-runtime/pkg/printers/template.go.
  */
 import { fromBase64, textOrBytes } from '../api/base64-text.ts';
+import { readBase64 } from '../api/go-json/own-forms.ts';
 import { goText, goType } from '../api/go-values.ts';
 import { escapeQuery } from '../api/request-text.ts';
 import {
@@ -118,7 +119,11 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   printf,
   slice: (value, from, to) =>
     (Array.isArray(value) ? value : text(value)).slice(Number(from ?? 0), to as number | undefined),
-  base64decode: (value) => textOrBytes(fromBase64(String(value))),
+  base64decode: (value) => {
+    const { bare, fault } = readBase64(String(value));
+    if (fault) throw new Error(`base64 decode failed: ${fault.message}`);
+    return textOrBytes(fromBase64(bare));
+  },
 };
 
 function* countTo(end: number): Generator<[number, number]> {

@@ -38,11 +38,34 @@ const keyText = (key: string): string =>
     ? key
     : JSON.stringify(key);
 
+const escapes: Readonly<Record<string, string>> = {
+  '"': '"',
+  '\\': '\\',
+  '\0': '0',
+  '\x07': 'a',
+  '\b': 'b',
+  '\v': 'v',
+  '\f': 'f',
+  '\r': 'r',
+  '\x1b': 'e',
+  '\x85': 'N',
+  '\xa0': '_',
+  '\u2028': 'L',
+  '\u2029': 'P',
+};
+
+/** Tabs and printable characters stay as they are. The others get YAML's escapes. */
+const escaped = (part: string): string =>
+  part.replace(/["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} \t]/gu, (char) => {
+    const code = char.codePointAt(0) ?? 0;
+    const [letter, digits] = code < 0x80 ? ['x', 2] : code < 0x1_0000 ? ['u', 4] : ['U', 8];
+    return `\\${escapes[char] ?? letter + code.toString(16).padStart(digits, '0')}`;
+  });
+
 const FOLD = '\\\n';
 
 /** Each line of a longer text on a line of its own; a space shows where it begins, unless it has one already. */
 function text(value: string, level: number): string {
-  const escaped = (part: string): string => JSON.stringify(part).slice(1, -1).replaceAll('\\t', '\t');
   if (!value.includes('\n')) return `"${escaped(value)}"`;
   const lines = value.split('\n');
   const last = lines.pop() ?? '';

@@ -36,13 +36,22 @@ export function listError(
   { group, version, plural }: ResourceType,
   error: StatusError,
 ): StatusError {
+  const selectors = { labelSelector: flags.get('selector'), fieldSelector: flags.get('field-selector') };
+  return withSelection(error, `${group}/${version}, Resource=${plural}`, selectors);
+}
+
+/** The same, for a verb that has its own selectors. */
+export function withSelection<T>(
+  error: T,
+  what: string,
+  { labelSelector = '', fieldSelector = '' }: Readonly<Record<string, string>>,
+): T | StatusError {
+  if (!(error instanceof StatusError)) return error;
   const { code, reason = '', message, details } = error.status;
   if (reason !== 'BadRequest' && reason !== 'NotFound') return error;
-  const selectors = [flags.get('selector'), flags.get('field-selector')].map(quote);
-  const what = quote(`${group}/${version}, Resource=${plural}`);
   const tried =
-    flags.get('selector') || flags.get('field-selector')
-      ? `Unable to find ${what} that match label selector ${selectors[0]}, field selector ${selectors[1]}`
-      : `Unable to list ${what}`;
+    labelSelector || fieldSelector
+      ? `Unable to find ${quote(what)} that match label selector ${quote(labelSelector)}, field selector ${quote(fieldSelector)}`
+      : `Unable to list ${quote(what)}`;
   return new StatusError(code, reason, `${tried}: ${message}`, details);
 }

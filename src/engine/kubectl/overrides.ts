@@ -15,6 +15,7 @@ import { patchSchema } from '../api/patch-schema.ts';
 import { applyStrategicMergePatch } from '../api/strategic-merge.ts';
 import { noKindIn } from './clientcmd/config-decoding.ts';
 import { CommandError } from './errors.ts';
+import { withFineQuantities } from './fine-quantities.ts';
 import { type Flags, quote } from './flags.ts';
 import { jsonOrFault } from './json-input.ts';
 import { jsonPatched } from './json-patched.ts';
@@ -31,7 +32,8 @@ export function overridden(built: Json, flags: Flags): Json {
   try {
     const patched = patch(built, type, flags.get('overrides'), kind) as Partial<KubeObject>;
     const struct = structOf(jsonKind(patched) === 'object' ? inOrderOf(built, patched) : patched);
-    const printed = printedAs(struct, decodeAs(struct, patched).value, 'whole') as Json;
+    const decoded = withFineQuantities(decodeAs(struct, patched).value, patched);
+    const printed = printedAs(struct, decoded, 'whole') as Json;
     return {
       ...(withEmptyLists(printed, patched) as Json),
       kind: patched.kind,

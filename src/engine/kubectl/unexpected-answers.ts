@@ -93,6 +93,8 @@ export async function errorOf(request: KubectlRequest, response: ApiResponse): P
     return new CommandError(`serializer for ${headers['content-type']} doesn't exist`);
   const text = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
   (await import('./json-input.ts')).jsonOrFault(text, "couldn't get version/kind; json parse error: ");
+  if (Array.isArray(body))
+    return new CommandError((await import('./clientcmd/config-decoding.ts')).noKindIn(body));
   return new CommandError(`Object 'Kind' is missing in '${text}'`);
 }
 
