@@ -1,4 +1,5 @@
 /** Reads a Go template into a tree. Source: text/template/parse. */
+import { Words } from './go-template-words.ts';
 
 /** `at` is where its action starts in the template. */
 export type Node = { readonly at: number } & (
@@ -36,12 +37,18 @@ export type Operand =
   /** `.a.b`, `$x.a`, `(…).a`. */
   | { readonly kind: 'path'; readonly from: string | Pipeline; readonly fields: readonly string[] };
 
-/** A quoted text, a number, a variable, a field, a name, or a mark. */
-const token = /\s*("(?:\\.|[^"\\])*"|`[^`]*`|-?\d+(?:\.\d+)?|\$\w*|\.(?:\w+)?|\w+|:=|[(),|=])/y;
+/** What an action can start with, before its pipeline. */
+const keywords = /^(?:-\s)?\s*(?:(?:if|range|with|else|end|define|block|template|break|continue)(?:\s+|$))*/;
 
 const actions = /(\{\{(?:(?:- )?\/\*[\s\S]*?\*\/(?: -)?|(?:"(?:\\.|[^"\\])*"|`[^`]*`|[^"`}]|\}(?!\}))*)\}\})/;
 
 const unquoted = (word: string): string => (word.startsWith('`') ? word.slice(1, -1) : JSON.parse(word));
+
+/** Go shows at most ten characters of a word. */
+const unexpectedWord = (word: string, context: string): Error => {
+  const shown = `${JSON.stringify(word.slice(0, 10))}${word.length > 10 ? '...' : ''}`;
+  return new Error(`unexpected ${word === '.' ? '<.>' : shown} in ${context}`);
+};
 
 const isBlank = (nodes: readonly Node[]): boolean =>
   nodes.every((node) => node.kind === 'text' && !node.text.trim());
@@ -55,7 +62,7 @@ export class Parser {
   #next = 0;
   /** Where the last part ends. */
   #offset = 0;
-  #words: string[] = [];
+  #words = new Words('');
   /** The keywords of the actions that wait for their `{{end}}`. */
   readonly #open: string[] = [];
   #declared: readonly string[] = ['$'];
@@ -93,12 +100,12 @@ export class Parser {
       const part = this.#parts[index] ?? '';
       this.#offset += part.length;
       if (index % 2 === 0) {
-        if (part.includes('{{')) throw new Error('unclosed action');
+        if (part.includes('{{')) this.#unclosed(this.#text.slice(at + part.indexOf('{{') + 2));
         nodes.push({ kind: 'text', at, text: this.#trimmed(part, index) });
         continue;
       }
       const action = part.replace(/^\{\{(-\s)?|(\s-)?\}\}$/g, '').trim();
-      if (action === 'end' || /^else\b/.test(action)) return { nodes, end: action };
+      if (action === 'end' || /^else(\s|$)/.test(action)) return { nodes, end: action };
       const node = action.startsWith('/*') ? undefined : this.#action(action, at);
       if (node) nodes.push(node);
     }
@@ -112,7 +119,7 @@ export class Parser {
   }
 
   #action(action: string, at: number): Node | undefined {
-    const [, keyword, rest = ''] = /^(\w+)(.*)$/s.exec(action) ?? [];
+    const [, keyword, rest = ''] = /^(\w+)(?=[\s.,|:()]|$)(.*)$/s.exec(action) ?? [];
     switch (keyword) {
       case 'if':
       case 'range':
@@ -143,7 +150,7 @@ export class Parser {
   #branch(kind: 'if' | 'range' | 'with', condition: string, at: number): Node {
     if (!condition.trim()) throw new Error(`missing value for ${kind}`);
     const outside = this.#declared;
-    const pipeline = this.#pipelineOf(condition);
+    const pipeline = this.#pipelineOf(condition, kind);
     const { nodes: body, end } = this.#body(kind);
     const [, next, rest = ''] = /^else\s+(if|with)\b(.*)$/s.exec(end) ?? [];
     const otherwise = end === 'else' ? this.#body('if').nodes : [];
@@ -176,52 +183,75 @@ export class Parser {
     return keyword === 'define' ? undefined : { kind: 'template', at, name, pipeline };
   }
 
-  #pipelineOf(text: string): Pipeline {
-    this.#words = [];
-    token.lastIndex = 0;
-    const end = text.trimEnd().length;
-    while (token.lastIndex < end) {
-      const at = token.lastIndex;
-      const found = token.exec(text);
-      if (!found) throw new Error(`unexpected ${JSON.stringify(text.slice(at).trim()[0])} in command`);
-      // A field that follows without a space belongs to what stands before it.
-      const joined = /^\.\w/.test(found[1] ?? '') && !/^\s/.test(found[0]) && at > 0;
-      this.#words.push(`${joined ? '\0' : ''}${found[1]}`);
-    }
-    const pipeline = { ...this.#pipeline(), text: text.trim() };
-    if (this.#words.length > 0) throw new Error(`unexpected ${JSON.stringify(this.#words[0])} in operand`);
-    return pipeline;
+  /** An action without its `}}` may have an earlier mistake, which Go reports instead. */
+  #unclosed(action: string): never {
+    const [start = ''] = keywords.exec(action) ?? [];
+    this.#words = new Words(action.slice(start.length), false);
+    this.#pipeline(start.trim() || 'command');
+    throw new Error('unclosed action');
   }
 
-  #pipeline(): Pipeline {
-    const assigned = this.#words.findIndex((word) => word === ':=' || word === '=');
-    const assigns = this.#words[assigned] === '=';
-    const variables =
-      assigned < 0 ? [] : this.#words.splice(0, assigned + 1).filter((word) => word.startsWith('$'));
-    this.#declared = [...this.#declared, ...variables];
+  /** @param context the action's keyword */
+  #pipelineOf(text: string, context = 'command'): Pipeline {
+    this.#words = new Words(text);
+    return { ...this.#pipeline(context), text: text.trim() };
+  }
+
+  /** Reads up to the end of the action, or up to and including `)`. */
+  #pipeline(context: string): Pipeline {
+    const words = this.#words;
+    const declared = this.#declarations(context);
     const commands: Operand[][] = [[]];
-    while (this.#words.length > 0 && this.#words[0] !== ')') {
-      const word = this.#words.shift() as string;
-      if (word === '|') commands.push([]);
-      else commands.at(-1)?.push(this.#operand(word));
+    for (let word = words.next(); word !== undefined && word !== ')'; word = words.next()) {
+      if (word === '|') {
+        commands.push([]);
+        continue;
+      }
+      const command = commands.at(-1) ?? [];
+      if (!/^[-\w"'`$.(]/.test(word) || word === '-')
+        throw unexpectedWord(word, command.length > 0 ? 'operand' : context);
+      command.push(this.#operand(word));
+      const next = words.peek() ?? '';
+      if (words.isJoined && next !== '|' && next !== ')') throw unexpectedWord(next, 'operand');
     }
-    if (commands.some((command) => command.length === 0)) throw new Error('missing value for command');
-    return { variables, assigns, commands };
+    if (commands.length > 1 && commands.at(-1)?.length === 0) commands.pop();
+    if (commands.some((command) => command.length === 0)) throw new Error(`missing value for ${context}`);
+    return { ...declared, commands };
+  }
+
+  /** `$name :=`, `$name =`, or in a range, `$index, $item :=`. */
+  #declarations(context: string): Pick<Pipeline, 'variables' | 'assigns'> {
+    const words = this.#words;
+    const variables: string[] = [];
+    let mark: string | undefined = ',';
+    while (mark === ',' && words.peek()?.startsWith('$') && /^(:?=|,)$/.test(words.peek(1) ?? '')) {
+      variables.push(words.next() ?? '');
+      mark = words.next();
+      if (mark !== ',') break;
+      if (context !== 'range' || variables.length > 1) throw new Error(`too many declarations in ${context}`);
+      if (!words.peek()?.startsWith('$')) throw new Error('range can only initialize variables');
+    }
+    this.#declared = [...this.#declared, ...variables];
+    return { variables, assigns: mark === '=' };
   }
 
   #operand(word: string): Operand {
     if (/^["`]/.test(word)) return { kind: 'value', value: unquoted(word) };
+    if (word.startsWith("'")) {
+      if (Array.from(word).length !== 3) throw new Error(`malformed character constant: ${word}`);
+      return { kind: 'value', value: word.codePointAt(1) };
+    }
     if (/^-?\d/.test(word)) return { kind: 'value', value: Number(word) };
     if (['true', 'false', 'nil'].includes(word))
       return { kind: 'value', value: word === 'nil' ? null : word === 'true' };
     if (word === '(') {
-      const from = this.#pipeline();
-      if (this.#words.shift() !== ')') throw new Error('unclosed left paren');
+      const from = this.#pipeline('parenthesized pipeline');
       return { kind: 'path', from, fields: this.#fields() };
     }
     if (word.startsWith('$') && !this.#declared.includes(word))
       throw new Error(`undefined variable ${JSON.stringify(word)}`);
-    if (word === '.' || word.startsWith('$')) return { kind: 'path', from: word, fields: this.#fields() };
+    if (word === '.') return { kind: 'path', from: word, fields: [] };
+    if (word.startsWith('$')) return { kind: 'path', from: word, fields: this.#fields() };
     if (word.startsWith('.')) return { kind: 'path', from: '.', fields: [word.slice(1), ...this.#fields()] };
     if (!this.#functions.includes(word)) throw new Error(`function ${JSON.stringify(word)} not defined`);
     return { kind: 'function', name: word };
@@ -229,7 +259,8 @@ export class Parser {
 
   #fields(): string[] {
     const fields: string[] = [];
-    while (this.#words[0]?.startsWith('\0')) fields.push((this.#words.shift() as string).slice(2));
+    while (this.#words.isJoined && /^\.\w/.test(this.#words.peek() ?? ''))
+      fields.push((this.#words.next() ?? '').slice(1));
     return fields;
   }
 }

@@ -241,6 +241,14 @@ class Run {
     let value: unknown;
     commands.forEach((command, index) => {
       const [first, ...rest] = command;
+      if (first?.kind === 'path' && first.fields.length > 0 && rest.length > 0) {
+        const path = `${typeof first.from === 'string' && first.from !== '.' ? first.from : ''}.${first.fields.join('.')}`;
+        throw this.#fault(
+          this.#placeOf(path),
+          path,
+          `${first.fields.at(-1)} is not a method but has arguments`,
+        );
+      }
       const args = rest.map((operand) => this.#operand(operand, dot));
       value =
         first?.kind === 'function'

@@ -20,6 +20,8 @@ type Step =
     }
   | { readonly kind: 'filter'; readonly left: Path; readonly operator: string; readonly right?: Path }
   | { readonly kind: 'union'; readonly paths: readonly Path[] }
+  /** A name without its dot, which is only an error once it's reached. */
+  | { readonly kind: 'identifier'; readonly name: string }
   | { readonly kind: 'wildcard' }
   | { readonly kind: 'recursive' };
 
@@ -71,6 +73,8 @@ export class JsonPath {
     switch (step.kind) {
       case 'literal':
         return [step.value];
+      case 'identifier':
+        throw new CommandError(`unrecognized identifier ${step.name}`);
       case 'field':
         return this.#field(values, step.name);
       case 'wildcard':
@@ -229,6 +233,7 @@ class ActionParser {
     const path: Step[] = [];
     for (;;) {
       const char = this.#text[this.at];
+      if (char === '\n' || char === '\r') throw new CommandError('unclosed action');
       if (char === undefined) {
         if (close) throw new CommandError('unclosed action');
         return path;
@@ -250,11 +255,10 @@ class ActionParser {
     if (char === '[') return this.#brackets();
     if (char === '"' || char === "'") return [{ kind: 'literal', value: this.#quote(char) }];
     if (text.startsWith('..', this.at)) {
-      this.at += text[this.at + 2] === '[' || text[this.at + 2] === '.' ? 2 : 1;
-      const recursive: Step = { kind: 'recursive' };
-      return /[\w*]/.test(text[this.at + 1] ?? '') && text[this.at] === '.'
-        ? [recursive, ...this.#field()]
-        : [recursive];
+      // The second dot also starts the field that follows.
+      const hasField = /[\w*]/.test(text[this.at + 2] ?? '');
+      this.at += hasField ? 1 : 2;
+      return [{ kind: 'recursive' }, ...(hasField ? this.#field() : [])];
     }
     if (char === '.') return this.#field();
     const number = /^[-+]?\d+(\.\d+)?/.exec(text.slice(this.at))?.[0];
@@ -262,18 +266,17 @@ class ActionParser {
       this.at += number.length;
       return [{ kind: 'literal', value: Number(number) }];
     }
-    const word = /^\w+/.exec(text.slice(this.at))?.[0];
+    const word = /^[\p{L}\p{N}_][^\s.,[\]$@{}]*/u.exec(text.slice(this.at))?.[0];
     if (!word) throw new CommandError(`unrecognized character in action: ${unicode(char)}`);
     this.at += word.length;
-    if (word !== 'true' && word !== 'false') throw new CommandError(`unrecognized identifier ${word}`);
+    if (word !== 'true' && word !== 'false') return [{ kind: 'identifier', name: word }];
     return [{ kind: 'literal', value: word === 'true' }];
   }
 
   #field(): Step[] {
     this.at++;
-    const raw = /^(?:\\.|[^\s.,[\]$@{}()])*/s.exec(this.#text.slice(this.at))?.[0] ?? '';
+    const raw = /^(?:\\.|[^\s.,[\]$@{}])*/s.exec(this.#text.slice(this.at))?.[0] ?? '';
     this.at += raw.length;
-    if (raw === '') return [];
     return [raw === '*' ? { kind: 'wildcard' } : { kind: 'field', name: raw.replace(/\\(.)/gs, '$1') }];
   }
 
@@ -289,7 +292,7 @@ class ActionParser {
 
   #brackets(): Step[] {
     if (this.#text.startsWith('[?(', this.at)) return [this.#filter()];
-    const end = this.#text.slice(this.at).search(/[\]\n]/) + this.at;
+    const end = this.#text.slice(this.at).search(/[\]\n]|$/) + this.at;
     if (this.#text[end] !== ']') throw new CommandError('unterminated array');
     const inside = this.#text.slice(this.at + 1, end);
     this.at = end + 1;
@@ -302,29 +305,14 @@ class ActionParser {
     return [sliceOf(inside)];
   }
 
+  /** A filter ends at the first `)` outside of its first quoted text. */
   #filter(): Step {
-    const inside = this.#bracketed();
-    const filter = /^\?\((.*)\)$/s.exec(inside)?.[1];
-    if (filter === undefined) throw new CommandError('unclosed array expect ]');
+    const rest = this.#text.slice(this.at + '[?('.length);
+    const filter = /^[^"')\n]*(?:(["'])(?:(?<=\\)\1|(?!\1).)*(?<!\\)\1[^)\n]*)?(?=\))/.exec(rest)?.[0];
+    if (filter === undefined) throw new CommandError('unterminated filter');
+    if (rest[filter.length + 1] !== ']') throw new CommandError('unclosed array expect ]');
+    this.at += filter.length + '[?()]'.length;
     return parseFilter(filter.trim());
-  }
-
-  /** The text between `[` and its `]`; quotes and inner brackets are skipped over. */
-  #bracketed(): string {
-    const from = this.at + 1;
-    let depth = 0;
-    for (; this.at < this.#text.length; this.at++) {
-      const char = this.#text[this.at];
-      if (char === '"' || char === "'") {
-        this.#quote(char);
-        this.at--;
-      } else if (char === '[') depth++;
-      else if (char === ']' && --depth === 0) {
-        this.at++;
-        return this.#text.slice(from, this.at - 1);
-      }
-    }
-    throw new CommandError('unterminated filter');
   }
 }
 
@@ -374,5 +362,6 @@ const unquote = (text: string): string =>
     code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (escapes[code] ?? code),
   );
 
-const unicode = (char: string): string =>
+/** A character as Go's `%#U` prints it. */
+export const unicode = (char: string): string =>
   `U+${(char.codePointAt(0) as number).toString(16).toUpperCase().padStart(4, '0')} '${char}'`;

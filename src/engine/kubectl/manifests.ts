@@ -129,7 +129,7 @@ async function sourcesOf(session: Session): Promise<Source[]> {
 
 async function selectorOf(session: Session): Promise<Selector | undefined> {
   const { environment } = session;
-  const text = labelSelectorOf(session);
+  const text = labelSelectorOf(session)?.trim();
   if (!text) return undefined;
   const { parseLabelSelector } = await environment.sim.load(() => import('../api/parse-label-selector.ts'));
   try {

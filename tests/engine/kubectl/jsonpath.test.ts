@@ -16,6 +16,10 @@ const list = {
 const print = (template: string): string => new JsonPath(template, { allowMissingKeys: true }).print(list);
 
 describe('JsonPath', () => {
+  test('a template that stops after two brackets is an error', () => {
+    expect(() => print('{.items[0][')).toThrow('unterminated array');
+  });
+
   test.each<[template: string, text: string]>([
     ['{.kind}', 'List'],
     ['{ .kind }', 'List'],
