@@ -583,7 +583,8 @@ objects:
       kind: ControllerRevision
       metadata: { name: any }
       revision: 1
-      data: { podIPs: [a, [1, 2], null], HTTPPort: 80, my-key: 1.5, selfUrl: a, hostIPC: true, osb: a, x509: a }
+      data:
+        { podIPs: [a, [1, 2], null], HTTPPort: 80, my-key: 1.5, selfUrl: a, hostIPC: true, osb: a, x509: a }
   drivers:
     - <<: *pod
       spec:
