@@ -2,12 +2,27 @@
  * Discovery for a server that only lists its groups, so each version takes another request.
  * Source: k8s.io/client-go/discovery/cached/memory/memcache.go, `refreshLocked`.
  */
-import type { GroupDiscovery } from './discovery.ts';
 import { klog, logged } from './klog.ts';
 import { apiPathOf } from './open-api-client.ts';
 import { isFailure } from './printed-error.ts';
 import { accept } from './rest/media-types.ts';
 import type { Session } from './session.ts';
+
+/** A group, as aggregated discovery describes it. */
+export interface GroupDiscovery {
+  readonly metadata?: { readonly name?: string };
+  readonly versions?: readonly {
+    readonly version: string;
+    readonly resources?: readonly {
+      readonly resource: string;
+      readonly responseKind?: { readonly kind: string };
+      readonly scope: string;
+      readonly verbs?: readonly string[];
+      readonly shortNames?: readonly string[];
+      readonly categories?: readonly string[];
+    }[];
+  }[];
+}
 
 /** A response from `/api` or `/apis`, in either form. */
 export interface GroupList {

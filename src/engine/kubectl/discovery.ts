@@ -4,7 +4,7 @@
  */
 
 import { logInCluster, SERVICE_ACCOUNT } from './clientcmd/in-cluster.ts';
-import type { GroupList } from './discovery-by-version.ts';
+import type { GroupDiscovery, GroupList } from './discovery-by-version.ts';
 import { quote } from './flags.ts';
 import { klog, logged, verbose } from './klog.ts';
 import { ifFound, isFailure, PrintedError } from './printed-error.ts';
@@ -22,21 +22,6 @@ import type { Session } from './session.ts';
 export interface ServedType extends ResourceType {
   readonly verbs: readonly string[];
   readonly categories: readonly string[];
-}
-
-export interface GroupDiscovery {
-  readonly metadata?: { readonly name?: string };
-  readonly versions?: readonly {
-    readonly version: string;
-    readonly resources?: readonly {
-      readonly resource: string;
-      readonly responseKind?: { readonly kind: string };
-      readonly scope: string;
-      readonly verbs?: readonly string[];
-      readonly shortNames?: readonly string[];
-      readonly categories?: readonly string[];
-    }[];
-  }[];
 }
 
 const aggregated =
