@@ -8,7 +8,7 @@ import type { Cluster, CommandProgress, Host, Trace, View } from '#engine';
 import { CellException, cellErrorFrom, type Locate, positionOf } from './errors.ts';
 import { formatArguments } from './format-value.ts';
 import { useProgramDate } from './program-date.ts';
-import type { CommandRequest, LogLevel, Output, RunMessage, Verdict } from './protocol.ts';
+import type { CommandRequest, LogLevel, Output, PaceAnswer, RunMessage } from './protocol.ts';
 import type { Activity } from './run-state.ts';
 
 export interface CellHostOptions {
@@ -75,10 +75,10 @@ export function startCellHost(options: CellHostOptions): CellHost {
   redirectConsole(output);
   useProgramDate(host);
 
-  let decided: (verdict: Verdict) => void = () => {};
+  let decided: (verdict: PaceAnswer) => void = () => {};
   let askedAt = options.now();
   /** A command that does not stream is only shown when it takes long. */
-  const paced = (id: number, progress: CommandProgress): Promise<Verdict> => {
+  const paced = (id: number, progress: CommandProgress): Promise<PaceAnswer> => {
     if (!progress.streams && !progress.opens && options.now() - askedAt < PROGRESS_MS)
       return Promise.resolve('go on');
     trace.flush();

@@ -55,14 +55,14 @@ export type CommandResult = Pick<PromptAnswer, 'stdout' | 'stderr' | 'exitCode'>
 /** What a prompt or the player asks of a run; `pace` answers to the `command-progress` of the command with that id. */
 export type CommandRequest =
   | PromptRequest
-  | { kind: 'pace'; verdict: Verdict }
+  | { kind: 'pace'; verdict: PaceAnswer }
   | ({ kind: 'trace' } & TraceQuestion);
 
 /** What somebody who watches a command wants, the text of a file that it opened, or a line for its program. */
-export type Verdict = 'go on' | 'interrupt' | { readonly saved: string } | { readonly typed: string };
+export type PaceAnswer = 'go on' | 'interrupt' | { readonly saved: string } | { readonly typed: string };
 
 /** Shows what a command does while it runs. Its cluster's clock stands still until this has answered. */
-export type Pace = (progress: CommandProgress) => Promise<Verdict>;
+export type Pace = (progress: CommandProgress) => Promise<PaceAnswer>;
 
 export type RunMessage =
   | { type: 'output'; output: Output }
@@ -156,7 +156,7 @@ export interface RunOptions {
   timeoutMs: number;
 }
 
-export interface Run {
+export interface RunningProgram {
   /** Resolves once, when the program has ended or was stopped; never rejects. */
   readonly exit: Promise<number>;
   /**
@@ -190,7 +190,7 @@ export interface CellRuntime {
    * message is for the reader. `run` boots by itself, so this is for those who want to be early.
    */
   boot(signal: AbortSignal): Promise<void>;
-  run(program: Program, options: RunOptions): Run;
+  run(program: Program, options: RunOptions): RunningProgram;
   /** Ends every run and frees the frame. A WebContainer cannot be had again until the page is reloaded. */
   dispose(): void;
 }

@@ -11,7 +11,7 @@ import {
   exitCodes,
   type Pace,
   type Program,
-  type Run,
+  type RunningProgram,
   type RunOptions,
   type TraceAnswer,
 } from './protocol.ts';
@@ -36,7 +36,7 @@ export type Activity = 'waiting' | 'simulating' | 'looping';
 
 /** What a runtime tells of a run. */
 export interface RunState {
-  readonly run: Run;
+  readonly run: RunningProgram;
   /** Reader code begins now. */
   started(): void;
   /** The realm waits for a file of the engine; until it is there, no time is counted. */
@@ -128,7 +128,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       controls.command(id, request);
     });
   };
-  const command: Run['command'] = (request, paced) => {
+  const command: RunningProgram['command'] = (request, paced) => {
     const result = lastCommand.then(() => sent(request, paced));
     lastCommand = result;
     return result;
@@ -236,7 +236,7 @@ function timeoutError(
   if (activity === 'simulating') {
     return {
       name: 'StillRunning',
-      message: `${after}, when the cluster was at ${timeWords(clusterTime)}. What your program waits for hasn't happened yet.`,
+      message: `${after}, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}. What your program waits for hasn't happened yet.`,
       hint: 'Give it more time, or wait for something that happens sooner.',
       longerMs: timeoutMs * LONGER,
     };

@@ -1,7 +1,12 @@
-/** The cluster's time: "74 ms", "3.2 s", "12 min", "5 h". */
-export function timeWords(micros: number): string {
-  if (micros < 10_000_000) return `${Math.round(micros / 1_000)} ms`;
-  if (micros < 600_000_000) return `${Math.round(micros / 100_000) / 10} s`;
-  if (micros < 7_200_000_000) return `${Math.round(micros / 60_000_000)} min`;
-  return `${Math.round(micros / 3_600_000_000)} h`;
+/**
+ * A time on the cluster's clock, or a span of it: "2.3 ms", "74 ms", "1.1 s", "12 min", "5 h". With `isPrecise`, it's
+ * "1043 ms" and "75.2 s", so that events that follow each other closely can be told apart.
+ */
+export function timeWords(micros: number, { isPrecise = false } = {}): string {
+  const [millis, seconds] = [micros / 1_000, micros / 1_000_000];
+  if (millis < 10 && !isPrecise) return `${Math.round(micros / 100) / 10} ms`;
+  if (seconds < (isPrecise ? 10 : 1)) return `${Math.round(millis)} ms`;
+  if (isPrecise && seconds < 600) return `${Math.round(millis / 100) / 10} s`;
+  if (seconds < 120) return `${Number(seconds.toFixed(seconds < 10 ? 1 : 0))} s`;
+  return seconds < 7_200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3_600)} h`;
 }

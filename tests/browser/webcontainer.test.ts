@@ -1,6 +1,11 @@
 /** Programs in Node.js whose container stops answering: each of them ends, with words for the reader. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type CellRuntime, exitCodes, type Run, type RunMessage } from '../../src/programs/protocol.ts';
+import {
+  type CellRuntime,
+  exitCodes,
+  type RunMessage,
+  type RunningProgram,
+} from '../../src/programs/protocol.ts';
 import { FakeClient, type FakeContainer, leavePage, pageWith } from './fake-client.ts';
 
 let client: FakeClient;
@@ -23,9 +28,9 @@ async function start(answers?: FakeContainer['answers']): Promise<FakeContainer>
   return client.booted.at(-1) as FakeContainer;
 }
 
-let run: Run;
+let run: RunningProgram;
 let messages: RunMessage[];
-function newRun(): Run {
+function newRun(): RunningProgram {
   messages = [];
   return runtime.run(
     { files: { 'cell.ts': '' }, entry: 'cell.ts' },

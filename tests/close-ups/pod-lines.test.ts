@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { linesOf, podVersions } from '../../src/browser/pictures/close-ups/trace/pod-lines.ts';
+import { linesOf } from '../../src/programs/questions/lines.ts';
+import { podVersions } from '../../src/programs/questions/versions.ts';
 import { runWith } from './play.ts';
 
 const lines = linesOf(podVersions(await runWith(''), 'default/nginx'));

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import type { Comparison } from './adapter.ts';
 import { compareChanges, compareOrder, compareRequests } from './adapters/life/compare.ts';
 import { play } from './adapters/life/playback.ts';
-import type { Entry, Recording, Run } from './adapters/life/recording.ts';
+import type { Entry, RecordedRun, Recording } from './adapters/life/recording.ts';
 import { firstDifference } from './difference.ts';
 
 const read = (name: string): Recording =>
   JSON.parse(readFileSync(`tests/golden/recordings/life/${name}.json`, 'utf8'));
 const matches = ({ expected, actual }: Comparison): boolean => !firstDifference(expected, actual);
 
-const changed = (run: Run, change: (entry: Entry) => Entry | Entry[]): Run => ({
+const changed = (run: RecordedRun, change: (entry: Entry) => Entry | Entry[]): RecordedRun => ({
   ...run,
   timeline: run.timeline.flatMap(change).sort((a, b) => a.at - b.at),
 });
@@ -64,7 +64,7 @@ test('a request that times out differs from one that is refused', async () => {
 
 test('until the kubelet is back, a dead node differs only in the race between a taint and kube-proxy', async () => {
   const recording = read('node-dies');
-  const whileDown = (run: Run): Run => {
+  const whileDown = (run: RecordedRun): RecordedRun => {
     const end = run.timeline.findIndex((entry) => entry.kind === 'kubelet' && entry.what === 'start');
     return { ...run, timeline: run.timeline.slice(0, end) };
   };

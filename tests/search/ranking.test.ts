@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nameOf } from '../../src/browser/widgets/search/ranking.ts';
+import { normalizedName } from '../../src/browser/widgets/search/ranking.ts';
 import { glossary } from '../../src/build/book/glossary.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 
@@ -8,11 +8,11 @@ test.each([
   ['Pods', 'what is a pod'],
   ['x509: certificate', 'X509 certificate'],
 ])('"%s" and "%s" ask for the same thing', (one, other) => {
-  expect(nameOf(one)).toBe(nameOf(other));
+  expect(normalizedName(one)).toBe(normalizedName(other));
 });
 
 test('a word that matters makes another name', () => {
-  expect(nameOf('node not ready')).not.toBe(nameOf('node ready'));
+  expect(normalizedName('node not ready')).not.toBe(normalizedName('node ready'));
 });
 
 test('every step, search phrase and term can be asked for by name', () => {
@@ -20,5 +20,5 @@ test('every step, search phrase and term can be asked for by name', () => {
     ...bookSteps().flatMap(({ title, searches }) => [title, ...searches]),
     ...glossary().flatMap(({ word, forms }) => [word, ...forms]),
   ];
-  expect(phrases.filter((phrase) => nameOf(phrase) === '')).toEqual([]);
+  expect(phrases.filter((phrase) => normalizedName(phrase) === '')).toEqual([]);
 });

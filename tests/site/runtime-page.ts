@@ -5,7 +5,7 @@ import { describe } from '../../src/browser/base/words/event-words.ts';
 import { Output } from '../../src/browser/pictures/output/output.tsx';
 import { EventWords } from '../../src/browser/pictures/output/trace-list.tsx';
 import { fetchAssets } from '../../src/programs/assets.ts';
-import type { CellRuntime, CommandResult, Run, RunMessage } from '../../src/programs/protocol.ts';
+import type { CellRuntime, CommandResult, RunMessage, RunningProgram } from '../../src/programs/protocol.ts';
 import { createSandbox } from '../../src/programs/sandbox/sandbox.ts';
 import {
   type ContainerOptions,
@@ -58,7 +58,7 @@ const shown = document.body.appendChild(document.createElement('main'));
 
 let runtime: CellRuntime | undefined;
 const typesByText = new Map<string, string>();
-let kept: Run | undefined;
+let kept: RunningProgram | undefined;
 
 const containerStates: ContainerState[] = [];
 followContainer((state) => containerStates.push(state));

@@ -10,7 +10,7 @@ export const runningAt = (trace: readonly TraceEvent[]): number =>
   trace.findLastIndex(({ kind }) => kind === 'command.started');
 
 /** An event of the headline run as a text names it: the first of its kind whose data has these values. */
-export interface Moment {
+export interface EventPattern {
   readonly kind: string;
   readonly where?: Readonly<Record<string, unknown>> | undefined;
   readonly step?: number | undefined;
@@ -21,7 +21,7 @@ export const positionOfStep = (trace: readonly TraceEvent[], { number, moment }:
   moment ? positionOf(trace, { step: number, ...moment }) : runningAt(trace);
 
 /** Where that event is in the trace, counted from 1. Throws an Error where the run has no such event. */
-export function positionOf(trace: readonly TraceEvent[], { kind, where = {}, step }: Moment): number {
+export function positionOf(trace: readonly TraceEvent[], { kind, where = {}, step }: EventPattern): number {
   const at = trace.findIndex((event) => {
     const data: Record<string, unknown> = { ...event.data };
     if (event.kind !== kind || (step !== undefined && event.step !== step)) return false;

@@ -6,7 +6,7 @@ export const childrenOf = (node: MdastNode): readonly MdastNode[] =>
   'children' in node ? (node.children as readonly MdastNode[]) : [];
 
 /** The name of a component; of anything else none. */
-export const nameOf = (node: MdastNode): string | null | undefined =>
+export const componentNameOf = (node: MdastNode): string | null | undefined =>
   'name' in node ? node.name : undefined;
 
 /** The words of a node, without markup. */

@@ -1,6 +1,6 @@
 /** The programs that an MDX places, in order, with what it says of them. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { attribute, childrenOf, htmlOf, nameOf, textOf } from './mdx.ts';
+import { attribute, childrenOf, componentNameOf, htmlOf, textOf } from './mdx.ts';
 
 /** A text of a program, and what takes its place. */
 export type Edit = readonly [text: string, replacement: string];
@@ -37,7 +37,7 @@ function readCells(text: string): PlacedCell[] {
   const cells: PlacedCell[] = [];
   let above = '';
   const look = (node: MdastNode): void => {
-    const name = nameOf(node);
+    const name = componentNameOf(node);
     const heading =
       node.type === 'heading' ? textOf(node) : name === 'More' ? attribute(node, 'title') : undefined;
     above = heading ?? above;

@@ -1,7 +1,7 @@
 /** The sentences of a chapter's or step's MDX, and which of their words no evidence stands behind. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { isRecorded } from './claim-paragraphs.ts';
-import { attribute, childrenOf, nameOf, textOf } from './mdx.ts';
+import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 
 export interface Sentence {
   readonly line: number;
@@ -18,7 +18,7 @@ export interface Claimed {
 }
 
 /** A stretch of a paragraph. */
-interface Run {
+interface Stretch {
   readonly text: string;
   readonly isCode: boolean;
   readonly isProven: boolean;
@@ -27,7 +27,7 @@ interface Run {
 interface Paragraph {
   readonly line: number;
   readonly isTask: boolean;
-  readonly runs: readonly Run[];
+  readonly runs: readonly Stretch[];
 }
 
 interface Place {
@@ -65,8 +65,8 @@ export function claimsIn(text: string): Claimed[] {
   const claims: Claimed[] = [];
   const look = (node: MdastNode): void => {
     const id = attribute(node, 'id') ?? '';
-    if (nameOf(node) === 'Claim') claims.push({ id, text: textOf(node) });
-    if (nameOf(node) === 'TrueOrFalse' && !isRecorded(id))
+    if (componentNameOf(node) === 'Claim') claims.push({ id, text: textOf(node) });
+    if (componentNameOf(node) === 'TrueOrFalse' && !isRecorded(id))
       claims.push({ id, text: `“${attribute(node, 'statement')}” ${textOf(node).trim()}` });
     for (const child of childrenOf(node)) look(child);
   };
@@ -77,7 +77,7 @@ export function claimsIn(text: string): Claimed[] {
 function paragraphsIn(text: string): Paragraph[] {
   const paragraphs: Paragraph[] = [];
   const walk = (node: MdastNode, { isTask, proven }: Place): void => {
-    const name = nameOf(node);
+    const name = componentNameOf(node);
     // A claim that is a paragraph by itself stands as a block of its own.
     if (node.type === 'paragraph' || node.type === 'tableCell' || name === 'Claim') {
       paragraphs.push({ line: node.position?.start.line ?? 0, isTask, runs: runsOf(node, proven) });
@@ -97,8 +97,8 @@ function paragraphsIn(text: string): Paragraph[] {
   return paragraphs;
 }
 
-function runsOf(node: MdastNode, proven: boolean): Run[] {
-  if (nameOf(node) === 'Claim') proven = true;
+function runsOf(node: MdastNode, proven: boolean): Stretch[] {
+  if (componentNameOf(node) === 'Claim') proven = true;
   // Where a link within the book leads is checked by itself.
   if (node.type === 'link' && /^\.{0,2}\/|^#/.test(node.url)) proven = true;
   if (node.type === 'text' || node.type === 'inlineCode')
@@ -107,10 +107,10 @@ function runsOf(node: MdastNode, proven: boolean): Run[] {
 }
 
 /** The same length, but a name in code type is a word that may begin a sentence and never ends one. */
-const marked = (runs: readonly Run[]): string =>
+const marked = (runs: readonly Stretch[]): string =>
   runs.map(({ text, isCode }) => (isCode ? `X${'x'.repeat(text.length - 1)}` : text)).join('');
 
-function unprovenIn(runs: readonly Run[], from: number, to: number): string[] {
+function unprovenIn(runs: readonly Stretch[], from: number, to: number): string[] {
   const found: string[] = [];
   let at = 0;
   for (const { text, isCode, isProven } of runs) {

@@ -75,10 +75,10 @@ export function packagesOf(modules: Iterable<string>): string[] {
   const folders = [...modules].flatMap(
     (id) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(id.replace(/^\0/, '')) ?? [],
   );
-  return [...new Set(folders)].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  return [...new Set(folders)].sort((a, b) => (packageNameOf(a) < packageNameOf(b) ? -1 : 1));
 }
 
-const nameOf = (folder: string): string => folder.slice(folder.lastIndexOf('node_modules/') + 13);
+const packageNameOf = (folder: string): string => folder.slice(folder.lastIndexOf('node_modules/') + 13);
 
 /** Throws for a package that comes without the text of its license and names none. */
 export function noticeOf(folder: string): string {

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { close, createIndex } from 'pagefind';
 import { TEXT_BEGINS } from '../../browser/widgets/search/excerpt.ts';
-import { type Kind, nameOf, unescaped } from '../../browser/widgets/search/ranking.ts';
+import { type Kind, normalizedName, unescaped } from '../../browser/widgets/search/ranking.ts';
 import { type Entry, entriesIn } from '../book/search-entries.ts';
 
 /** Pages that repeat others, what instructors say about them, and the engine's source: the reference finds that by its names. */
@@ -70,7 +70,9 @@ function kindOf(file: string, { anchor, title }: Entry): Kind {
 
 /** An entry as a page for pagefind. The search filters by its kind and its names. */
 function documentOf({ title, page, html, searches }: Entry, kind: Kind): string {
-  const names = new Set([title, ...searches].map((phrase) => nameOf(unescaped(phrase))).filter(Boolean));
+  const names = new Set(
+    [title, ...searches].map((phrase) => normalizedName(unescaped(phrase))).filter(Boolean),
+  );
   return `<html lang="en"><body data-pagefind-meta="kind:${kind}" data-pagefind-filter="kind:${kind}">
     ${[...names].map((name) => `<i data-pagefind-filter="name:${name}"></i>`).join('')}
     <h1 data-pagefind-weight="${kind === 'step' ? 10 : 2}">${title}</h1>

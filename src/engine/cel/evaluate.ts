@@ -44,7 +44,7 @@ export function program(checked: Checked, environment: Environment): Program {
   const step = new Planner(checked, environment).plan(checked.expression);
   return {
     evaluate(activation) {
-      const run = new Run(activation);
+      const run = new Evaluator(activation);
       try {
         return { value: step.run(run), cost: run.cost };
       } catch (error) {
@@ -58,7 +58,7 @@ export function program(checked: Checked, environment: Environment): Program {
 
 class CostExceeded extends Error {}
 
-class Run {
+class Evaluator {
   cost = 0;
   /** Looks up a variable. While a comprehension runs, it puts its own variables in front. */
   resolve: Activation;
@@ -81,7 +81,7 @@ class Run {
   }
 }
 
-type Compute = (run: Run) => CelValue;
+type Compute = (run: Evaluator) => CelValue;
 
 interface Step {
   readonly run: Compute;
@@ -92,7 +92,7 @@ interface Step {
 }
 
 /** An element of a list, or the value of an entry or a field. An optional item that's empty gives undefined. */
-type Item = Pick<Step, 'constant'> & { run(run: Run): CelValue | undefined };
+type Item = Pick<Step, 'constant'> & { run(run: Evaluator): CelValue | undefined };
 
 /** A variable or value with the selections after it. */
 interface Attribute {
@@ -389,7 +389,7 @@ const goTypes: Partial<Record<CelType['kind'], string>> = {
 /** The step for a list or map literal. A constant literal is built once and costs nothing. */
 function literal(parts: readonly Item[], cost: number, build: Compute): Step {
   if (parts.every((part) => part.constant !== undefined)) {
-    const value = build(new Run(() => undefined));
+    const value = build(new Evaluator(() => undefined));
     if (!(value instanceof CelError)) return constant(value);
   }
   return {

@@ -7,7 +7,7 @@ import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import { builtIn } from '../apiserver/discovery/discovery.ts';
 import { controllers } from '../controllers/registry.ts';
 import type { Trace } from '../trace/trace.ts';
-import { groupOf, idleKinds, idleNote, nameOf } from './idle-reasons.ts';
+import { groupOf, idleKinds, idleNote, kindNameOf } from './idle-reasons.ts';
 
 type Stored = DeepReadonly<KubeObject>;
 
@@ -34,8 +34,8 @@ export function newIdleKinds({ events }: Pick<Trace, 'events'>, since: number): 
     if (kind !== 'etcd.put' || !data.key.startsWith('/registry/')) continue;
     const object = data.value as Stored & PossiblePolicy & { readonly provisioner?: string };
     const { paramKind } = object.spec ?? {};
-    if (paramKind) parameters.add(nameOf(paramKind));
-    const name = nameOf(object);
+    if (paramKind) parameters.add(kindNameOf(paramKind));
+    const name = kindNameOf(object);
     const { provisioner = '' } = name === 'StorageClass.storage.k8s.io' ? object : {};
     if (id > since && provisioner && !/no-provisioner$|^rancher.io.local-path$/.test(provisioner))
       sentences.set(

@@ -29,5 +29,5 @@ export const groupOf = ({ apiVersion }: { readonly apiVersion: string }): string
   apiVersion.replace(/\/?[^/]*$/, '');
 
 /** The kind with its group, as in `idleKinds`. */
-export const nameOf = (named: { readonly apiVersion: string; readonly kind: string }): string =>
+export const kindNameOf = (named: { readonly apiVersion: string; readonly kind: string }): string =>
   `${named.kind}.${groupOf(named)}`;

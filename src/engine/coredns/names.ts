@@ -102,7 +102,7 @@ function targetsOf(records: DnsRecords, service: DeepReadonly<Service>, before: 
   const all =
     clusterIP === 'None'
       ? endpointsOf(records, service)
-      : [{ name: nameOf(service), address: clusterIP, ports }];
+      : [{ name: dnsNameOf(service), address: clusterIP, ports }];
   if (portName === undefined) return all;
   return all.flatMap((target) => {
     const named = target.ports.filter(
@@ -112,7 +112,7 @@ function targetsOf(records: DnsRecords, service: DeepReadonly<Service>, before: 
   });
 }
 
-const nameOf = ({ metadata }: DeepReadonly<Service>): string =>
+const dnsNameOf = ({ metadata }: DeepReadonly<Service>): string =>
   `${metadata.name}.${metadata.namespace}.svc${ZONE}`;
 
 /** A Service's ready endpoints. One without a hostname is named after its address. */
@@ -128,7 +128,7 @@ function endpointsOf({ endpointSlices }: DnsRecords, service: DeepReadonly<Servi
         .filter(({ conditions }) => conditions?.ready !== false)
         .flatMap(({ addresses, hostname }) =>
           addresses.map((address) => ({
-            name: `${hostname ?? address.replaceAll('.', '-')}.${nameOf(service)}`,
+            name: `${hostname ?? address.replaceAll('.', '-')}.${dnsNameOf(service)}`,
             address,
             ports: ports ?? [],
           })),

@@ -69,7 +69,7 @@ function append(chains: Chains, chain: string, rule: string): void {
 }
 
 /** Such as `default/kubernetes:https`. */
-const nameOf = ({ service, portName }: ServiceRule): string =>
+const servicePortName = ({ service, portName }: ServiceRule): string =>
   portName ? `${service}:${portName}` : service;
 
 const protocolOf = ({ protocol }: ServiceRule): string => protocol.toLowerCase();
@@ -77,7 +77,7 @@ const protocolOf = ({ protocol }: ServiceRule): string => protocol.toLowerCase()
 /** Matches packets for the Service's port at an address. */
 function toAddress(rule: ServiceRule, address: string, note: string): string {
   const protocol = protocolOf(rule);
-  return `-d ${address}/32 -p ${protocol} ${comment(`${nameOf(rule)} ${note}`)} -m ${protocol} --dport ${rule.port}`;
+  return `-d ${address}/32 -p ${protocol} ${comment(`${servicePortName(rule)} ${note}`)} -m ${protocol} --dport ${rule.port}`;
 }
 
 /** Rejects connections to a Service without endpoints, and drops those that need a local endpoint if there's none. */
@@ -92,7 +92,7 @@ function addRefusals(filter: Chains, rule: ServiceRule): void {
   for (const address of [...rule.externalIPs, ...rule.loadBalancerIPs])
     append(filter, 'KUBE-EXTERNAL-SERVICES', `${toAddress(rule, address, note)} ${action}`);
   if (!rule.nodePort) return;
-  const toNode = `-p ${protocol} ${comment(`${nameOf(rule)} ${note}`)} -m addrtype --dst-type LOCAL`;
+  const toNode = `-p ${protocol} ${comment(`${servicePortName(rule)} ${note}`)} -m addrtype --dst-type LOCAL`;
   append(filter, 'KUBE-EXTERNAL-SERVICES', `${toNode} -m ${protocol} --dport ${rule.nodePort} ${action}`);
 }
 
@@ -101,7 +101,7 @@ const isExposed = ({ nodePort, externalIPs, loadBalancerIPs }: ServiceRule): boo
 
 /** `SVC` picks from all endpoints, `SVL` from the node's own, and `EXT` takes connections from outside. */
 const chainOf = (kind: 'SVC' | 'SVL' | 'EXT', rule: ServiceRule): string =>
-  chainName(kind, nameOf(rule) + protocolOf(rule));
+  chainName(kind, servicePortName(rule) + protocolOf(rule));
 
 function addForwarding(nat: Chains, rule: ServiceRule): void {
   const { local } = rule;
@@ -118,7 +118,7 @@ function addForwarding(nat: Chains, rule: ServiceRule): void {
 
 function addChoice(nat: Chains, rule: ServiceRule, from: string, endpoints: readonly RuleEndpoint[]): void {
   const { affinitySeconds } = rule;
-  const name = nameOf(rule);
+  const name = servicePortName(rule);
   const protocol = protocolOf(rule);
   const targets = endpoints.map(({ address, port }) => {
     const endpoint = `${address}:${port}`;
@@ -140,7 +140,7 @@ function addChoice(nat: Chains, rule: ServiceRule, from: string, endpoints: read
 
 function addExternalAccess(nat: Chains, rule: ServiceRule): void {
   const { externalIPs, loadBalancerIPs, nodePort, local } = rule;
-  const name = nameOf(rule);
+  const name = servicePortName(rule);
   const protocol = protocolOf(rule);
   const chain = chainOf('EXT', rule);
   for (const address of externalIPs)

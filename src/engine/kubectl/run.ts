@@ -12,7 +12,7 @@ import { type DryRun, dryRunNote, dryRunOf } from './command-line/dry-run.ts';
 import { type FlagSpecs, type Flags, quote } from './command-line/flags.ts';
 import { CommandError, usageError } from './errors/errors.ts';
 import { outputFlags, printerFor } from './printers/output.ts';
-import { nameOf, type Printable } from './printers/printable.ts';
+import { type Printable, printedName } from './printers/printable.ts';
 import { recorded } from './resource/change-cause.ts';
 import { typeOfKind } from './resource/discovery.ts';
 import { checkSegment, escaped } from './rest/path-segment.ts';
@@ -52,7 +52,7 @@ export async function run(session: Session): Promise<void> {
     return exposeAndAttach(session, created as Pod, { dryRun, printer, attached: attaches(flags) });
   }
   const object = created as unknown as Printable;
-  session.stdout += printer ? printer(object) : `${nameOf(object)} created${dryRunNote[dryRun]}\n`;
+  session.stdout += printer ? printer(object) : `${printedName(object)} created${dryRunNote[dryRun]}\n`;
   // endregion
 }
 

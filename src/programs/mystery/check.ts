@@ -11,7 +11,7 @@ import { type Ran, runLine, type Started, startMystery, unchangedFields } from '
 import { isAboutSettings, restoreSettings } from './settings.ts';
 import type { Variant } from './variant.ts';
 
-export interface Verdict {
+export interface MysteryVerdict {
   readonly solved: boolean;
   /** In the order of the file. */
   readonly goals: readonly { readonly says: string; readonly met: boolean }[];
@@ -33,7 +33,7 @@ export interface ExplainedGoal extends Look {
 }
 
 /** For the mystery's author. The goals' commands would give the cause away to a reader. */
-export interface ExplainedVerdict extends Verdict {
+export interface ExplainedVerdict extends MysteryVerdict {
   readonly goals: readonly ExplainedGoal[];
 }
 
@@ -41,7 +41,10 @@ export interface ExplainedVerdict extends Verdict {
 const HOLDS_FOR = '45s';
 const FIRST_PAUSE = parseDuration('5s');
 
-export async function checkMystery(variant: Variant, typed: readonly TypedCommand[]): Promise<Verdict> {
+export async function checkMystery(
+  variant: Variant,
+  typed: readonly TypedCommand[],
+): Promise<MysteryVerdict> {
   const started = await startMystery(variant);
   // The prompt sends a file from its editor along with each command, and the goal's commands need it too.
   const edited = new Map<string, string>();

@@ -22,13 +22,13 @@ const kinds: Readonly<Record<string, string>> = {
   record: 'a set of fields',
 };
 
-function nameOf(path: Path): string {
+function pathWords(path: Path): string {
   const [field, last] = [path.findLast((key) => typeof key === 'string'), path.at(-1)];
   if (field === undefined) return 'A mystery';
   return typeof last === 'number' ? `Item ${last + 1} of “${field}”` : `“${field}”`;
 }
 
-const at = (path: Path, words: string): Mistake => ({ path, message: `${nameOf(path)} ${words}` });
+const at = (path: Path, words: string): Mistake => ({ path, message: `${pathWords(path)} ${words}` });
 
 export const mistakesIn = (issues: readonly z.core.$ZodIssue[], parent: Path = []): Mistake[] =>
   issues

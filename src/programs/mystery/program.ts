@@ -3,7 +3,7 @@ import { shellWords } from '../../engine/kubectl/command-line/shell-words.ts';
 import type { Output, Program } from '../protocol.ts';
 import rewind from '../rewind.ts?raw';
 import type { TypedCommand } from '../typed-commands.ts';
-import type { Verdict } from './check.ts';
+import type { MysteryVerdict } from './check.ts';
 import check from './check.ts?raw';
 import conditions from './conditions.ts?raw';
 import type { Ran } from './run.ts';
@@ -62,7 +62,7 @@ console.log('${VERDICT}' + JSON.stringify(verdict));
 });
 
 /** Undefined if the check didn't finish. */
-export function verdictIn(outputs: readonly Output[]): Verdict | undefined {
+export function verdictIn(outputs: readonly Output[]): MysteryVerdict | undefined {
   const last = outputs.findLast((output) => output.kind === 'log' && output.text.startsWith(VERDICT));
-  return last?.kind === 'log' ? (JSON.parse(last.text.slice(VERDICT.length)) as Verdict) : undefined;
+  return last?.kind === 'log' ? (JSON.parse(last.text.slice(VERDICT.length)) as MysteryVerdict) : undefined;
 }

@@ -32,7 +32,7 @@ const PING_MS = 400;
 /** A worker keeps each program's module and its cluster, so it's replaced after this many programs. */
 const PROGRAMS_PER_WORKER = 100;
 
-interface Run {
+interface ProgramWorker {
   worker: Worker;
   modules: LinkedModule[];
   messages: number;
@@ -47,7 +47,7 @@ interface Run {
   held: Promise<void> | undefined;
 }
 
-const runs = new Map<number, Run>();
+const runs = new Map<number, ProgramWorker>();
 /** Runs whose worker is not there yet; one that is ended meanwhile is no longer in it. */
 const starting = new Set<number>();
 const chunkUrls = new Map<string, Promise<string>>();
@@ -143,7 +143,7 @@ async function startRun(
     }
     const programs = (programCounts.get(worker) ?? 0) + 1;
     programCounts.set(worker, programs);
-    const run: Run = {
+    const run: ProgramWorker = {
       worker,
       modules,
       messages: 0,
@@ -202,7 +202,7 @@ function programUrls(modules: readonly LinkedModule[], engine: string) {
   return { url, files };
 }
 
-function fromWorker(id: number, run: Run, message: WorkerToFrame): void {
+function fromWorker(id: number, run: ProgramWorker, message: WorkerToFrame): void {
   if (!runs.has(id)) return;
   if (++run.messages > MESSAGES_MAX) {
     end(id);
@@ -227,12 +227,12 @@ function fromWorker(id: number, run: Run, message: WorkerToFrame): void {
   }
 }
 
-function pass(run: Run, passOn: () => void): void {
+function pass(run: ProgramWorker, passOn: () => void): void {
   if (run.held) run.held = run.held.then(passOn);
   else passOn();
 }
 
-function passNow(id: number, run: Run, message: RunMessage): void {
+function passNow(id: number, run: ProgramWorker, message: RunMessage): void {
   if (message.type === 'output' && message.output.kind === 'error' && lacksPlace(message.output.error)) {
     const { error } = message.output;
     run.held = placeOf(run.modules, error).then((placed) => {
@@ -355,7 +355,7 @@ function send(worker: Worker, message: FrameToWorker): void {
   worker.postMessage(message);
 }
 
-async function sendRunChunk(id: number, run: Run, name: string): Promise<void> {
+async function sendRunChunk(id: number, run: ProgramWorker, name: string): Promise<void> {
   if (run.loading++ === 0) tell({ type: 'loading', run: id });
   await sendChunk(run.worker, name);
   if (--run.loading === 0) tell({ type: 'loaded', run: id });

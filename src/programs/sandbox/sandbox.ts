@@ -6,7 +6,7 @@
  */
 
 import type { LoadAsset } from '../assets.ts';
-import type { CellRuntime, Program, Run, RunOptions } from '../protocol.ts';
+import type { CellRuntime, Program, RunningProgram, RunOptions } from '../protocol.ts';
 import { abortable, createRunState, floodError, type RunState } from '../run-state.ts';
 import { frameDocument } from './frame-document.ts';
 import type { FrameToPage, PageToFrame, SentProgram } from './messages.ts';
@@ -88,7 +88,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
       : { ...program, types: Object.fromEntries(types) };
   };
 
-  const run = (program: Program, runOptions: RunOptions): Run => {
+  const run = (program: Program, runOptions: RunOptions): RunningProgram => {
     const id = ++runs;
     const send = (message: PageToFrame) => {
       frame?.then((opened) => opened.send(message), ignore);

@@ -1,5 +1,5 @@
 /** What a reader should know about a run besides its story: what didn't work, and what we only imitate. */
-import { idleKinds, idleNote, nameOf } from '../../engine/cluster/idle-reasons.ts';
+import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
 import { code, series } from '../why/words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
@@ -14,7 +14,7 @@ export async function notesOn(outcome: Outcome): Promise<string[]> {
     .all<{ reason?: string; message?: string; involvedObject: { uid?: string } }>('Event')
     .find(({ last }) => last.reason === 'FailedCreate' && last.involvedObject?.uid === owner?.metadata.uid);
   const idle = attempts.flatMap(({ stored }) => {
-    const why = stored && idleKinds[nameOf(stored.last)];
+    const why = stored && idleKinds[kindNameOf(stored.last)];
     return why ? [idleNote(stored.last.kind, why)] : [];
   });
   const unready = attempts

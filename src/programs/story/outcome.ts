@@ -3,13 +3,13 @@ import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { Attempt } from './read/documents.ts';
 import type { Family } from './read/family.ts';
 import type { Sent } from './read/passage.ts';
-import type { Run } from './read/run.ts';
+import type { RunIndex } from './read/run.ts';
 import type { ServiceRequest } from './story.ts';
 
 /** How a run has ended. */
 export interface Outcome {
   readonly cluster: Cluster;
-  readonly run: Run;
+  readonly run: RunIndex;
   readonly attempts: readonly Attempt[];
   readonly followed: Attempt;
   readonly family: Family;

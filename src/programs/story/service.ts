@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../engine/api/object.ts';
 import type { Attempt } from './read/documents.ts';
 import { definedOnly } from './read/pods.ts';
-import type { Run } from './read/run.ts';
+import type { RunIndex } from './read/run.ts';
 import type { ServiceRequest } from './story.ts';
 import type { PodTemplate } from './workloads.ts';
 
@@ -35,7 +35,7 @@ export function serviceFor(
 
 export async function sendRequest(
   cluster: Cluster,
-  run: Run,
+  run: RunIndex,
   service: Service,
   pod: Pod,
 ): Promise<ServiceRequest | undefined> {

@@ -3,7 +3,7 @@ import type { Cluster } from '#engine';
 import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
 import { type Family, familyOf, hasArrived, isComplete } from './read/family.ts';
 import { statusesOf } from './read/pods.ts';
-import type { Run, Stored } from './read/run.ts';
+import type { RunIndex, Stored } from './read/run.ts';
 import { type Workload, wantedBy } from './workloads.ts';
 
 /** All in seconds. How long Pods have to stay ready, and how long they may be stuck without news. */
@@ -16,7 +16,7 @@ const LONGEST = 600;
 const CRON_WAIT = 62;
 
 /** Returns a note if it had to start a CronJob by hand. */
-export async function settle(cluster: Cluster, run: Run, root: Stored<Workload>): Promise<string[]> {
+export async function settle(cluster: Cluster, run: RunIndex, root: Stored<Workload>): Promise<string[]> {
   const notes = root.last.kind === 'CronJob' ? await startCronJob(cluster, run, root) : [];
   for (let waited = 0; waited < LONGEST; waited++) {
     await cluster.sleep('1s');
@@ -26,7 +26,7 @@ export async function settle(cluster: Cluster, run: Run, root: Stored<Workload>)
   return notes;
 }
 
-async function startCronJob(cluster: Cluster, run: Run, { last }: Stored<Workload>): Promise<string[]> {
+async function startCronJob(cluster: Cluster, run: RunIndex, { last }: Stored<Workload>): Promise<string[]> {
   if (last.spec?.suspend) return [];
   for (let waited = 0; waited < CRON_WAIT; waited++) {
     if (run.childrenOf(last, 'Job').length > 0) return [];

@@ -2,7 +2,8 @@
  * What a run says for the story on the title page. It's plain JSON, so the build can store it and a worker can send it.
  * The story follows one Pod. Times are microseconds after Enter, and a missing time means that it never happened.
  */
-import type { Verdict } from './verdict.ts';
+import type { GateName } from '../questions/requests.ts';
+import type { StoryVerdict } from './verdict.ts';
 
 /** The scenes, in their order. `owners` comes once for each controller on the way to the Pod. */
 export const sceneKinds = [
@@ -53,9 +54,9 @@ export interface Story {
   /** The same for the followed document until it was stored, if that's the Pod's owner. */
   readonly ownerLines?: readonly Line[];
   readonly request?: ServiceRequest;
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly StoryScene[];
   /** Why the story stops early. Missing if the Pod got all the way. */
-  readonly verdict?: Verdict;
+  readonly verdict?: StoryVerdict;
   /** What `kubectl get pods` printed at the end. */
   readonly table: string;
   /** What we did for the reader or can't simulate, such as a namespace that we created. `code` is in backticks. */
@@ -63,7 +64,7 @@ export interface Story {
   readonly endsAt: number;
 }
 
-export interface Scene {
+export interface StoryScene {
   /** Unique in a story: the kind, or `owners-ReplicaSet`. */
   readonly id: string;
   readonly kind: SceneKind;
@@ -86,10 +87,6 @@ export interface SentDocument {
   /** Whether it's a Pod, or a kind whose controller creates Pods. */
   readonly makesPods: boolean;
 }
-
-export const gateNames = ['authentication', 'authorization', 'mutation', 'validation', 'policy'] as const;
-
-export type GateName = (typeof gateNames)[number];
 
 /** One request's way through the API server's checks. */
 export interface Passage {

@@ -20,7 +20,7 @@ import { linesOf } from './read/lines.ts';
 import { nodesOf } from './read/nodes.ts';
 import { bodyOf, isRejected, passageOf, requestOf, type Sent, savedByMembers } from './read/passage.ts';
 import { definedOnly, podOf, statusesOf, tableOf } from './read/pods.ts';
-import { Run, type Stored } from './read/run.ts';
+import { RunIndex, type Stored } from './read/run.ts';
 import { scenesOf } from './read/scenes.ts';
 import { watchersOf, writesOf } from './read/writes.ts';
 import { sendRequest, serviceFor } from './service.ts';
@@ -64,7 +64,7 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
     ...(code.webhook && { admission: { mutating: [code.webhook] } }),
     ...(code.plugin && { scheduler: { score: [{ plugin: code.plugin, weight: PLUGIN_WEIGHT }] } }),
   });
-  const run = new Run(cluster.trace);
+  const run = new RunIndex(cluster.trace);
   const prepared = await prepare(cluster, pasted ?? [], command);
   run.enter(cluster.now);
   const { stdout, stderr, exitCode } = await cluster.kubectl(command, {
@@ -145,7 +145,7 @@ const mostTelling = (attempts: readonly Attempt[]): Attempt | undefined =>
   attempts[0];
 
 /** A controller's request for the followed Pod, or its first one that was rejected. */
-function podRequest(run: Run, { owners, pods: [pod] }: Outcome['family']): Sent | undefined {
+function podRequest(run: RunIndex, { owners, pods: [pod] }: Outcome['family']): Sent | undefined {
   const uid = owners.at(-1)?.last.metadata.uid;
   if (!uid) return undefined;
   if (pod) return requestOf(run, pod.first);

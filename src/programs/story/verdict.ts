@@ -1,5 +1,5 @@
 /** Why a story stops early. Its sentences have `code` in backticks. */
-export interface Verdict {
+export interface StoryVerdict {
   readonly obstacle:
     | 'input'
     | 'rejection'

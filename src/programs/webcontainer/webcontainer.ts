@@ -3,7 +3,13 @@
  * process there, and the others use it again.
  */
 import type { WebContainer } from '@webcontainer/api';
-import { type CellRuntime, exitCodes, type Program, type Run, type RunOptions } from '../protocol.ts';
+import {
+  type CellRuntime,
+  exitCodes,
+  type Program,
+  type RunningProgram,
+  type RunOptions,
+} from '../protocol.ts';
 import { type Activity, abortable, createRunState, floodError, type RunState } from '../run-state.ts';
 import { fileTree } from './file-tree.ts';
 import { type AboutRun, type NodeProcess, startNodeProcess } from './node-process.ts';
@@ -22,7 +28,7 @@ let runs = 0;
 
 export function createWebContainer(options: ProjectOptions): CellRuntime {
   /** What the page does if the container is lost. */
-  const live = new Map<Run, (words: string, always: boolean) => void>();
+  const live = new Map<RunningProgram, (words: string, always: boolean) => void>();
   let node: { readonly container: WebContainer; readonly process: Promise<NodeProcess> } | undefined;
 
   const boot = async (): Promise<NodeProcess> => {
@@ -39,7 +45,7 @@ export function createWebContainer(options: ProjectOptions): CellRuntime {
   };
   const booted = (): Promise<NodeProcess> => unlessLost(boot());
 
-  const run = (program: Program, runOptions: RunOptions): Run => {
+  const run = (program: Program, runOptions: RunOptions): RunningProgram => {
     const id = ++runs;
     const folder = `runs/${id}`;
     let process: NodeProcess | undefined;

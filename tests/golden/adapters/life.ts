@@ -3,9 +3,9 @@ import type { Adapter, Comparison } from '../adapter.ts';
 import { firstDifference } from '../difference.ts';
 import { compareChanges, compareOrder, compareRequests } from './life/compare.ts';
 import { play } from './life/playback.ts';
-import { isRecording, type Recording, type Run } from './life/recording.ts';
+import { isRecording, type RecordedRun, type Recording } from './life/recording.ts';
 
-type Aspect = (runs: readonly Run[], played: Run) => Comparison;
+type Aspect = (runs: readonly RecordedRun[], played: RecordedRun) => Comparison;
 
 /** The real runs may agree on a race by chance, so one of this many seeds has to match in every aspect at once. */
 const SEEDS = 5;
@@ -21,7 +21,7 @@ export const life: Adapter = {
       order: compareOrder,
       ...(hasRequests && { requests: compareRequests }),
     };
-    let matching: Promise<Run> | undefined;
+    let matching: Promise<RecordedRun> | undefined;
     for (const [name, compare] of Object.entries(aspects))
       yield {
         topic: `life-${recording.name}`,
@@ -33,7 +33,7 @@ export const life: Adapter = {
 };
 
 /** The first run that matches, or else the last one. */
-async function matchingRun(recording: Recording, aspects: readonly Aspect[]): Promise<Run> {
+async function matchingRun(recording: Recording, aspects: readonly Aspect[]): Promise<RecordedRun> {
   for (let seed = 1; ; seed++) {
     const played = await play(recording, seed);
     const comparisons = aspects.map((compare) => compare(recording.runs, played));

@@ -11,7 +11,7 @@ import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
 import { type Operator, perform } from '../../golden/adapters/life/perform.ts';
-import type { Recording, Run, Scenario } from '../../golden/adapters/life/recording.ts';
+import type { RecordedRun, Recording, Scenario } from '../../golden/adapters/life/recording.ts';
 import { Machine } from './machine.ts';
 import { Observer } from './observer.ts';
 import { addSecondNode } from './second-node.ts';
@@ -53,7 +53,7 @@ await machine.kubectl(`create namespace ${namespace}`);
 try {
   await machine.kubectl(`-n ${namespace} wait serviceaccount/default --for create`);
   for (const scenario of scenarios) {
-    const runs: Run[] = [];
+    const runs: RecordedRun[] = [];
     for (const letter of runLetters) runs.push(await record(scenario, letter));
     writeFileSync(
       join(folder, `${scenario.name}.json`),
@@ -64,7 +64,7 @@ try {
   await machine.kubectl(`delete namespace ${namespace} --timeout 60s`);
 }
 
-async function record(scenario: Scenario, letter: string, triesLeft = 2): Promise<Run> {
+async function record(scenario: Scenario, letter: string, triesLeft = 2): Promise<RecordedRun> {
   const { name, given, actions } = scenario;
   const observer = new Observer(machine, namespace);
   const traffic = new Traffic(machine, observer);
@@ -117,7 +117,7 @@ async function record(scenario: Scenario, letter: string, triesLeft = 2): Promis
 function printed({ given, actions, runs, ...head }: Recording): string {
   const list = (items: readonly unknown[]) =>
     `[\n${items.map((item) => JSON.stringify(item)).join(',\n')}\n]`;
-  const run = ({ requests, timeline }: Run) =>
+  const run = ({ requests, timeline }: RecordedRun) =>
     `{"requests":${JSON.stringify(requests)},"timeline":${list(timeline)}}`;
   return `${JSON.stringify(head).slice(0, -1)},\n"given":${list(given)},\n"actions":${list(actions)},\n"runs":[\n${runs.map(run).join(',\n')}\n]}\n`;
 }

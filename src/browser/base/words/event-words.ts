@@ -1,5 +1,7 @@
 /** Every trace event as one sentence, for the map's details. */
+
 import type { Fault, TraceEvent } from '#engine';
+import { nameOf } from '../../../programs/questions/run.ts';
 import { objectIn } from './kind-words.ts';
 import { raftEventWords } from './raft-words.ts';
 
@@ -28,8 +30,6 @@ const podChanges = {
   DELETE: 'is being deleted',
   REMOVE: 'is gone',
 } as const;
-
-const nameOf = (pod: string): string => pod.slice(pod.indexOf('/') + 1);
 
 /** A sentence with the apostrophes of print, as in the book's text. */
 export const printed = (words: string): string => words.replace(/(?<=\w)'(?=\w)/g, '’');

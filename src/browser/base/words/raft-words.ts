@@ -41,7 +41,7 @@ function etcdFaultWords({ fault, members, cuts, slowDisks, flaky }: EventData['e
       return other ? `The link between ${one} and ${other} works again` : 'The network works again';
     case 'slowDisk':
       return latency
-        ? `${one}'s disk takes ${timeWords(latency)} for each write`
+        ? `${one}'s disk takes ${timeWords(latency, { isPrecise: true })} for each write`
         : `${one}'s disk is fast again`;
     case 'flakyNetwork':
       return flaky ? 'The network becomes unreliable' : 'The network is reliable again';

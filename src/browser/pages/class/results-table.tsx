@@ -49,7 +49,7 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
       </thead>
       <tbody>
         {participants.map((participant) => {
-          const name = nameOf(participant, participants);
+          const name = labelOf(participant, participants);
           return (
             <tr key={participant.number}>
               <th scope="row">{name}</th>
@@ -64,7 +64,7 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
   );
 }
 
-function nameOf({ name, number }: Participant, all: readonly Participant[]): string {
+function labelOf({ name, number }: Participant, all: readonly Participant[]): string {
   if (!name) return `Participant ${number}`;
   return all.some((other) => other.name === name && other.number !== number) ? `${name} (${number})` : name;
 }

@@ -87,7 +87,7 @@ function goToAfterRun(cell: Cell, place: Place): void {
     const { position, how } = findPlace(run.events, place);
     store.moment.value = {
       position,
-      time: timeWords(run.events[position - 1]?.at ?? 0),
+      time: timeWords(run.events[position - 1]?.at ?? 0, { isPrecise: true }),
       words: 'the link’s moment',
     };
     store.isMapOpen.value = true;

@@ -1,9 +1,11 @@
 /** Picks what a close-up shows of a mystery's run: the Pod that failed, or the request that was refused. */
 import type { Node, Pod } from '#engine';
 import type { Variant } from '../../../programs/mystery/variant.ts';
+import { podsOf } from '../../../programs/questions/requests.ts';
+import { nameOf, type Run } from '../../../programs/questions/run.ts';
+import { objectsOf, writesOf } from '../../../programs/questions/versions.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { type Scene, sceneOf } from '../../pictures/close-ups/scene.ts';
-import { nameOf, objectsOf, podsOf, type Run, writesOf } from '../../pictures/close-ups/trace/run.ts';
 import { showsFault } from './shows-fault.ts';
 
 /** The variant whose run ends with one of its faults showing. One fault can hide the next, so the earlier ones are fixed. */

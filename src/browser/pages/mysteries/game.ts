@@ -1,6 +1,6 @@
 /** One variant of a mystery while it's played: starts its cluster, checks the goal after each command, and saves both. */
 import { type Signal, signal } from '@preact/signals';
-import type { Verdict } from '../../../programs/mystery/check.ts';
+import type { MysteryVerdict } from '../../../programs/mystery/check.ts';
 import type { Ran } from '../../../programs/mystery/run.ts';
 import { type Variant, variantOf } from '../../../programs/mystery/variant.ts';
 import { type CommandResult, exitCodes } from '../../../programs/protocol.ts';
@@ -24,7 +24,7 @@ export interface GameState {
   readonly attempt: Attempt;
   readonly cluster: 'none' | 'starting' | 'running';
   /** Undefined until the first check has finished. */
-  readonly verdict?: Verdict | undefined;
+  readonly verdict?: MysteryVerdict | undefined;
   readonly isChecking: boolean;
   /** The mystery was solved or given up on this visit. */
   readonly hasJustEnded: boolean;
@@ -194,7 +194,7 @@ export class Game {
   }
 
   /** @param isLatest no command has ended since the check began */
-  async #judge(verdict: Verdict | undefined, isLatest: boolean): Promise<void> {
+  async #judge(verdict: MysteryVerdict | undefined, isLatest: boolean): Promise<void> {
     if (!verdict) return this.#set({ trouble: NOT_CHECKED });
     const before = this.state.value.verdict;
     // A newer command may have changed it, and the next check is about to begin.

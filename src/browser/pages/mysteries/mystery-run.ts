@@ -1,12 +1,12 @@
 /** A mystery in the sandbox: the reader's cluster, which the terminal talks to, and the runs beside it. */
-import type { Verdict } from '../../../programs/mystery/check.ts';
+import type { MysteryVerdict } from '../../../programs/mystery/check.ts';
 import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../../../programs/mystery/limits.ts';
 import { checkProgram, mysteryProgram, transcriptIn, verdictIn } from '../../../programs/mystery/program.ts';
 import type { Ran } from '../../../programs/mystery/run.ts';
 import type { Variant } from '../../../programs/mystery/variant.ts';
-import type { Output, Program, Run } from '../../../programs/protocol.ts';
+import type { Output, Program, RunningProgram } from '../../../programs/protocol.ts';
+import type { Run } from '../../../programs/questions/run.ts';
 import type { TypedCommand } from '../../../programs/typed-commands.ts';
-import type { Run as TracedRun } from '../../pictures/close-ups/trace/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
 /** Sets the cluster up, and repeats the commands. Rejects with an Error for the reader. */
@@ -35,7 +35,7 @@ export async function checkGoal(
   store: PageStore,
   variant: Variant,
   commands: readonly TypedCommand[],
-): Promise<Verdict | undefined> {
+): Promise<MysteryVerdict | undefined> {
   const outputs: Output[] = [];
   const run = runBeside(store, checkProgram(variant, commands), outputs);
   await run.exit;
@@ -44,14 +44,14 @@ export async function checkGoal(
 }
 
 /** The reader's run up to their first command, when the fault was still there. Runs are deterministic, so this repeats it. */
-export async function runUntilSymptom(store: PageStore, variant: Variant): Promise<TracedRun | undefined> {
+export async function runUntilSymptom(store: PageStore, variant: Variant): Promise<Run | undefined> {
   const run = runBeside(store, mysteryProgram(variant), []);
   const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true });
   run.kill();
   return trace && { events: trace.events, untraced: trace.untraced ?? [] };
 }
 
-const runBeside = ({ runtimes }: PageStore, program: Program, outputs: Output[]): Run =>
+const runBeside = ({ runtimes }: PageStore, program: Program, outputs: Output[]): RunningProgram =>
   runtimes.sandbox.run(program, {
     timeoutMs: MYSTERY_TIMEOUT_MS,
     // A mystery and the reader's commands are data. In a new worker, each check would take several times as long.

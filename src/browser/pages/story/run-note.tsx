@@ -1,7 +1,7 @@
 /** The part of a scene that's about this run: what happened, or why it stops here. */
 import type { ComponentChildren } from 'preact';
-import type { Scene, Story } from '../../../programs/story/story.ts';
-import type { Verdict } from '../../../programs/story/verdict.ts';
+import type { Story, StoryScene } from '../../../programs/story/story.ts';
+import type { StoryVerdict } from '../../../programs/story/verdict.ts';
 import { exampleOf, plainPod } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
 import type { PageProps } from './page.ts';
@@ -52,7 +52,7 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
 
 function printedIn(
   { printed, table, documents, followed }: Story,
-  { kind, state }: Scene,
+  { kind, state }: StoryScene,
 ): string | undefined {
   if (table && (kind === 'report' || (state === 'stuck' && kind !== 'request'))) return table;
   if (kind !== 'store') return undefined;
@@ -63,7 +63,7 @@ function printedIn(
   return own && `${own}\n…`;
 }
 
-function Stuck({ page, verdict }: PageProps & { readonly verdict: Verdict }): ComponentChildren {
+function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }): ComponentChildren {
   const { telling } = page;
   const { input } = telling.premise.value;
   const mend = verdict.obstacle !== 'rejection' && exampleOf(input)?.mend;

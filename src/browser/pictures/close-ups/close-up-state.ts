@@ -3,13 +3,13 @@
  * run, so they can't disagree. The controls only get ahead while a run is pending, and the picture then says so.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { ofKind, type Run } from '../../../programs/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
 import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
 import { differsOnlyInSettings, type Settings, settingsIn, withSettings } from './settings.ts';
-import { ofKind, type Run } from './trace/run.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {

@@ -1,8 +1,8 @@
 /** What a step's close-up consists of. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
+import type { Run } from '../../../programs/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
-import type { Run } from './trace/run.ts';
 
 /** A drawing is this high, and has one of two widths. The frame scales it up to fill its box. */
 export const HEIGHT = 340;

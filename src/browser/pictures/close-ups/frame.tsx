@@ -1,6 +1,7 @@
 /** The five rows that all close-ups have: the goal, the controls, the drawing, its caption, and its clock. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { nameOf } from '../../../programs/questions/run.ts';
 import { ClockBar } from '../clock/clock-bar.tsx';
 import type { Label } from './close-up-state.ts';
 import { Goal } from './goal.tsx';
@@ -9,7 +10,6 @@ import { Menu, type MenuItem } from './menu.tsx';
 import { isSameSetting, type Setting, settingLines, settingsIn } from './settings.ts';
 import { copyEmbed, type SharedStep, saveAsImage } from './share/share-step.ts';
 import { Caption, Stage, type StageProps } from './stage.tsx';
-import { nameOf } from './trace/run.ts';
 
 /** `CloseUpState` explains most of these. */
 export interface FrameProps extends StageProps {

@@ -1,7 +1,9 @@
 /** What a close-up has read from a run. It's plain JSON, so the build can put the book's run into the page. */
+
+import { podsOf } from '../../../programs/questions/requests.ts';
+import type { Run } from '../../../programs/questions/run.ts';
 import type { CloseUp, Stop } from './close-up.ts';
-import { podsOf, type Run } from './trace/run.ts';
-import { whereItStopped } from './trace/where-it-stopped.ts';
+import { whereItStopped } from './where-it-stopped.ts';
 
 export interface Scene {
   readonly subjects: readonly string[];

@@ -1,3 +1,5 @@
+import type { Role } from '../../../programs/questions/versions.ts';
+
 /**
  * The colors of a picture, each with one meaning. `server` is the API server and etcd, `scheduler` also stands for the
  * controllers, and `runtime` is containerd, CNI plugins, runc and what they make. `reader` is amber: what the reader
@@ -13,3 +15,7 @@ export type Tone =
   | 'good'
   | 'bad'
   | 'quiet';
+
+/** The color of the lines that an author wrote. */
+export const toneOfRole = (role: Role): Tone =>
+  role === 'controller' ? 'scheduler' : role === 'defaults' ? 'quiet' : role;

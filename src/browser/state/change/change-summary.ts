@@ -2,8 +2,10 @@
  * Answers "What did my change do?" in one sentence. It compares the two runs, from what matters most (a refused request)
  * to what matters least (a line of output), and describes the first difference.
  */
+
 import type { TraceEvent } from '#engine';
 import type { Output } from '../../../programs/protocol.ts';
+import { nameOf } from '../../../programs/questions/run.ts';
 import { timeWords } from '../../../programs/time-words.ts';
 import { countOf } from '../../base/words/count-words.ts';
 import { objectIn } from '../../base/words/kind-words.ts';
@@ -62,8 +64,6 @@ const happensAlike = (before: readonly TraceEvent[], after: readonly TraceEvent[
     const other = before[index];
     return other?.kind === kind && other.actor === actor && other.at === at;
   });
-
-const nameOf = (pod: string): string => pod.slice(pod.indexOf('/') + 1);
 
 /** "one", "one and two", "one, two, and three". */
 function listed(names: readonly string[]): string {
@@ -332,8 +332,8 @@ const differentTimes: Difference = ({ before, after }) => {
     return {
       parts: [
         `${nameOf(key)} starts after `,
-        { mark: timeWords(runningAt) },
-        ` instead of ${timeWords(other)}`,
+        { mark: timeWords(runningAt, { isPrecise: true }) },
+        ` instead of ${timeWords(other, { isPrecise: true })}`,
       ],
     };
   }

@@ -5,7 +5,7 @@ import {
   type CellRuntime,
   type Output,
   type Program,
-  type Run,
+  type RunningProgram,
 } from '../../../programs/protocol.ts';
 
 export interface BookRun {
@@ -13,13 +13,13 @@ export interface BookRun {
   readonly events: readonly TraceEvent[];
   readonly untraced: readonly UntracedWrite[];
   /** Answers commands that only read. */
-  readonly realm: Run;
+  readonly realm: RunningProgram;
 }
 
 /** Keeps the last one, because a reader tries several changes on the same program. */
 export class BookRuns {
   #last:
-    | { readonly key: string; readonly realm: Run; readonly run: Promise<BookRun | undefined> }
+    | { readonly key: string; readonly realm: RunningProgram; readonly run: Promise<BookRun | undefined> }
     | undefined;
 
   /** Undefined if the run didn't answer. */

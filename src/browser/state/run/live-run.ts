@@ -9,13 +9,13 @@ import {
   type Output,
   type Pace,
   RUN_TIMEOUT_MS,
-  type Run,
   type RunMessage,
+  type RunningProgram,
 } from '../../../programs/protocol.ts';
 import type { Stretch, TypedCommand } from '../../../programs/typed-commands.ts';
 import type { PageRun, RunRequest, RunStatus } from './run.ts';
 
-export type Command = Parameters<Run['command']>[0];
+export type Command = Parameters<RunningProgram['command']>[0];
 
 /** What a run repeats after its program. */
 export interface Replay {
@@ -36,7 +36,7 @@ const MORE_EVENTS = 20_000;
 
 export class LiveRun {
   readonly state: Signal<PageRun>;
-  readonly realm: Run;
+  readonly realm: RunningProgram;
   readonly replay: Replay;
   /** Resolves when the program has ended and `state` says so. */
   readonly ended: Promise<PageRun>;

@@ -4,7 +4,7 @@
  */
 import { type Signal, signal } from '@preact/signals';
 import type { CommandProgress } from '#engine';
-import { type CommandResult, exitCodes, type Verdict } from '../../../programs/protocol.ts';
+import { type CommandResult, exitCodes, type PaceAnswer } from '../../../programs/protocol.ts';
 import { ContainerInput, signAtEnd } from './container-input.ts';
 import type { CommandEntry } from './log.ts';
 import { lastFrame } from './watch-frames.ts';
@@ -48,7 +48,7 @@ export class RunningCommand {
     this.#surroundings = surroundings;
   }
 
-  readonly pace = async (progress: CommandProgress): Promise<Verdict> => {
+  readonly pace = async (progress: CommandProgress): Promise<PaceAnswer> => {
     clearTimeout(this.#busy);
     const { printed } = this.entry;
     const added = progress.stderr + progress.stdout;
@@ -82,7 +82,7 @@ export class RunningCommand {
       : { ...printed.value, text: text || silence(result), exitCode: result.exitCode };
   }
 
-  async #wait({ now, streams }: CommandProgress): Promise<Verdict> {
+  async #wait({ now, streams }: CommandProgress): Promise<PaceAnswer> {
     this.#startedAt ??= now;
     this.status.value = `${streams ? 'Watching' : 'Running'}… the cluster is at ${timeInWords(now)}`;
     if (!streams) return 'go on';
@@ -101,7 +101,7 @@ export class RunningCommand {
     return this.isInterrupted ? 'interrupt' : 'go on';
   }
 
-  async #edit(file: NonNullable<CommandProgress['opens']>): Promise<Verdict> {
+  async #edit(file: NonNullable<CommandProgress['opens']>): Promise<PaceAnswer> {
     this.status.value = '';
     // kubectl opens the same file again if the API server has rejected the change.
     const isAgain = this.#edited === file.name;
@@ -110,7 +110,7 @@ export class RunningCommand {
     return saved === undefined ? 'interrupt' : { saved };
   }
 
-  async #read(): Promise<Verdict> {
+  async #read(): Promise<PaceAnswer> {
     const { printed } = this.entry;
     const { text, signs = [] } = printed.value;
     const sign = signAtEnd(text);

@@ -7,7 +7,7 @@ import { CodeLines, type Colors } from './code-lines.tsx';
 import { EditorPane } from './editor-pane.tsx';
 import { NoticeList } from './notices.tsx';
 import { runCell } from './run-cell.ts';
-import { nameOf } from './source.ts';
+import { fileNameOf } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -29,7 +29,7 @@ export function Card({ cell, colors }: Props): VNode {
     <>
       <NoticeList notices={cell.notices} />
       <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`}>
-        {!isVeiled && <div class="file">{nameOf(cell.file)}</div>}
+        {!isVeiled && <div class="file">{fileNameOf(cell.file)}</div>}
         {createEditor ? (
           <EditorPane cell={cell} createEditor={createEditor} onLeave={() => runButton.current?.focus()} />
         ) : isVeiled ? (

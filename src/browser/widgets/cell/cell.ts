@@ -12,7 +12,7 @@ import type { Reason } from '../../state/saved-work/revision.ts';
 import type { Editor, EditorModule } from '../editor/editor.ts';
 import { Notices } from './notices.tsx';
 import type { SavedText } from './saved-text.ts';
-import { type CellSource, nameOf, programWith, yamlOf } from './source.ts';
+import { type CellSource, fileNameOf, programWith, yamlOf } from './source.ts';
 
 export interface Status {
   readonly words: string;
@@ -89,7 +89,7 @@ export class Cell {
     return outputs.flatMap((output) => {
       if (output.kind !== 'error') return [];
       const { line, file = this.file } = output.error;
-      const isHere = line !== undefined && nameOf(file) === nameOf(this.file);
+      const isHere = line !== undefined && fileNameOf(file) === fileNameOf(this.file);
       return isHere && before[line - 1] === now[line - 1] ? [{ ...output.error, line }] : [];
     });
   }

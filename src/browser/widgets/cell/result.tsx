@@ -5,7 +5,7 @@ import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
 import { runCell } from './run-cell.ts';
-import { nameOf } from './source.ts';
+import { fileNameOf } from './source.ts';
 
 const sides: readonly (readonly [Side, string])[] = [
   ['yours', 'With your change'],
@@ -45,7 +45,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     <section
       ref={element}
       class={`result ${isOld || cell.running.value ? 'old' : ''}`}
-      aria-label={`Output of ${nameOf(cell.file)}`}
+      aria-label={`Output of ${fileNameOf(cell.file)}`}
     >
       <p class="stale" role="status">
         {isOld && !cell.running.value && 'From before your last change. Run it again.'}

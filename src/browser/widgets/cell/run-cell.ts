@@ -6,7 +6,7 @@ import { withSeed } from '../../../programs/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { Origin, PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
-import { nameOf, programWith, suggestedText, yamlOf } from './source.ts';
+import { fileNameOf, programWith, suggestedText, yamlOf } from './source.ts';
 
 export interface RunOptions {
   /** The event of the book's run after which the reader's program takes over. */
@@ -83,7 +83,7 @@ function requestOf(cell: Cell, { from, timeoutMs, control }: RunOptions): RunReq
   return {
     program,
     origin: control ? 'control' : originOf(cell),
-    title: `${isEdited ? 'your edited ' : ''}${nameOf(cell.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
+    title: `${isEdited ? 'your edited ' : ''}${fileNameOf(cell.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
     cell: {
       key: source.key,
       code,

@@ -40,12 +40,12 @@ export interface YamlInProgram {
 export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlInProgram | undefined =>
   /^(?:import|const|await) /m.test(text) ? undefined : yaml;
 
-export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The path of the file that the reader edits, as the program knows it. */
 function editedPath({ key, opens, beside }: Pick<CellSource, 'key' | 'opens' | 'beside'>): string {
   if (opens !== undefined) return `src/engine/${opens}`;
-  return beside ? `content/cells/${key}` : nameOf(key);
+  return beside ? `content/cells/${key}` : fileNameOf(key);
 }
 
 /** What runs when the card has this text. */

@@ -7,7 +7,7 @@ import { whileReading } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
-import { nameOf, programWith } from '../cell/source.ts';
+import { fileNameOf, programWith } from '../cell/source.ts';
 
 export class CloseUpElement extends HTMLElement {
   connectedCallback(): void {
@@ -18,7 +18,7 @@ export class CloseUpElement extends HTMLElement {
       return {
         program: programWith(source, source.original),
         origin: 'book',
-        title: nameOf(file),
+        title: fileNameOf(file),
         cell: { key: source.key, code: source.original },
         timeoutMs: BOOK_RUN_TIMEOUT_MS,
       };

@@ -89,7 +89,7 @@ export function EventList({ playback }: { readonly playback: Playback }): Compon
                 aria-current={each === position}
                 onClick={() => playback.goTo(each)}
               >
-                <time>{timeWords(event.at)}</time> {printed(describe(event))}
+                <time>{timeWords(event.at, { isPrecise: true })}</time> {printed(describe(event))}
               </button>
             </li>
           );

@@ -4,11 +4,12 @@
  */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { TraceEvent } from '#engine';
+import type { Run } from '../../../programs/questions/run.ts';
 import { timeWords } from '../../../programs/time-words.ts';
 import { describe, printed } from '../../base/words/event-words.ts';
 import { type Clock, createClock, type Display } from '../../pictures/clock/clock.ts';
 import { isNoise } from '../../pictures/world/run/changes.ts';
-import { type Film, filmOf, positionAt, type Run, timeAt } from '../../pictures/world/run/film.ts';
+import { type Film, filmOf, positionAt, timeAt } from '../../pictures/world/run/film.ts';
 import { summarizeChange } from '../../state/change/change-summary.ts';
 import type { PageStore, Side } from '../../state/run/page-store.ts';
 import type { Moment } from '../../state/run/run.ts';
@@ -81,7 +82,7 @@ export class Playback {
     if (position === events.length) this.clock.seek(this.clock.end.peek());
     this.store.moment.value =
       position < events.length
-        ? { position, time: timeWords(event.at), words: printed(describe(event)) }
+        ? { position, time: timeWords(event.at, { isPrecise: true }), words: printed(describe(event)) }
         : undefined;
   }
 
@@ -173,7 +174,7 @@ export class Playback {
       if (isMoving || at >= end.value) return;
       const position = positionAt(this.film.value, at);
       this.#clockMoment.value = this.store.moment.value;
-      const time = timeWords(this.run.value.events[position - 1]?.at ?? 0);
+      const time = timeWords(this.run.value.events[position - 1]?.at ?? 0, { isPrecise: true });
       this.store.moment.value = this.#clockMoment.value = { position, time, words: this.words.value };
     });
   }

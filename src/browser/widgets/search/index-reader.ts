@@ -1,7 +1,7 @@
 /** Searches the Pagefind index that the build made. Each search only downloads the parts that it needs. */
 
 import { excerptOf } from './excerpt.ts';
-import { isTelling, type Kind, kinds, nameOf, unescaped } from './ranking.ts';
+import { isTelling, type Kind, kinds, normalizedName, unescaped } from './ranking.ts';
 
 export interface Found {
   readonly address: string;
@@ -54,7 +54,7 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
   const rankOf = ({ meta }: Result): number => kinds.indexOf(meta.kind);
   const isReference = ({ meta }: Result): boolean => meta.kind === 'reference';
   const found = [
-    ...(await results(index, null, { name: nameOf(question) })).sort((a, b) => rankOf(a) - rankOf(b)),
+    ...(await results(index, null, { name: normalizedName(question) })).sort((a, b) => rankOf(a) - rankOf(b)),
     ...(await inBook(index, words)),
     ...(await withWords(index, words, { kind: 'reference' })),
   ].filter(({ url }, at, each) => each.findIndex((result) => result.url === url) === at);

@@ -16,7 +16,7 @@ const stopWords = new Set(
 export const isTelling = (word: string): boolean => !stopWords.has(word.toLowerCase().replace(/\W/g, ''));
 
 /** The same for all ways to ask for one thing: "requests vs. limits" and "What are limits and requests?" */
-export function nameOf(phrase: string): string {
+export function normalizedName(phrase: string): string {
   const words =
     phrase
       .toLowerCase()

@@ -13,7 +13,7 @@ interface Place {
 }
 
 /** Lines that both texts have in a row. */
-interface Run extends Place {
+interface CommonLines extends Place {
   readonly length: number;
 }
 
@@ -53,7 +53,7 @@ function rowsOf(old: readonly string[], updated: readonly string[]): Row[] {
   let [from, to] = [0, 0];
   const agreeAt = (place: Place): boolean => old[place.from] === updated[place.to];
   // Adds the rows above the longest run, then the run itself, and then the rest.
-  const addUpTo = (end: Place, candidates: readonly Run[]): void => {
+  const addUpTo = (end: Place, candidates: readonly CommonLines[]): void => {
     const runs = candidates.map((run) => clipped(run, { from, to }, end)).filter(({ length }) => length > 0);
     let kept: Place | undefined = runs.length > 0 ? runs.reduce(longer) : undefined;
     if (kept) {
@@ -72,7 +72,7 @@ function rowsOf(old: readonly string[], updated: readonly string[]): Row[] {
 }
 
 /** Finds all runs that both texts have, even those that overlap or are out of order. */
-function commonRuns(old: readonly string[], updated: readonly string[]): Run[] {
+function commonRuns(old: readonly string[], updated: readonly string[]): CommonLines[] {
   const places = new Map(updated.map((line): [string, number[]] => [line, []]));
   for (const [to, line] of updated.entries()) places.get(line)?.push(to);
   const most = updated.length < LONG_TEXT_LINES ? updated.length : updated.length / 100 + 1;
@@ -93,10 +93,11 @@ function commonRuns(old: readonly string[], updated: readonly string[]): Run[] {
 const moved = ({ from, to }: Place, lines: number): Place => ({ from: from + lines, to: to + lines });
 
 /** The part of a run between two places. Its length is zero or less if there's none. */
-function clipped(run: Run, start: Place, end: Place): Run {
+function clipped(run: CommonLines, start: Place, end: Place): CommonLines {
   const cut = Math.max(start.from - run.from, start.to - run.to, 0);
   return { ...moved(run, cut), length: Math.min(run.length, end.from - run.from, end.to - run.to) - cut };
 }
 
 /** Of two runs with the same length, the earlier one wins. */
-const longer = (a: Run, b: Run): Run => ((b.length - a.length || a.from - b.from || a.to - b.to) > 0 ? b : a);
+const longer = (a: CommonLines, b: CommonLines): CommonLines =>
+  (b.length - a.length || a.from - b.from || a.to - b.to) > 0 ? b : a;

@@ -20,14 +20,14 @@ export function dumpRows(bytes: Uint8Array, { fields, kind }: ReadObject): ByteR
     for (const part of inner ?? []) {
       const index = counted.get(part.number) ?? 0;
       counted.set(part.number, index + 1);
-      add(part, depth + 1, nameOf(part, index));
+      add(part, depth + 1, fieldNameOf(part, index));
     }
   };
-  for (const field of fields) add(field, 0, nameOf(field, 0));
+  for (const field of fields) add(field, 0, fieldNameOf(field, 0));
   return rows;
 }
 
-function nameOf({ field, number }: WireField, index: number): string {
+function fieldNameOf({ field, number }: WireField, index: number): string {
   if (!field) return `(field ${number})`;
   return field.repeated === 'list' ? `${field.name}[${index}]` : field.name;
 }

@@ -27,7 +27,7 @@ import type { Micros } from '../../sim/time.ts';
 import { Trace } from '../../trace/trace.ts';
 import { Network } from '../../wire/dial-tcp-tls.ts';
 import { OutsideClients, type ServeOptions } from '../../wire/http/outside-clients.ts';
-import { idleKinds, idleNote, nameOf } from '../idle-reasons.ts';
+import { idleKinds, idleNote, kindNameOf } from '../idle-reasons.ts';
 import { startKubeProxies } from '../kube-proxies.ts';
 import { provideNetwork } from '../provide-network.ts';
 import { serviceNetwork } from '../service-network.ts';
@@ -137,7 +137,7 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
 function idleKindLog(sim: Simulation): (write: SavedWrite) => void {
   const seen = new Set<string>();
   return ({ object }) => {
-    const why = object && !seen.has(object.kind) && idleKinds[nameOf(object)];
+    const why = object && !seen.has(object.kind) && idleKinds[kindNameOf(object)];
     if (!why) return;
     seen.add(object.kind);
     sim.log(idleNote(object.kind, why));

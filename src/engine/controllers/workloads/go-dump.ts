@@ -54,7 +54,7 @@ v1.RBDVolumeSource.user RadosUser`
     .map((line) => line.split(' ') as [string, string]),
 );
 
-const nameOf = (struct: string, field: string): string =>
+const goFieldName = (struct: string, field: string): string =>
   goNames.get(`${struct}.${field}`) ??
   goNames.get(field) ??
   `${field.charAt(0).toUpperCase()}${field.slice(1)}`;
@@ -104,7 +104,7 @@ function fieldsDump(struct: string, fields: readonly GoField[], value: object, d
     const content = (value as Readonly<Record<string, unknown>>)[field.name] ?? undefined;
     const isNil = field.pointer && content === undefined;
     const text = isNil ? '<nil>' : dumped(field.type, content);
-    parts.push(`${nameOf(struct, field.name)}:(${field.pointer ? '*' : ''}${field.type.name})${text}`);
+    parts.push(`${goFieldName(struct, field.name)}:(${field.pointer ? '*' : ''}${field.type.name})${text}`);
     index++;
   }
   return `{${parts.join(' ')}}`;

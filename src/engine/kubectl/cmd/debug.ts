@@ -114,7 +114,7 @@ const pathOf = ({ namespace }: Session, name = ''): string =>
 const suffix = ({ environment }: Session): string => environment.sim.random('kubectl debug').suffix(5);
 
 /** The name that `-c` gives the new container, or else a random one. */
-function nameOf(session: Session): string {
+function debuggerName(session: Session): string {
   const given = session.flags.get('container');
   if (given) return given;
   const name = `debugger-${suffix(session)}`;
@@ -167,7 +167,7 @@ function profileOf(session: Session, isInPod: boolean): Partial<Container> {
 
 async function inPod(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
   const target = session.flags.get('target');
-  const container = nameOf(session);
+  const container = debuggerName(session);
   const added = {
     ...containerFrom(session, container, program),
     ...profileOf(session, true),
@@ -223,7 +223,7 @@ async function onCopy(session: Session, { metadata, spec }: Pod, program: readon
       ...profileOf(session, true),
     };
   } else if (flags.get('image')) {
-    container = nameOf(session);
+    container = debuggerName(session);
     containers.push({ ...containerFrom(session, container, program), ...profileOf(session, true) });
   }
   const { ephemeralContainers: _, initContainers, nodeName, ...kept } = spec;

@@ -1,11 +1,13 @@
 /** The lines that several commands print as their result. */
 
-import { nameOf, type Printable, type Printer } from '../printers/printable.ts';
+import { type Printable, type Printer, printedName } from '../printers/printable.ts';
 import type { Session } from '../session.ts';
 
 /** Prints the object as `-o` asks, or else a line such as `pod/nginx edited`. */
 export function printResult(session: Session, printer: Printer | undefined, object: object, result: string) {
-  session.stdout += printer ? printer(object as Printable) : `${nameOf(object as Printable)} ${result}\n`;
+  session.stdout += printer
+    ? printer(object as Printable)
+    : `${printedName(object as Printable)} ${result}\n`;
 }
 
 export function sayNothingFound(session: Session, inNamespace = !session.flags.on('all-namespaces')): void {

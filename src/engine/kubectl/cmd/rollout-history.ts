@@ -12,7 +12,7 @@ import { podTemplateLines } from '../describe/describe-containers.ts';
 import { TabbedText } from '../describe/tabbed-text.ts';
 import { CommandError } from '../errors/errors.ts';
 import { printerFor } from '../printers/output.ts';
-import { nameOf, type Printable } from '../printers/printable.ts';
+import { type Printable, printedName } from '../printers/printable.ts';
 import { reportingOf, writingFlags } from '../printers/reporting.ts';
 import { sorted } from '../printers/sorted-entries.ts';
 import type { Info } from '../resource/builder.ts';
@@ -115,7 +115,7 @@ export async function history(session: Session): Promise<void> {
         session.stdout += printer(withEmptyFields('apps', object) as unknown as Printable);
       return;
     }
-    const title = `${nameOf(info.object as unknown as Printable)} ${wanted > 0 ? `with revision #${wanted}` : ''}`;
+    const title = `${printedName(info.object as unknown as Printable)} ${wanted > 0 ? `with revision #${wanted}` : ''}`;
     session.stdout += `${title}\n${chosen ? templateText(withCause(chosen)) : listText(revisions)}\n`;
   });
 }

@@ -13,7 +13,7 @@ import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { aggregate, CommandError, ExitError } from '../errors/errors.ts';
 import { cacheOldOpenApi, cacheOpenApi } from '../explain/open-api-client.ts';
 import { outputFlags, printerFor } from '../printers/output.ts';
-import { nameOf, type Printable, type Printer } from '../printers/printable.ts';
+import { type Printable, type Printer, printedName } from '../printers/printable.ts';
 import { sorted } from '../printers/sorted-entries.ts';
 import { type Info, infosOf } from '../resource/builder.ts';
 import { recorded } from '../resource/change-cause.ts';
@@ -183,7 +183,8 @@ async function saveObject(
 ): Promise<void> {
   const { flags } = session;
   const info = infos.find(({ object }) => object.metadata.uid === edited.metadata?.uid);
-  if (!info) throw new CommandError(`no original object found for ${nameOf(edited as unknown as Printable)}`);
+  if (!info)
+    throw new CommandError(`no original object found for ${printedName(edited as unknown as Printable)}`);
   const wanted = flags.on('save-config') ? withLastApplied(edited) : edited;
   if (deepEqual(info.object, wanted)) return printResult(session, printer, wanted, 'skipped');
   const { apiVersion, kind, metadata } = info.object;

@@ -23,7 +23,8 @@ export function parseTemplate(
   allowMissingKeys = true,
 ): (data: unknown, write: (text: string) => void) => void {
   const templates = new Parser(text, Object.keys(functions)).templates();
-  return (data, write) => new Run({ text, templates, allowMissingKeys, write }, MAIN, data, 0).start();
+  return (data, write) =>
+    new TemplateCall({ text, templates, allowMissingKeys, write }, MAIN, data, 0).start();
 }
 
 const isTrue = (value: unknown): boolean =>
@@ -136,7 +137,7 @@ interface Job {
 const DEPTH_MAX = 400;
 
 /** One call of a template. It doesn't see its caller's variables. */
-class Run {
+class TemplateCall {
   readonly #job: Job;
   readonly #name: string;
   readonly #depth: number;
@@ -181,7 +182,7 @@ class Run {
       this.#error(at + this.#job.text.slice(at).search(/["`]/), action, why);
     if (!this.#job.templates.has(name)) throw error(`template ${quoted} not defined`);
     if (this.#depth === DEPTH_MAX) throw error(`exceeded maximum template depth (${DEPTH_MAX})`);
-    new Run(this.#job, name, pipeline && this.#value(pipeline, dot), this.#depth + 1).start();
+    new TemplateCall(this.#job, name, pipeline && this.#value(pipeline, dot), this.#depth + 1).start();
   }
 
   #entries(value: unknown, { text: source = '' }: Pipeline): Iterable<readonly [unknown, unknown]> {

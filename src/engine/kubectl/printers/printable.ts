@@ -14,7 +14,7 @@ export interface PrinterOptions {
 }
 
 /** An object's type and name, such as `pod/nginx` or `lease.coordination.k8s.io/node-1`. */
-export function nameOf(object: Printable): string {
+export function printedName(object: Printable): string {
   const { apiVersion = '', kind = '', metadata } = object as unknown as KubeObject;
   const group = apiVersion.includes('/') ? `.${apiVersion.slice(0, apiVersion.indexOf('/'))}` : '';
   return `${kind.toLowerCase()}${group}/${metadata?.name || '<unknown>'}`;

@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 import { parseTemplate } from './go-template.ts';
 import { JsonPath, relaxed } from './jsonpath.ts';
 import { toKyaml } from './kyaml.ts';
-import { nameOf, type Printable, type Printer, type PrinterOptions } from './printable.ts';
+import { type Printable, type Printer, type PrinterOptions, printedName } from './printable.ts';
 import { alignColumns } from './table.ts';
 
 const templateFormats =
@@ -30,7 +30,7 @@ export function outputPrinter(session: Session, options: PrinterOptions): Printe
   if (format === 'kyaml')
     return (object) => toKyaml(JSON.parse(goJson(bare(object), '', options.sorted ?? false)));
   if (format === 'name')
-    return (object) => (object.items ?? [object]).map((item) => `${nameOf(item)}\n`).join('');
+    return (object) => (object.items ?? [object]).map((item) => `${printedName(item)}\n`).join('');
   if (format.startsWith('jsonpath') && isTemplate(format))
     return jsonPathPrinter(templateOf(session, format, template), format === 'jsonpath-as-json', lenient);
   if (isTemplate(format)) return goTemplatePrinter(session, templateOf(session, format, template), lenient);

@@ -4,7 +4,7 @@ import { type DryRun, dryRunNote, dryRunOf } from '../command-line/dry-run.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import type { Session } from '../session.ts';
 import { outputFlags, printerFor } from './output.ts';
-import { nameOf, type Printable } from './printable.ts';
+import { type Printable, printedName } from './printable.ts';
 
 /** Flags of every verb that writes. `manager` is the field manager that it has if none is named. */
 export const writingFlags = (manager: string): FlagSpecs => ({
@@ -41,7 +41,7 @@ export async function reportingFor(
       const printable = object as unknown as Printable;
       session.stdout += printer
         ? printer(printable)
-        : `${nameOf(printable)} ${operation}${notesDryRun ? dryRunNote[dryRun] : ''}\n`;
+        : `${printedName(printable)} ${operation}${notesDryRun ? dryRunNote[dryRun] : ''}\n`;
     },
   };
 }

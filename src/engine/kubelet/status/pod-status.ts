@@ -18,12 +18,12 @@ import { isSidecar, longRunning } from '../containers/sidecars.ts';
 import type { StartError } from '../containers/start-error.ts';
 import { closedGates } from './readiness-gates.ts';
 import {
+  type ConditionState,
   containersNamed,
   observed,
   type RuntimeStatus,
   readiness,
   timeOf,
-  type Verdict,
   withTransition,
 } from './status.ts';
 
@@ -215,7 +215,7 @@ export function podPhase(
 }
 
 /** The status and reason for the conditions of a Pod that has ended. Undefined for any other Pod. */
-export const endedVerdict = (phase: PodStatus['phase']): Verdict | undefined =>
+export const endedVerdict = (phase: PodStatus['phase']): ConditionState | undefined =>
   isTerminal(phase)
     ? { status: 'False', reason: phase === 'Succeeded' ? 'PodCompleted' : 'PodFailed' }
     : undefined;
@@ -225,7 +225,7 @@ export function containerConditions(
   pod: ReadonlyPod,
   status: PodStatus,
   previous: DeepReadonly<PodStatus>,
-): Record<string, Verdict> {
+): Record<string, ConditionState> {
   const unready = longRunning(pod).flatMap(({ name }) => (statusOf(status, name)?.ready ? [] : name));
   const containersReady = endedVerdict(status.phase) ?? readiness(unready);
   const message = containersReady.status === 'True' && closedGates(pod);
@@ -252,7 +252,7 @@ export function podConditions(
   });
 }
 
-function initialized(pod: ReadonlyPod, status: PodStatus, previous: DeepReadonly<PodStatus>): Verdict {
+function initialized(pod: ReadonlyPod, status: PodStatus, previous: DeepReadonly<PodStatus>): ConditionState {
   if (status.phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
   const incomplete = (pod.spec.initContainers ?? []).flatMap((container) =>
     statusOf(status, container.name)?.[isSidecar(container) ? 'started' : 'ready'] ? [] : container.name,

@@ -20,7 +20,7 @@ import {
   podPhase,
   type StatusInput,
 } from './pod-status.ts';
-import { containersNamed, observed, readySandbox, type Verdict, withTransition } from './status.ts';
+import { type ConditionState, containersNamed, observed, readySandbox, withTransition } from './status.ts';
 
 /**
  * Updates a Pod's status. Returns true if the phase is Succeeded or Failed, which never change again. Set
@@ -59,7 +59,7 @@ export function reportStatus(
   worker.probes.amend(status);
   worker.allocation.amend(status, previous);
 
-  const conditions = (verdicts: Record<string, Verdict>, generation = observed(pod)): PodCondition[] =>
+  const conditions = (verdicts: Record<string, ConditionState>, generation = observed(pod)): PodCondition[] =>
     Object.entries(verdicts).map(([type, verdict]) =>
       withTransition({ type, ...generation, ...verdict }, previous, sim.now),
     );
@@ -107,7 +107,7 @@ export function dropStaleAddress({ pleg, statuses }: WorkerContext, pod: Readonl
   statuses.set(pod, status);
 }
 
-const disruption = (ending: Ending | undefined): Record<string, Verdict> =>
+const disruption = (ending: Ending | undefined): Record<string, ConditionState> =>
   ending?.isDisruption
     ? { DisruptionTarget: { status: 'True', reason: 'TerminationByKubelet', message: ending.message } }
     : {};
@@ -119,7 +119,7 @@ const disruption = (ending: Ending | undefined): Record<string, Verdict> =>
 function restartingAll(
   { pod, runtime, previous }: StatusInput,
   { phase }: PodStatus,
-): Record<string, Verdict> {
+): Record<string, ConditionState> {
   if (!mayRestartAll(pod)) return {};
   const isUnderWay =
     isTrue(previous, 'AllContainersRestarting') &&

@@ -13,11 +13,11 @@ export interface RuntimeStatus {
 }
 
 /** Says whether a Pod condition is True or False, and why. */
-export type Verdict = Pick<PodCondition, 'status' | 'reason' | 'message'>;
+export type ConditionState = Pick<PodCondition, 'status' | 'reason' | 'message'>;
 
 // region: ready
 /** Returns status 'True' if all containers are ready, or 'False' with a message naming the unready ones. */
-export function readiness(unready: readonly string[]): Verdict {
+export function readiness(unready: readonly string[]): ConditionState {
   if (unready.length === 0) return { status: 'True' };
   return {
     status: 'False',

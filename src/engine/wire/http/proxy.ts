@@ -6,7 +6,7 @@ import { host } from '../../sim/host.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Network } from '../dial-tcp-tls.ts';
 
-type Verdict<T> = T | 'drop' | void | Promise<T | 'drop' | void>;
+type Forwarded<T> = T | 'drop' | void | Promise<T | 'drop' | void>;
 
 /** What a proxy in the middle does. To delay a request or a response, `await cluster.sleep('2s')` before you return. */
 export interface ProxyOptions {
@@ -17,9 +17,9 @@ export interface ProxyOptions {
    */
   readonly certificate?: 'apiserver.crt' | 'expired.crt' | 'impostor.crt';
   /** Gets a copy of each request. Return another request, `'drop'` to hang up, or nothing to pass the copy on. */
-  onRequest?(request: ApiRequest): Verdict<ApiRequest>;
+  onRequest?(request: ApiRequest): Forwarded<ApiRequest>;
   /** Gets each response, except for watches. Return another response, `'drop'` to hang up, or nothing to pass it on. */
-  onResponse?(response: ApiResponse, request: ApiRequest): Verdict<ApiResponse>;
+  onResponse?(response: ApiResponse, request: ApiRequest): Forwarded<ApiResponse>;
 }
 
 const certificates = ['apiserver.crt', 'expired.crt', 'impostor.crt'];
@@ -55,7 +55,7 @@ function intercepted(upstream: Transport, options: ProxyOptions, sim: Simulation
     name: string,
     unchanged: T,
     required: readonly (keyof T)[],
-    call: () => Verdict<T>,
+    call: () => Forwarded<T>,
   ): Promise<T> {
     try {
       const verdict = ((await sim.readerCode(name, call)) ?? unchanged) as T | 'drop';

@@ -3,15 +3,15 @@ import { code, series } from '../../why/words.ts';
 import type { Outcome } from '../outcome.ts';
 import { answerTo } from '../read/passage.ts';
 import type { SentDocument } from '../story.ts';
-import type { Verdict } from '../verdict.ts';
+import type { StoryVerdict } from '../verdict.ts';
 import { templateOf } from '../workloads.ts';
 
-type Explanation = Pick<Verdict, 'blame' | 'reason' | 'fix'>;
+type Explanation = Pick<StoryVerdict, 'blame' | 'reason' | 'fix'>;
 
 export async function beforeThePod(
   outcome: Outcome,
   webhook: string | undefined,
-): Promise<Verdict | undefined> {
+): Promise<StoryVerdict | undefined> {
   const { run, followed, family, podSent } = outcome;
   const refused = podSent ?? (followed.outcome === 'rejected' ? followed.sent : undefined);
   const answer = refused && answerTo(run, refused);
@@ -140,7 +140,7 @@ export async function ofUnknownKind(
   };
 }
 
-function idleOwner({ run, family: { owners } }: Outcome): Explanation & Pick<Verdict, 'message'> {
+function idleOwner({ run, family: { owners } }: Outcome): Explanation & Pick<StoryVerdict, 'message'> {
   const owner = owners.at(-1)?.last;
   const { kind, spec = {} } = owner ?? {};
   const message = 'No resources found';

@@ -2,13 +2,13 @@
 import { code, series } from '../../why/words.ts';
 import type { Outcome } from '../outcome.ts';
 import { selects } from '../service.ts';
-import type { Verdict } from '../verdict.ts';
+import type { StoryVerdict } from '../verdict.ts';
 
-export function failedRequest({ run, service, request, family }: Outcome): Verdict | undefined {
+export function failedRequest({ run, service, request, family }: Outcome): StoryVerdict | undefined {
   const pod = family.pods[0]?.last;
   if (!service || !request || !pod || request.outcome === 'answered') return undefined;
   const isRefused = request.outcome === 'refused' || request.outcome === 'no endpoints';
-  const verdict = (reason: string, fix: string, blame: Verdict['blame'] = 'mistake'): Verdict => ({
+  const verdict = (reason: string, fix: string, blame: StoryVerdict['blame'] = 'mistake'): StoryVerdict => ({
     obstacle: 'service',
     blame,
     label: request.outcome,

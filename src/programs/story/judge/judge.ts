@@ -2,20 +2,20 @@
 import type { Outcome } from '../outcome.ts';
 import { hasArrived } from '../read/family.ts';
 import { keepsRestarting } from '../settle.ts';
-import type { Verdict } from '../verdict.ts';
+import type { StoryVerdict } from '../verdict.ts';
 import { beforeThePod } from './before-the-pod.ts';
 import { failedRequest } from './failed-request.ts';
 import { standInsFor } from './stand-ins.ts';
 import { stuckPod } from './stuck-pod.ts';
 
-const inPrograms: readonly Verdict['obstacle'][] = ['init', 'crash', 'probe', 'service'];
+const inPrograms: readonly StoryVerdict['obstacle'][] = ['init', 'crash', 'probe', 'service'];
 
 /** `webhook` is the name of the reader's. `gaps` says what the Pods' programs used, and the engine doesn't simulate. */
 export async function judge(
   outcome: Outcome,
   webhook: string | undefined,
   gaps: readonly string[],
-): Promise<Verdict | undefined> {
+): Promise<StoryVerdict | undefined> {
   const { cluster, run, family } = outcome;
   const [pod] = family.pods;
   const isWell = pod && hasArrived(pod.last) && !keepsRestarting(pod, run.since(cluster.now));

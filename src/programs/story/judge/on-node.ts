@@ -10,11 +10,11 @@ import { stageOnNode } from '../../why/on-node.ts';
 import { code } from '../../why/words.ts';
 import type { Outcome } from '../outcome.ts';
 import { isStandIn } from '../read/pods.ts';
-import type { Verdict } from '../verdict.ts';
+import type { StoryVerdict } from '../verdict.ts';
 import { templateOf } from '../workloads.ts';
 import { emptySourceOf } from './stand-ins.ts';
 
-export type Finding = Omit<Verdict, 'label' | 'at'>;
+export type Finding = Omit<StoryVerdict, 'label' | 'at'>;
 
 /** The other volumes need a driver, or a server outside the cluster. */
 const simulatedVolumes = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'hostPath', 'image'];
@@ -171,7 +171,11 @@ const unreachable =
   /bad address|resolve|NXDOMAIN|can't find|not known|no such host|refused|timed out|unreachable/i;
 
 /** Adds the end of the log of a container that has failed or hangs. It often shows that the cluster is to blame. */
-export async function withLastWords({ cluster }: Outcome, pod: Pod, verdict: Verdict): Promise<Verdict> {
+export async function withLastWords(
+  { cluster }: Outcome,
+  pod: Pod,
+  verdict: StoryVerdict,
+): Promise<StoryVerdict> {
   const { obstacle, container, blame, message, reason } = verdict;
   if ((obstacle !== 'crash' && obstacle !== 'init') || blame === 'not simulated') return verdict;
   const { name, namespace } = pod.metadata;

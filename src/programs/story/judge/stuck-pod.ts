@@ -11,10 +11,10 @@ import { agreeing, count } from '../../why/words.ts';
 import type { Outcome } from '../outcome.ts';
 import { statusesOf } from '../read/pods.ts';
 import type { Stored } from '../read/run.ts';
-import type { Verdict } from '../verdict.ts';
+import type { StoryVerdict } from '../verdict.ts';
 import { type Finding, onNode, withLastWords } from './on-node.ts';
 
-export async function stuckPod(outcome: Outcome, stored: Stored<Pod>): Promise<Verdict> {
+export async function stuckPod(outcome: Outcome, stored: Stored<Pod>): Promise<StoryVerdict> {
   const { run } = outcome;
   const cluster = new ClusterExport();
   const { deletionTimestamp: _, ...metadata } = stored.last.metadata;

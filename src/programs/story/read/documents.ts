@@ -4,7 +4,7 @@ import type { SentDocument } from '../story.ts';
 import { makesPods } from '../workloads.ts';
 import { answerTo, bodyOf, isRejected, type Sent } from './passage.ts';
 import { definedOnly } from './pods.ts';
-import type { Run, Stored } from './run.ts';
+import type { RunIndex, Stored } from './run.ts';
 
 export interface Attempt extends SentDocument {
   readonly object: KubeObject;
@@ -13,14 +13,14 @@ export interface Attempt extends SentDocument {
   readonly stored?: Stored;
 }
 
-const creations = (run: Run): Sent[] =>
+const creations = (run: RunIndex): Sent[] =>
   run.ofKind('request.sent').filter(({ actor, data }) => actor === 'kubectl' && data.method === 'POST');
 
 /** The objects that a typed command has built. */
-export const builtObjects = (run: Run): KubeObject[] =>
+export const builtObjects = (run: RunIndex): KubeObject[] =>
   creations(run).map((sent) => bodyOf(sent) as KubeObject);
 
-export function attemptsOf(run: Run, objects: readonly KubeObject[], stderr: string): Attempt[] {
+export function attemptsOf(run: RunIndex, objects: readonly KubeObject[], stderr: string): Attempt[] {
   const unclaimed = new Set(creations(run));
   const errors = stderr.split('\n');
   const storedBy = new Map(
@@ -59,7 +59,7 @@ const isSame = ({ kind, metadata }: Partial<KubeObject>, object: KubeObject): bo
 
 /** Why kubectl didn't create an object. Undefined if it's there anyway, such as the namespace `default`. */
 function clientError(
-  run: Run,
+  run: RunIndex,
   { kind, metadata }: KubeObject,
   errors: readonly string[],
 ): string | undefined {

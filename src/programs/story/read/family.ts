@@ -3,7 +3,7 @@ import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import { conditionOf } from '../../why/pods.ts';
 import type { Owner } from '../story.ts';
 import { ownerKinds, type Workload, wantedBy } from '../workloads.ts';
-import type { Run, Stored } from './run.ts';
+import type { RunIndex, Stored } from './run.ts';
 
 export interface Family {
   /** The outermost first. */
@@ -12,7 +12,7 @@ export interface Family {
   readonly pods: readonly Stored<Pod>[];
 }
 
-export function familyOf(run: Run, root: Stored<Workload> | undefined): Family {
+export function familyOf(run: RunIndex, root: Stored<Workload> | undefined): Family {
   if (root?.last.kind === 'Pod') return { owners: [], pods: [root as Stored<Pod>] };
   const owners: Stored<Workload>[] = [];
   for (let owner = root; owner; ) {

@@ -4,7 +4,7 @@ import { toYaml } from '../../../engine/api/encoding/yaml.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import type { Author, Line } from '../story.ts';
 import type { Sent } from './passage.ts';
-import type { Run, Version } from './run.ts';
+import type { RunIndex, Version } from './run.ts';
 import { authorOfSender, writerOf } from './writes.ts';
 
 interface Draft {
@@ -19,7 +19,7 @@ const LINE_CHARS_MAX = 200;
 
 /** From the request that sent the object, through admission, to each of `versions`. */
 export function linesOf(
-  run: Run,
+  run: RunIndex,
   sent: Sent,
   versions: readonly Version[],
   webhook: string | undefined,

@@ -2,10 +2,10 @@
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import { isControlPlaneTaint } from '../../why/reasons.ts';
 import type { StoryNode } from '../story.ts';
-import type { Run } from './run.ts';
+import type { RunIndex } from './run.ts';
 
 /** `pod` is `namespace/name`, and `plugin` is the name of the reader's. */
-export function nodesOf(run: Run, pod: string | undefined, plugin: string | undefined): StoryNode[] {
+export function nodesOf(run: RunIndex, pod: string | undefined, plugin: string | undefined): StoryNode[] {
   const filtered = run.ofKind('nodes.filtered').findLast(({ data }) => data.pod === pod)?.data;
   const scored = run.ofKind('nodes.scored').findLast(({ data }) => data.pod === pod)?.data;
   const nodes = run

@@ -8,7 +8,7 @@ import { isKnownApp } from '../../../engine/containerd/images/image-programs.ts'
 import { isInCatalog, originalOf } from '../../../engine/containerd/images/registry.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { StoryContainer, StoryPod } from '../story.ts';
-import type { Run, Stored } from './run.ts';
+import type { RunIndex, Stored } from './run.ts';
 
 const RUNS_MAX = 4;
 const PROBES_MAX = 6;
@@ -22,7 +22,7 @@ interface CriRequest {
 }
 
 /** `added` has the names of the containers that the reader's webhook added. */
-export function podOf(run: Run, stored: Stored<Pod>, added: readonly string[]): StoryPod {
+export function podOf(run: RunIndex, stored: Stored<Pod>, added: readonly string[]): StoryPod {
   const { last: pod, first, versions } = stored;
   const isAbout = ({ data }: { readonly data: { readonly pod: string } }): boolean =>
     data.pod === objectKey(pod);
@@ -97,7 +97,11 @@ export function tableOf(pods: readonly Stored<Pod>[], now: Micros): string {
   return [...lines, ...(pods.length > TABLE_ROWS ? ['…'] : [])].join('\n');
 }
 
-function containerOf(run: Run, pod: Pod, container: Container): Omit<StoryContainer, 'role' | 'isReaders'> {
+function containerOf(
+  run: RunIndex,
+  pod: Pod,
+  container: Container,
+): Omit<StoryContainer, 'role' | 'isReaders'> {
   const { name, image = '' } = container;
   const isAbout = ({
     data,
@@ -144,7 +148,7 @@ export function isStandIn(image: string): boolean {
     : isKnownApp(reference));
 }
 
-function pullOf(run: Run, pod: Pod, image: string): StoryContainer['pull'] {
+function pullOf(run: RunIndex, pod: Pod, image: string): StoryContainer['pull'] {
   const call = callsFor(run, pod, 'PullImage').find(
     ({ data }) => fullImageName((data.request as CriRequest).image?.image ?? '') === fullImageName(image),
   );
@@ -159,14 +163,14 @@ function pullOf(run: Run, pod: Pod, image: string): StoryContainer['pull'] {
   };
 }
 
-const callsFor = (run: Run, pod: Pod, method: string): TraceEvent<'cri.called'>[] =>
+const callsFor = (run: RunIndex, pod: Pod, method: string): TraceEvent<'cri.called'>[] =>
   run.ofKind('cri.called').filter(({ data }) => {
     if (data.method !== method) return false;
     const { config, sandboxConfig = config } = data.request as CriRequest;
     return sandboxConfig?.metadata?.uid === pod.metadata.uid;
   });
 
-const answerTo = (run: Run, call: TraceEvent | undefined): TraceEvent<'cri.answered'> | undefined =>
+const answerTo = (run: RunIndex, call: TraceEvent | undefined): TraceEvent<'cri.answered'> | undefined =>
   call && run.ofKind('cri.answered').find(({ cause }) => cause === call.id);
 
 type Defined<T> = { [K in keyof T as undefined extends T[K] ? never : K]: T[K] } & {

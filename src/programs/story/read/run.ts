@@ -16,7 +16,7 @@ export interface Stored<T = KubeObject> {
   isDeleted: boolean;
 }
 
-export class Run {
+export class RunIndex {
   readonly trace: Trace;
   /** By UID, in the order in which they were created. */
   readonly #objects = new Map<string, Stored>();

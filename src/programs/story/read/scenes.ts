@@ -1,11 +1,11 @@
 /** Divides a story into its scenes. Each one starts where the one before it ended. */
-import type { Scene, SceneKind, Story } from '../story.ts';
-import type { Verdict } from '../verdict.ts';
+import type { SceneKind, Story, StoryScene } from '../story.ts';
+import type { StoryVerdict } from '../verdict.ts';
 import { ownerKinds } from '../workloads.ts';
 
 type Facts = Omit<Story, 'scenes'>;
 
-const sceneOfObstacle: Readonly<Record<Verdict['obstacle'], SceneKind>> = {
+const sceneOfObstacle: Readonly<Record<StoryVerdict['obstacle'], SceneKind>> = {
   input: 'send',
   rejection: 'check',
   'no pod': 'owners',
@@ -22,14 +22,14 @@ const sceneOfObstacle: Readonly<Record<Verdict['obstacle'], SceneKind>> = {
 };
 
 /** `hasService` adds the request's scene, even if the Pod doesn't get that far. */
-export function scenesOf(story: Facts, hasService: boolean): Scene[] {
+export function scenesOf(story: Facts, hasService: boolean): StoryScene[] {
   const planned = plan(story, hasService);
   const kind = story.verdict && sceneOfObstacle[story.verdict.obstacle];
   const stuck = planned.findIndex(
     (scene) => scene.kind === kind && (kind !== 'owners' || scene.end === undefined),
   );
   let time = 0;
-  return planned.map(({ end = 0, ...scene }, index): Scene => {
+  return planned.map(({ end = 0, ...scene }, index): StoryScene => {
     const state = stuck < 0 || index < stuck ? 'done' : index === stuck ? 'stuck' : 'unreached';
     const from = time;
     time = state === 'done' ? Math.min(story.endsAt, Math.max(time, end)) : story.endsAt;
@@ -37,7 +37,7 @@ export function scenesOf(story: Facts, hasService: boolean): Scene[] {
   });
 }
 
-interface Planned extends Pick<Scene, 'id' | 'kind' | 'owner'> {
+interface Planned extends Pick<StoryScene, 'id' | 'kind' | 'owner'> {
   readonly end: number | undefined;
 }
 

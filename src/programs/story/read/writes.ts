@@ -5,13 +5,13 @@ import { conditionOf } from '../../why/pods.ts';
 import type { Author, StoryNode, Watcher, Write } from '../story.ts';
 import { ownerKinds, type Workload } from '../workloads.ts';
 import { requestOf } from './passage.ts';
-import { among, type Run, type Stored, type Version } from './run.ts';
+import { among, type RunIndex, type Stored, type Version } from './run.ts';
 
 export interface VersionWrite extends Write {
   readonly version: Version;
 }
 
-export function writerOf(run: Run, version: Version<unknown>): Pick<Write, 'author' | 'by'> {
+export function writerOf(run: RunIndex, version: Version<unknown>): Pick<Write, 'author' | 'by'> {
   const request = requestOf(run, version)?.data.request ?? 0;
   const user = among(run.ofRequest(request), 'request.authenticated')[0]?.data.user ?? '';
   const name = user.slice(user.lastIndexOf(':') + 1);
@@ -22,7 +22,7 @@ export function writerOf(run: Run, version: Version<unknown>): Pick<Write, 'auth
     : { author: 'kubectl', by: 'kubectl' };
 }
 
-export const writesOf = (run: Run, objects: readonly Stored[], until: number): VersionWrite[] =>
+export const writesOf = (run: RunIndex, objects: readonly Stored[], until: number): VersionWrite[] =>
   objects
     .flatMap(({ versions }) =>
       versions
@@ -84,7 +84,7 @@ function podLines(pod: Pod): [string, unknown][] {
 
 /** The scheduler, the owners' controllers and the kubelets. Without owners, two controllers stand for all of them. */
 export function watchersOf(
-  run: Run,
+  run: RunIndex,
   ownerKindNames: readonly string[],
   nodes: readonly StoryNode[],
   writes: readonly VersionWrite[],

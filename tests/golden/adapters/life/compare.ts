@@ -2,10 +2,10 @@
 import type { Comparison } from '../../adapter.ts';
 import { firstDifference } from '../../difference.ts';
 import { type Fact, factsOf } from './facts.ts';
-import type { Run } from './recording.ts';
+import type { RecordedRun } from './recording.ts';
 
 /** For each subject, the engine goes through the same values as one of the real runs. */
-export function compareChanges(runs: readonly Run[], played: Run): Comparison {
+export function compareChanges(runs: readonly RecordedRun[], played: RecordedRun): Comparison {
   const recorded = runs.map((run) => groupBy(factsOf(run), ({ subject }) => subject));
   const own = groupBy(factsOf(played), ({ subject }) => subject);
   const expected: Record<string, string> = {};
@@ -24,7 +24,7 @@ export function compareChanges(runs: readonly Run[], played: Run): Comparison {
 }
 
 /** If one fact came before a related one in every real run, it does in the engine, too. */
-export function compareOrder(runs: readonly Run[], played: Run): Comparison {
+export function compareOrder(runs: readonly RecordedRun[], played: RecordedRun): Comparison {
   const [first = new Map<string, Fact>(), ...others] = runs.map(namedFacts);
   const own = namedFacts(played);
   const reversed: string[] = [];
@@ -39,8 +39,8 @@ export function compareOrder(runs: readonly Run[], played: Run): Comparison {
 }
 
 /** Single requests end in the same way. Steady traffic loses none, or loses some in the same ways. */
-export function compareRequests(runs: readonly Run[], played: Run): Comparison {
-  const summary = ({ requests, timeline }: Run) => {
+export function compareRequests(runs: readonly RecordedRun[], played: RecordedRun): Comparison {
+  const summary = ({ requests, timeline }: RecordedRun) => {
     const outcomes = timeline.flatMap((entry) => (entry.kind === 'request' ? entry.outcome : []));
     return outcomes.length === requests.sent ? outcomes : { lost: [...new Set(outcomes)].sort() };
   };
@@ -50,7 +50,7 @@ export function compareRequests(runs: readonly Run[], played: Run): Comparison {
 }
 
 /** A fact that repeats gets a number. */
-function namedFacts(run: Run): Map<string, Fact> {
+function namedFacts(run: RecordedRun): Map<string, Fact> {
   const facts = new Map<string, Fact>();
   for (const [name, same] of groupBy(factsOf(run), ({ subject, value }) => `${subject}: ${value}`))
     for (const [index, fact] of same.entries())

@@ -1,5 +1,5 @@
 /** Turns a timeline into facts that have the same names in every run, such as `pod-1 ready: true`. */
-import type { Entry, Run, State } from './recording.ts';
+import type { Entry, RecordedRun, State } from './recording.ts';
 
 export interface Fact {
   /** What changed, such as `pod-1 ready`. */
@@ -14,7 +14,7 @@ export interface Fact {
 const masked = new Set(['owner', 'node', 'ip', 'clusterIP']);
 
 /** The changes since the first action. */
-export function factsOf({ timeline }: Run): Fact[] {
+export function factsOf({ timeline }: RecordedRun): Fact[] {
   const names = steadyNames(timeline);
   const values = new Map<string, string>();
   const states = new Map<string, State>();

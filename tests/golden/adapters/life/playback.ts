@@ -7,8 +7,8 @@ import {
   type Observation,
   outcomeOf,
   REQUESTS_PER_SECOND,
+  type RecordedRun,
   type Recording,
-  type Run,
   SERVICE,
   TIMEOUT_SECONDS,
 } from './recording.ts';
@@ -19,7 +19,7 @@ const NAMESPACE = 'life';
 const NODE = 'node-1';
 const signalNames: Readonly<Record<string, string>> = { 3: 'SIGQUIT', 9: 'SIGKILL', 15: 'SIGTERM' };
 
-export async function play({ given, actions, runs }: Recording, seed: number): Promise<Run> {
+export async function play({ given, actions, runs }: Recording, seed: number): Promise<RecordedRun> {
   const cluster = new Cluster({
     seed,
     nodes: [

@@ -24,10 +24,10 @@ export interface Scenario {
 export interface Recording extends Scenario {
   readonly format: 'life';
   readonly versions: Readonly<Record<string, string>>;
-  readonly runs: readonly Run[];
+  readonly runs: readonly RecordedRun[];
 }
 
-export interface Run {
+export interface RecordedRun {
   readonly requests: { readonly sent: number; readonly lost: number };
   readonly timeline: readonly Entry[];
 }

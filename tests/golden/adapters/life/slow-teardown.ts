@@ -5,9 +5,9 @@
 import type { Cluster } from '#engine';
 import { micros } from '../../../../src/engine/sim/time.ts';
 import { kubeletOf } from '../story/machine.ts';
-import type { Run } from './recording.ts';
+import type { RecordedRun } from './recording.ts';
 
-export function slowTeardown(cluster: Cluster, run: Run): void {
+export function slowTeardown(cluster: Cluster, run: RecordedRun): void {
   const spans = teardownSpansMs(run);
   const kubelet = kubeletOf(cluster);
   if (!kubelet) return;
@@ -25,7 +25,7 @@ export function slowTeardown(cluster: Cluster, run: Run): void {
 }
 
 /** For each Pod, from its last signal until its network was removed. */
-function teardownSpansMs({ timeline }: Run): number[] {
+function teardownSpansMs({ timeline }: RecordedRun): number[] {
   return timeline.flatMap((removed) => {
     if (removed.kind !== 'node' || removed.what !== 'network removed') return [];
     const signal = timeline.findLast((entry) => entry.kind === 'signal' && entry.pod === removed.pod);

@@ -2,9 +2,9 @@
 import {
   type Passage,
   PLUGIN_WEIGHT,
-  type Scene,
   type Story,
   type StoryNode,
+  type StoryScene,
 } from '../../../../programs/story/story.ts';
 import { code, count, followedKind, list, number, sentences, time } from './phrases.ts';
 
@@ -82,7 +82,7 @@ export function watch(story: Story): string {
     : "The scheduler got a copy. The kubelets got nothing, because the Pod doesn't have a node yet.";
 }
 
-export function owners(story: Story, scene: Scene): string {
+export function owners(story: Story, scene: StoryScene): string {
   const owner = story.owners[scene.owner ?? 0];
   if (!owner) return '';
   const { kind, makes, madeAt, wants } = owner;

@@ -1,5 +1,5 @@
 /** What each scene's picture shows, for screen readers. */
-import type { Scene, SceneKind, Story } from '../../../../programs/story/story.ts';
+import type { SceneKind, Story, StoryScene } from '../../../../programs/story/story.ts';
 import { count, followedKind, list, sentences } from './phrases.ts';
 
 export const worldDescription =
@@ -13,7 +13,7 @@ const gateWords = {
   policy: 'policies',
 } as const;
 
-const pictures: Readonly<Record<SceneKind, (story: Story, scene: Scene) => string>> = {
+const pictures: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => string>> = {
   send: (story) =>
     `A laptop with the ${followedKind(story)} as a sheet of paper. A road leads from it to the API server.`,
   check: ({ passage }) =>
@@ -48,7 +48,7 @@ const pictures: Readonly<Record<SceneKind, (story: Story, scene: Scene) => strin
     `A request leaves ${request?.fromNode}${request?.pod ? `, and goes straight to the Pod ${request.pod}` : ''}.`,
 };
 
-export const descriptionOf = (story: Story, scene: Scene): string =>
+export const descriptionOf = (story: Story, scene: StoryScene): string =>
   sentences(
     pictures[scene.kind](story, scene),
     scene.state === 'stuck' && `A red mark says: ${story.verdict?.label}.`,

@@ -1,10 +1,10 @@
 /** The sentences about this run, for each scene. The general text is in content/story/story.mdx. */
-import type { Scene, SceneKind, Story } from '../../../../programs/story/story.ts';
-import type { Verdict } from '../../../../programs/story/verdict.ts';
+import type { SceneKind, Story, StoryScene } from '../../../../programs/story/story.ts';
+import type { StoryVerdict } from '../../../../programs/story/verdict.ts';
 import { bind, check, owners, schedule, send, store, watch } from './control-plane.ts';
 import { image, process, report, request, sandbox } from './node.ts';
 
-const tellers: Readonly<Record<SceneKind, (story: Story, scene: Scene) => string>> = {
+const tellers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => string>> = {
   send,
   check,
   store,
@@ -20,10 +20,10 @@ const tellers: Readonly<Record<SceneKind, (story: Story, scene: Scene) => string
 };
 
 /** For a scene that the run got through. */
-export const runWords = (story: Story, scene: Scene): string => tellers[scene.kind](story, scene);
+export const runWords = (story: Story, scene: StoryScene): string => tellers[scene.kind](story, scene);
 
 /** Whose problem it is. */
-export const blameWords: Readonly<Record<Verdict['blame'], string>> = {
+export const blameWords: Readonly<Record<StoryVerdict['blame'], string>> = {
   mistake: 'Your run stops here. The cause is in what you wrote.',
   missing: 'Your run stops here. This cluster lacks something.',
   'not simulated': "Your run stops here, at something that we don't simulate.",

@@ -1,5 +1,7 @@
 /** Words in a drawing and in a caption. Text is never measured, so that the build can draw it too. */
+
 import type { ComponentChildren } from 'preact';
+import { timeWords } from '../../../../programs/time-words.ts';
 import { rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 
@@ -80,3 +82,6 @@ export function Text(props: TextProps): ComponentChildren {
 export const Name = ({ tone, children }: { tone: Tone; children: ComponentChildren }): ComponentChildren => (
   <b data-tone={tone}>{children}</b>
 );
+
+/** A time for a caption, where a line mustn't end between the number and its unit. */
+export const unbrokenTime = (micros: number): string => timeWords(micros).replace(' ', '\u00a0');

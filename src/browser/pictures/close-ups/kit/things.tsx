@@ -107,7 +107,7 @@ export function Tag({ tone, isCode, width = 320, children }: TagProps): Componen
 }
 
 /** A green tick or a red cross. It pops up while `shown` goes from 0 to 1. */
-export const Verdict = ({ isGood, shown = 1 }: { isGood: boolean; shown?: number }): ComponentChildren => (
+export const PassOrFail = ({ isGood, shown = 1 }: { isGood: boolean; shown?: number }): ComponentChildren => (
   <At scale={pop(shown)}>
     <Badge tone={isGood ? 'good' : 'bad'} mark={isGood ? 'tick' : 'cross'} />
   </At>

@@ -1,6 +1,6 @@
 /** The events of a run that are worth watching, each with the words for it. */
 import type { KubeObject, Pod, TraceEvent } from '#engine';
-import { conditionOf, isPod, stateOf, troubleOf } from './pod-state.ts';
+import { conditionOf, isPod, stateOf, troubleOf } from '../../../../programs/questions/pod-state.ts';
 
 export interface Change {
   /** How many events have happened, with this one. */

@@ -1,15 +1,12 @@
 /** A run as a short film for the clock. Each stop has the changes that lead up to it, and the cluster as it is after them. */
-import type { KubeObject, TraceEvent, UntracedWrite } from '#engine';
+
+import type { KubeObject } from '#engine';
+import type { Run } from '../../../../programs/questions/run.ts';
 import type { Stop } from '../../clock/clock.ts';
 import { between, clamp, mix } from '../../clock/motion.ts';
 import { type Layout, layoutOf } from '../layout.ts';
 import { type Census, type CountedPod, censusOf, type Stored } from './census.ts';
 import { type Change, changeOf, isNoise, sentenceOf } from './changes.ts';
-
-export interface Run {
-  readonly events: readonly TraceEvent[];
-  readonly untraced: readonly UntracedWrite[];
-}
 
 export interface FilmStop extends Stop {
   /** How many events have happened, and the run's time. */

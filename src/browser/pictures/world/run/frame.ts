@@ -1,4 +1,6 @@
 /** One frame of a film. On the way to a stop, the writes come in, the cluster changes, and the copies go out. */
+
+import type { PodState } from '../../../../programs/questions/pod-state.ts';
 import { between, clamp, ease, mix, pop } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
 import { inPlot, middleOf, networkBetween, placeOf } from '../floor-plan.ts';
@@ -13,7 +15,6 @@ import type { Change } from './changes.ts';
 import type { Film, FilmStop } from './film.ts';
 import { labelsOf } from './labels.ts';
 import { MOST_WAITING, stationOf, waitingAt, watcherOf } from './places.ts';
-import type { PodState } from './pod-state.ts';
 
 /** The share of the way to a stop at which the writes are stored. */
 const STORED = 0.6;

@@ -1,13 +1,13 @@
 /** The world at any moment of any run: its nodes and Pods, what's on the roads and in the pipes, and who owns what. */
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
+import { timeWords } from '../../../../programs/time-words.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../clock/clock.ts';
 import { memo } from '../../shapes/memo.tsx';
 import { Process } from '../../shapes/process.tsx';
 import { shifted } from '../../shapes/projection.ts';
 import { cameraOn, clusterShot } from '../camera.ts';
-import { durationOf } from '../durations.ts';
 import { placeLabels } from '../labels.ts';
 import { Labels, Scenery } from '../picture.tsx';
 import type { Census, Row } from './census.ts';
@@ -79,7 +79,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
       {rows.length > 0 && (
         <Board rows={rows} letters={rows.map(({ uid }) => film.letters.get(uid))} most={most} />
       )}
-      <p class="world-time">+{durationOf(now - (film.stops[0]?.at ?? 0))}</p>
+      <p class="world-time">+{timeWords(now - (film.stops[0]?.at ?? 0))}</p>
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** What moves in each scene, and in which order. */
-import type { Scene, StoryContainer, Write } from '../../../../programs/story/story.ts';
+import type { StoryContainer, StoryScene, Write } from '../../../../programs/story/story.ts';
 import { type Cast, rejectingGateOf, writesTo } from './cast.ts';
 import { type Beat, type Timeline, timelineOf } from './timeline.ts';
 
@@ -33,12 +33,12 @@ export const decisionOf = (cast: Cast): Write | undefined =>
   writesTo(cast, cast.pod).findLast(({ author }) => author === 'scheduler');
 
 /** The kubelet's writes for the followed Pod during a scene. */
-export const reportsIn = (cast: Cast, { from, to }: Pick<Scene, 'from' | 'to'>): Write[] =>
+export const reportsIn = (cast: Cast, { from, to }: Pick<StoryScene, 'from' | 'to'>): Write[] =>
   writesTo(cast, cast.pod).filter(
     ({ author, storedAt }) => author === 'kubelet' && storedAt > from && storedAt <= to,
   );
 
-function beatsOf(cast: Cast, scene: Scene): Beat[] {
+function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
   const { story, pod } = cast;
   const { passage, request } = story;
   const isStuck = scene.state === 'stuck';
@@ -107,7 +107,7 @@ function beatsOf(cast: Cast, scene: Scene): Beat[] {
 }
 
 /** On the node, everything plays in the order in which it happened. */
-function nodeBeatsOf(cast: Cast, scene: Scene): Beat[] {
+function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
   const { pod, containers } = cast;
   if (!pod) return [];
   const isLast = scene.kind === 'report';

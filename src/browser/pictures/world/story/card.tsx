@@ -2,9 +2,9 @@
 
 import type { ComponentChildren } from 'preact';
 import { type Author, documentAt, type Story } from '../../../../programs/story/story.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
 import { memo } from '../../shapes/memo.tsx';
 import type { Tone } from '../../shapes/tone.ts';
-import { durationOf } from '../durations.ts';
 import { statusOf } from './cast.ts';
 import type { Frame, Script } from './frame.ts';
 
@@ -83,7 +83,7 @@ export function Status({ story, now }: { story: Story; now: number }): Component
   const tone = isReady || (status === 'Completed' && !story.verdict) ? 'good' : isFailing ? 'bad' : 'quiet';
   return (
     <p class="world-status" data-tone={tone}>
-      <span>STATUS at {durationOf(now)}</span>
+      <span>STATUS at {timeWords(now)}</span>
       <code>{status ?? 'no Pod'}</code>
     </p>
   );

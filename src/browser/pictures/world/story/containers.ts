@@ -8,11 +8,11 @@ import type { ContainerState, WorldState } from '../state.ts';
 import { arcBetween } from '../way.ts';
 import { keyOf, probesOf } from './beats.ts';
 import type { Cast } from './cast.ts';
-import type { Moment } from './timeline.ts';
+import type { Instant } from './timeline.ts';
 
 /** The last time that a container has begun to start, and how far it has come. */
 export function runOf(
-  { share }: Moment,
+  { share }: Instant,
   container: StoryContainer,
 ): { run: number; started: number; exited: number; exitCode: number | undefined } {
   const starts = container.runs.map(({ startedAt }, run) => share(keyOf('start', container, run), startedAt));
@@ -27,7 +27,7 @@ export function runOf(
 /** While the main container starts for the first time, its process is still runc until this share. */
 export const EXEC = 0.8;
 
-export function containerOf(cast: Cast, moment: Moment, container: StoryContainer): ContainerState {
+export function containerOf(cast: Cast, moment: Instant, container: StoryContainer): ContainerState {
   const { share } = moment;
   const isMain = container === cast.main;
   const { run, started, exited, exitCode } = runOf(moment, container);
@@ -69,7 +69,7 @@ export function containerOf(cast: Cast, moment: Moment, container: StoryContaine
 /** A probe flies from the kubelet to the process, and leaves its result there. */
 export function drawProbes(
   state: WorldState,
-  moment: Moment,
+  moment: Instant,
   container: StoryContainer,
   plot: Plot,
   spot: Spot,

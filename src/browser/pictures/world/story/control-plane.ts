@@ -10,7 +10,7 @@ import type { WorldState } from '../state.ts';
 import { STOPPING_DISTANCE, sendCopy, sendWrite } from '../traffic.ts';
 import { creationOf, decisionOf } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf, stationOf, writerOf, writesTo } from './cast.ts';
-import type { Moment } from './timeline.ts';
+import type { Instant } from './timeline.ts';
 
 /** Where the document waits in front of the tower. */
 export const CHECKED = 400;
@@ -28,14 +28,14 @@ function barsAt({ story }: Cast, level: number): { sent: Tone[]; filled: Tone[];
 }
 
 /** Where the original document is on the `u` axis. */
-export function originalAt({ story }: Cast, { share }: Moment): number {
+export function originalAt({ story }: Cast, { share }: Instant): number {
   const stop = (GATES[rejectingGateOf(story.passage) ?? -1] ?? Number.POSITIVE_INFINITY) - STOPPING_DISTANCE;
   const legs = { send: -40, enter: GATES[2] + 44, pass: CHECKED, carry: ETCD };
   return Object.entries(legs).reduce((u, [key, to]) => mix(u, Math.min(to, stop), ease(share(key))), -150);
 }
 
 /** The original travels once, from the laptop to etcd. */
-export function drawOriginal(state: WorldState, cast: Cast, moment: Moment): void {
+export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): void {
   const { command, printed, passage, podPassage, etcd } = cast.story;
   const { share, isShown } = moment;
   const u = originalAt(cast, moment);
@@ -80,7 +80,7 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Moment): voi
 }
 
 /** How far a write has come. The other Pods' writes go with the same write of the followed Pod, if they're close to it. */
-function shareOfWrite(cast: Cast, moment: Moment, write: Write): number {
+function shareOfWrite(cast: Cast, moment: Instant, write: Write): number {
   const index = write.kind === 'Pod' ? cast.drawnPods.findIndex(({ name }) => name === write.name) : -1;
   if (index < 0) return moment.share(write, write.storedAt, 2.5);
   const ordinal = writesTo(cast, cast.drawnPods[index]).indexOf(write);
@@ -99,7 +99,7 @@ const toneOfWrite = ({ story }: Cast, write: Write): Tone => {
 };
 
 /** Draws the writes, and what they leave in etcd. In a close-up of a node, a write starts slowly, so that it's seen. */
-export function drawWrites(state: WorldState, cast: Cast, moment: Moment, isClose: boolean): void {
+export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClose: boolean): void {
   const { story, drawnPods } = cast;
   const stored = new Set<Write>();
   const followed = writesTo(cast, cast.pod);
@@ -136,7 +136,7 @@ export function drawWrites(state: WorldState, cast: Cast, moment: Moment, isClos
 }
 
 /** The stored objects stand in a row above etcd: the owners, and then the first few Pods. */
-function drawShelf(state: WorldState, cast: Cast, moment: Moment, stored: ReadonlySet<Write>): void {
+function drawShelf(state: WorldState, cast: Cast, moment: Instant, stored: ReadonlySet<Write>): void {
   const { owners, writes } = cast.story;
   const changes = (pod: StoryPod): Tone[] => {
     const all = writesTo(cast, pod).filter((write) => !write.creates && stored.has(write));
@@ -168,7 +168,7 @@ export function actorFor(cast: Cast, level: number): Station | undefined {
   return cast.pod && cast.pod.boundAt !== cast.pod.storedAt ? cast.layout.scheduler : undefined;
 }
 
-export function drawCopies(state: WorldState, cast: Cast, moment: Moment): void {
+export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void {
   const { story, layout, drawnPods } = cast;
   for (let level = 0; level <= story.owners.length; level++) {
     const key = `copy ${level}`;

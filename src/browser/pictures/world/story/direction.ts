@@ -1,16 +1,16 @@
 /** What the direction of a scene gets, and what it decides. */
-import type { Scene } from '../../../../programs/story/story.ts';
+import type { StoryScene } from '../../../../programs/story/story.ts';
 import type { Point, ScreenPoint } from '../../shapes/projection.ts';
 import type { Label } from '../labels.ts';
 import { TOWER_TOP } from '../scenery/api-server.tsx';
 import type { WorldState } from '../state.ts';
 import type { Cast } from './cast.ts';
-import type { Moment } from './timeline.ts';
+import type { Instant } from './timeline.ts';
 
 export interface Take {
   readonly cast: Cast;
-  readonly scene: Scene;
-  readonly moment: Moment;
+  readonly scene: StoryScene;
+  readonly moment: Instant;
   /** A scene may add to it. */
   readonly state: WorldState;
 }

@@ -12,7 +12,7 @@ import { drawNodes } from './on-nodes.ts';
 import { poster, title } from './overview.ts';
 import { scoresOf } from './scores.ts';
 import { check, send, store } from './server-scenes.ts';
-import { type Moment, momentOf, type Timeline } from './timeline.ts';
+import { type Instant, instantOf, type Timeline } from './timeline.ts';
 import { bind, owners, schedule, watch } from './watcher-scenes.ts';
 
 /** What all of a story's frames have in common. */
@@ -27,14 +27,14 @@ export function scriptOf(story: Story): Script {
 
 export interface Frame extends Omit<Direction, 'labels'> {
   readonly state: WorldState;
-  readonly moment: Moment;
+  readonly moment: Instant;
   readonly labels: readonly Label[];
 }
 
 /** `id` is a scene's id, `title` or `poster`. A scene that was never reached shows the poster. `time` counts its stops. */
 export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFINITY): Frame {
   const scene = script.story.scenes.find((each) => each.id === id && each.state !== 'unreached');
-  const moment = momentOf(script.timeline, id, time);
+  const moment = instantOf(script.timeline, id, time);
   const state = emptyState();
   drawOriginal(state, script, moment);
   drawWrites(state, script, moment, ['sandbox', 'image', 'process'].includes(scene?.kind ?? ''));

@@ -11,7 +11,7 @@ import { arcBetween } from '../way.ts';
 import { keyOf } from './beats.ts';
 import { type Cast, statusOf } from './cast.ts';
 import { containerOf, drawProbes } from './containers.ts';
-import type { Moment } from './timeline.ts';
+import type { Instant } from './timeline.ts';
 
 const MOST_LAYERS = 8;
 const MOST_SMALL_LAYERS = 2;
@@ -48,7 +48,7 @@ export const volumesOf = ({ volumes }: StoryPod): StoryPod['volumes'] =>
 
 export const isToken = ({ name }: { name: string }): boolean => name.startsWith('kube-api-access');
 
-export function drawNodes(state: WorldState, cast: Cast, moment: Moment): void {
+export function drawNodes(state: WorldState, cast: Cast, moment: Instant): void {
   const { story, pod } = cast;
   const times = {
     open: story.pods.map(({ heardAt }) => heardAt),
@@ -104,7 +104,7 @@ function lookOf(pod: StoryPod, now: number, hasStarted: boolean): Pick<SmallPod,
 function followedOn(
   state: WorldState,
   cast: Cast,
-  moment: Moment,
+  moment: Instant,
   pod: StoryPod,
   plot: Plot,
 ): Partial<NodeState> {

@@ -1,9 +1,9 @@
 /** The two pictures of the whole story: the title, which names the parts, and the poster, which numbers the scenes. */
 
-import type { Scene } from '../../../../programs/story/story.ts';
+import type { StoryScene } from '../../../../programs/story/story.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { wholeShot } from '../camera.ts';
-import { durationOf } from '../durations.ts';
 import { inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { ETCD, GATES, plotOf, scoreAt } from '../layout.ts';
@@ -114,7 +114,7 @@ export function title(take: Overview): Direction {
           startedAt !== undefined && {
             tone: main.isStandIn ? 'runtime' : 'good',
             text: main.name,
-            note: `started after ${durationOf(startedAt)}`,
+            note: `started after ${timeWords(startedAt)}`,
             at: below,
             offset: plot === first ? [-26, 122] : [-190, 130],
             look: 'loud',
@@ -145,7 +145,7 @@ export function poster(take: Overview): Direction {
 }
 
 /** Where in the world a scene takes place. */
-function placeOf(cast: Cast, { kind, owner = 0 }: Scene): Point {
+function placeOf(cast: Cast, { kind, owner = 0 }: StoryScene): Point {
   const { layout, plot = layout.plots[0], main } = cast;
   if (kind === 'send') return [-130, 44, 0];
   if (kind === 'check') return [GATES[4] + 20, 72, 8];

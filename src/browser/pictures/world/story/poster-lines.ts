@@ -1,9 +1,9 @@
 /** The poster's list: one line for each scene, with the same number. */
-import type { Scene, Story } from '../../../../programs/story/story.ts';
+import type { Story, StoryScene } from '../../../../programs/story/story.ts';
 import type { Tone } from '../../shapes/tone.ts';
 
 export interface PosterLine {
-  readonly scene: Scene;
+  readonly scene: StoryScene;
   readonly number: number;
   readonly tone: Tone;
   /** The subject and the rest of a sentence, without its period. */
@@ -25,7 +25,7 @@ export function posterLinesOf(story: Story): PosterLine[] {
   });
 }
 
-function wordsFor(story: Story, scene: Scene): [tone: Tone, who: string, does: string, fails: string] {
+function wordsFor(story: Story, scene: StoryScene): [tone: Tone, who: string, does: string, fails: string] {
   const kind = story.documents[story.followed]?.kind ?? 'document';
   switch (scene.kind) {
     case 'send':

@@ -8,7 +8,7 @@ import { sendWrite } from '../traffic.ts';
 import { type Way, wayThrough } from '../way.ts';
 import type { Cast } from './cast.ts';
 import { sandboxIn } from './on-nodes.ts';
-import type { Moment } from './timeline.ts';
+import type { Instant } from './timeline.ts';
 
 /** kube-proxy stands at the corner of the node that the request comes from. */
 export const proxyOn = (plot: Plot): Point => inPlot(plot, [plot.width + 11, plot.depth + 18, -10]);
@@ -26,7 +26,7 @@ function pipeTo(plot: Plot): Way {
 }
 
 /** Returns the request's way from its node to the Pod that the rule picked. */
-export function drawRequest(state: WorldState, cast: Cast, { share, isShown }: Moment): Way | undefined {
+export function drawRequest(state: WorldState, cast: Cast, { share, isShown }: Instant): Way | undefined {
   const { story, layout } = cast;
   const { request } = story;
   const from = plotOf(layout, request?.fromNode);

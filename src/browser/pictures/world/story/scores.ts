@@ -3,7 +3,7 @@ import type { StoryNode } from '../../../../programs/story/story.ts';
 import { between } from '../../clock/motion.ts';
 import type { ScoreStack } from '../state.ts';
 import type { Cast } from './cast.ts';
-import type { Moment } from './timeline.ts';
+import type { Instant } from './timeline.ts';
 
 const MOST_STACKS = 4;
 const TALLEST_STACK = 130;
@@ -17,7 +17,7 @@ export function listedNodes({ story: { nodes }, pod }: Cast): StoryNode[] {
   return nodes.filter((node) => best.includes(node));
 }
 
-export function scoresOf(cast: Cast, { share }: Moment): ScoreStack[] {
+export function scoresOf(cast: Cast, { share }: Instant): ScoreStack[] {
   const nodes = listedNodes(cast);
   const best = Math.max(1, ...nodes.map(({ total = 0 }) => total));
   const unit = Math.min(0.25, TALLEST_STACK / best);

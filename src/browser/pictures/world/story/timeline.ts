@@ -65,7 +65,7 @@ export function stopsOf(timeline: Timeline, scene: string): Stop[] {
 }
 
 /** One instant of the story. */
-export interface Moment {
+export interface Instant {
   /** The run's time. */
   readonly now: number;
   /** How far a beat has come. Without a beat of its own, a thing that happened `at` some time moves just before it. */
@@ -76,7 +76,7 @@ export interface Moment {
   isShown(key: unknown): boolean;
 }
 
-export function momentOf(timeline: Timeline, scene: string, time: number): Moment {
+export function instantOf(timeline: Timeline, scene: string, time: number): Instant {
   const beats = timeline.filter((beat) => beat.scene === scene);
   const stop = clamp(Math.ceil(time), 1, beats.length);
   const current = beats[stop - 1];

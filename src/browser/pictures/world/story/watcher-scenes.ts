@@ -1,9 +1,9 @@
 /** The camera and the labels of the scenes in which watchers get copies and write back. */
 
 import type { StoryNode } from '../../../../programs/story/story.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
-import { durationOf } from '../durations.ts';
 import { inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { DECK, ETCD, GATES, plotOf, scoreAt, TOWER } from '../layout.ts';
@@ -114,8 +114,7 @@ export function owners(take: Take): Direction {
         ({ kind }, other): Label => ({
           tone: 'scheduler',
           text: `${kind} controller`,
-          note:
-            other === index && isWaiting ? `waits ${durationOf(made.sentAt - owner.storedAt)}` : undefined,
+          note: other === index && isWaiting ? `waits ${timeWords(made.sentAt - owner.storedAt)}` : undefined,
           at: shifted(controllerOf(cast, other).at, other ? 60 : 0, 26, 50),
           offset: [other ? 124 : -126, -34],
           look: other === index ? 'loud' : undefined,

@@ -112,7 +112,7 @@ function kindMistakes({ apiVersion, kind }: Manifest, fields: YAMLMap): Mistake[
   return meant ? [at(fields.get('kind', true), `There’s no kind “${kind}”. Did you mean “${meant}”?`)] : [];
 }
 
-const nameOf = ({ name }: GoType): string => name.slice(name.indexOf('.') + 1);
+const typeNameOf = ({ name }: GoType): string => name.slice(name.indexOf('.') + 1);
 
 function keyMistakes(map: YAMLMap, type: GoStruct, structs: readonly TypedNode[]): Mistake[] {
   const names = map.items.map(({ key }) => textOf(key));
@@ -126,7 +126,7 @@ function keyMistakes(map: YAMLMap, type: GoStruct, structs: readonly TypedNode[]
         : [];
     const meant = nearest(name, [...type.fields.keys()]);
     const advice = meant ? ` Did you mean “${meant}”?` : placeOf(name, map, structs);
-    return [at(key, `${nameOf(type)} has no field “${name}”.${advice}`)];
+    return [at(key, `${typeNameOf(type)} has no field “${name}”.${advice}`)];
   });
 }
 
@@ -160,7 +160,7 @@ function valueMistakes({ node, type, owner }: TypedNode, choices: Choices): Mist
 }
 
 /** In a CustomResourceDefinition, these structs stand for JSON of several shapes. */
-const isAnyJson = (type: GoType): boolean => /^JSON(?:SchemaPropsOr\w+)?$/.test(nameOf(type));
+const isAnyJson = (type: GoType): boolean => /^JSON(?:SchemaPropsOr\w+)?$/.test(typeNameOf(type));
 
 const scalarOf = (node: Scalar): unknown =>
   scalarValue(node.source ?? '', node.tag, node.type === Scalar.PLAIN);

@@ -17,7 +17,7 @@ export interface PortOptions {
 }
 
 /** One run of a program. */
-export interface Run {
+export interface Invocation {
   readonly process: LinuxProcess;
   readonly args: readonly string[];
   readonly layout: Layout;
@@ -31,7 +31,7 @@ export interface Run {
 }
 
 export const logTo =
-  (process: LinuxProcess): Run['log'] =>
+  (process: LinuxProcess): Invocation['log'] =>
   (...line) =>
     process.complain(klogLine(process.sim.now, process.pid, ...line));
 
@@ -50,7 +50,7 @@ const WITHOUT_EFFECT = ['profiling=false'];
  * @param simulated the flags that the caller acts on. Any other gets a note if it isn't as kubeadm wrote it.
  */
 export function readFlags(
-  run: Run,
+  run: Invocation,
   name: Component & keyof typeof knownFlags,
   simulated: readonly string[],
 ): Flags {

@@ -1,6 +1,6 @@
 /** The program in CoreDNS's Pods. coredns/names.ts has the answers. Source: CoreDNS plugin.cfg, plugin/reload. */
 import { COREFILE } from '../add-ons.ts';
-import { type Run, textIn } from './component.ts';
+import { type Invocation, textIn } from './component.ts';
 
 const plugins =
   `acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap erratic errors
@@ -12,7 +12,7 @@ const plugins =
 const PORTS = [53, 8080, 8181, 9153];
 const RELOAD_EVERY = '30s';
 
-export async function coreDns(run: Run): Promise<number> {
+export async function coreDns(run: Invocation): Promise<number> {
   const { process, args } = run;
   process.argv = ['/coredns', ...args];
   const path = /-conf[= ](\S+)/.exec(args.join(' '))?.[1] ?? 'Corefile';

@@ -4,11 +4,11 @@ import { rfc3339Micro } from '../../../sim/time.ts';
 import { type Flags, StartError } from '../flags.ts';
 import { hostAndPortOf } from '../kubeconfigs.ts';
 import { ETCD_DATABASE, pemName } from '../node-files.ts';
-import { type Run, readFlags, textIn } from './component.ts';
+import { type Invocation, readFlags, textIn } from './component.ts';
 
 const isSecure = (url: string): boolean => url.startsWith('https:');
 
-export async function etcd(run: Run): Promise<number> {
+export async function etcd(run: Invocation): Promise<number> {
   const { process } = run;
   const log = (level: string, msg: string, fields: object = {}): Promise<void> =>
     process.complain(JSON.stringify({ level, ts: rfc3339Micro(process.sim.now), msg, ...fields }));
@@ -54,7 +54,7 @@ export async function etcd(run: Run): Promise<number> {
 }
 
 /** Throws a StartError if an https address lacks a certificate and the key that belongs to it. */
-function checkCertificates({ process }: Run, flags: Flags, clients: readonly string[]): void {
+function checkCertificates({ process }: Invocation, flags: Flags, clients: readonly string[]): void {
   const peer = flags.get('listen-peer-urls')?.split(',').find(isSecure);
   if (peer && !flags.get('peer-cert-file') && !flags.get('peer-key-file'))
     throw new StartError(

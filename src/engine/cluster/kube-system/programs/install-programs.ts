@@ -9,14 +9,14 @@ import { changeFaults } from '../../faults.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { StartError } from '../flags.ts';
 import { CONTROL_PLANE_ADDRESS, type Component, images, type Layout, manifestsOf } from '../manifests.ts';
-import { logTo, type PortOptions, type Run } from './component.ts';
+import { type Invocation, logTo, type PortOptions } from './component.ts';
 import { coreDns } from './coredns.ts';
 import { etcd } from './etcd.ts';
 import { kubeApiServer } from './kube-apiserver.ts';
 import { kubeProxy } from './kube-proxy.ts';
 import { kubeControllerManager, kubeScheduler } from './leaders.ts';
 
-const programs: Readonly<Record<Component, (run: Run) => Promise<number>>> = {
+const programs: Readonly<Record<Component, (run: Invocation) => Promise<number>>> = {
   coredns: coreDns,
   etcd,
   'kube-apiserver': kubeApiServer,
@@ -49,7 +49,7 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
       if (process.group.image.tag !== tag)
         process.notSimulated(`other versions of ${name}`, `It behaves like ${tag}.`);
       const atEnd: (() => void)[] = [];
-      const run: Run = {
+      const run: Invocation = {
         process,
         args,
         layout,
@@ -68,8 +68,8 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
 }
 
 async function runToEnd(
-  program: (run: Run) => Promise<number>,
-  run: Run,
+  program: (run: Invocation) => Promise<number>,
+  run: Invocation,
   atEnd: readonly (() => void)[],
 ): Promise<number> {
   const { process } = run;
@@ -106,7 +106,7 @@ function listen({ network, hostPid }: LinuxProcess, port: number, options: PortO
 }
 
 /** A mistake in the command line is printed before logging is set up. Returns the exit status. */
-async function complain({ process, log }: Run, err: string): Promise<number> {
+async function complain({ process, log }: Invocation, err: string): Promise<number> {
   if (/^unknown (shorthand )?flag|does not take any arguments/.test(err))
     return process.fail(`Error: ${err}`);
   await log('E run.go:72', 'command failed', { err });

@@ -5,14 +5,14 @@ import { type Flags, StartError } from '../flags.ts';
 import { dialError, hostAndPortOf, isControlPlane } from '../kubeconfigs.ts';
 import { API_PORT, VERSION } from '../manifests.ts';
 import { pemText } from '../node-files.ts';
-import { type Run, readFlags, textIn } from './component.ts';
+import { type Invocation, readFlags, textIn } from './component.ts';
 
 /** The pauses between attempts to reach etcd. After these 20 seconds, the API server gives up. */
 const RETRIES = ['1s', '2s', '3s', '5s', '9s'];
 /** An etcd that starts at the same time is listening by then. */
 const SET_UP_TAKES = '200ms';
 
-export async function kubeApiServer(run: Run): Promise<number> {
+export async function kubeApiServer(run: Invocation): Promise<number> {
   const { process, log } = run;
   const flags = readFlags(run, 'kube-apiserver', ['etcd-cafile', 'etcd-servers', 'secure-port']);
   const servers = flags.get('etcd-servers')?.split(',').filter(Boolean) ?? [];
@@ -43,7 +43,7 @@ export async function kubeApiServer(run: Run): Promise<number> {
 }
 
 /** Why etcd can't be reached at this URL. */
-function etcdError({ process, layout }: Run, flags: Flags, url: string): string | undefined {
+function etcdError({ process, layout }: Invocation, flags: Flags, url: string): string | undefined {
   const { host, port } = hostAndPortOf(url);
   const { ports, address } = process.network;
   const listener = new Map(ports.entries()).get(Number(port));

@@ -3,11 +3,11 @@ import { PROXY_CONFIG } from '../add-ons.ts';
 import { parseFlags, StartError } from '../flags.ts';
 import { addressError, parseYaml, readKubeconfig, SERVER, settingsIn } from '../kubeconfigs.ts';
 import { VERSION } from '../manifests.ts';
-import { type Run, textIn } from './component.ts';
+import { type Invocation, textIn } from './component.ts';
 
 const HEALTH_PORT = 10_256;
 
-export async function kubeProxy(run: Run): Promise<number> {
+export async function kubeProxy(run: Invocation): Promise<number> {
   const { process, args, layout, log } = run;
   const { nodeName } = process.group;
   const flags = parseFlags('kube-proxy', args);

@@ -8,7 +8,7 @@ import { differences } from '../flags.ts';
 import { addressError, dialError, readKubeconfig, SERVER } from '../kubeconfigs.ts';
 import { VERSION } from '../manifests.ts';
 import { filesOf } from '../node-files.ts';
-import { type Run, readFlags, textIn } from './component.ts';
+import { type Invocation, readFlags, textIn } from './component.ts';
 
 interface Leader {
   readonly name: 'kube-scheduler' | 'kube-controller-manager';
@@ -22,7 +22,7 @@ const RENEW_EVERY = '5s';
 /** A leader gives up after ten seconds without a renewal. */
 const FAILURES_MAX = 2;
 
-export const kubeScheduler = (run: Run): Promise<number> =>
+export const kubeScheduler = (run: Invocation): Promise<number> =>
   lead(run, {
     name: 'kube-scheduler',
     port: 10_259,
@@ -31,7 +31,7 @@ export const kubeScheduler = (run: Run): Promise<number> =>
     loses: ['E server.go:328', 'Leaderelection lost'],
   });
 
-export const kubeControllerManager = (run: Run): Promise<number> =>
+export const kubeControllerManager = (run: Invocation): Promise<number> =>
   lead(run, {
     name: 'kube-controller-manager',
     port: 10_257,
@@ -40,7 +40,7 @@ export const kubeControllerManager = (run: Run): Promise<number> =>
     loses: ['E controllermanager.go:413', 'leaderelection lost/stopped'],
   });
 
-async function lead(run: Run, leader: Leader): Promise<number> {
+async function lead(run: Invocation, leader: Leader): Promise<number> {
   const { process, layout, log } = run;
   const { name } = leader;
   const flags = readFlags(run, name, [
@@ -76,7 +76,7 @@ async function lead(run: Run, leader: Leader): Promise<number> {
 }
 
 /** Throws a StartError if the kubeconfig can't be used. */
-function serverOf({ process, layout }: Run, { name, kubeconfig }: Leader, path = ''): string {
+function serverOf({ process, layout }: Invocation, { name, kubeconfig }: Leader, path = ''): string {
   const settings = readKubeconfig(path, path && textIn(process, path));
   const usual = readKubeconfig(kubeconfig, filesOf(layout.controlPlane, layout).get(kubeconfig));
   if (differences(settings, usual).some((setting) => setting !== SERVER))

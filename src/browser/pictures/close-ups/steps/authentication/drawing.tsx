@@ -5,7 +5,7 @@ import { Line } from '../../../shapes/block.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Tag, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tag } from '../../kit/things.tsx';
 import { Seal } from '../client/credentials.tsx';
 import { CertificateCard, ROWS, Ticket } from './credentials.tsx';
 import type { Facts } from './facts.ts';
@@ -104,7 +104,7 @@ function Checks({ facts: { certificate, token }, progress }: PartProps): Compone
             </Text>
           </At>
           <At spot={[certificate.verdict === 'expired' ? -146 : -46, WINDOWS + 26]}>
-            <Verdict isGood={certificate.verdict === 'valid'} shown={judged} />
+            <PassOrFail isGood={certificate.verdict === 'valid'} shown={judged} />
           </At>
         </>
       )}
@@ -114,7 +114,7 @@ function Checks({ facts: { certificate, token }, progress }: PartProps): Compone
       </At>
       {(token === 'valid' || token === 'invalid') && (
         <At spot={[TICKET_X + 22, WINDOWS + 26]}>
-          <Verdict isGood={token === 'valid'} shown={during(progress('Token'), 0.6, 1)} />
+          <PassOrFail isGood={token === 'valid'} shown={during(progress('Token'), 0.6, 1)} />
         </At>
       )}
     </g>

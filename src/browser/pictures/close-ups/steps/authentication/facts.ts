@@ -1,7 +1,8 @@
 /** What the trace says about authentication: the credentials of a request, and who they made the client. */
 import { certificateError } from '../../../../../engine/apiserver/authenticators/x509.ts';
-import { ofKind, type Run } from '../../trace/run.ts';
-import { byLabel, type Request } from '../gate/requests.ts';
+import type { Request } from '../../../../../programs/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { byLabel } from '../gate/requests.ts';
 
 export interface Certificate {
   readonly commonName: string;

@@ -6,7 +6,7 @@ import { Document, Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Stamp, Tag, Verdict } from '../../kit/things.tsx';
+import { PassOrFail, Stamp, Tag } from '../../kit/things.tsx';
 import { NEW_POD } from '../client/machines.tsx';
 import { deciderOf, type Facts } from './facts.ts';
 import { Asker, Door, Secret } from './figures.tsx';
@@ -140,7 +140,7 @@ function Reply({ trip, door }: { trip: Trip; door: number }): ComponentChildren 
           <Line d="M-5 0H5" color="#fff" width={2.7} />
         </At>
       ) : (
-        <Verdict isGood={decision === 'Allow'} shown={passed} />
+        <PassOrFail isGood={decision === 'Allow'} shown={passed} />
       )}
     </At>
   );

@@ -2,8 +2,9 @@
 import type { ApiRequest, TraceEvent } from '#engine';
 import { requestInfo } from '../../../../../engine/apiserver/request/request-info.ts';
 import { nodeOf } from '../../../../../engine/plugin-api/authorization/user-info.ts';
-import { ofKind, type Run } from '../../trace/run.ts';
-import { byLabel, isOwn, type Request, requestsOf } from '../gate/requests.ts';
+import { isOwn, type Request, requestsOf } from '../../../../../programs/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { byLabel } from '../gate/requests.ts';
 import { type ClosestRole, closestRole } from './closest-role.ts';
 
 export interface Answer {

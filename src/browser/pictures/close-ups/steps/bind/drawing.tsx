@@ -8,7 +8,7 @@ import { Text } from '../../kit/text.tsx';
 import { Box, Tower } from '../../kit/things.tsx';
 import { ApiServer, Disks } from '../store/buildings.tsx';
 import { Bin } from './bin.tsx';
-import { type Facts, momentsOf } from './facts.ts';
+import { type Facts, milestonesOf } from './facts.ts';
 import { BOTTOM, type Layout } from './layout.ts';
 import { inMs } from './stops.tsx';
 import { Binding, InEtcd, InList, WaitingPod } from './travelers.tsx';
@@ -20,7 +20,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const [side, binWidth, scale] = width === WIDE ? [60, 120, 1] : [38, 84, 0.75];
   const listX = width === WIDE ? 186 : 126;
   const ground = ROAD - 34;
-  const moments = momentsOf(facts);
+  const moments = milestonesOf(facts);
   const [serverX, serverScale] = [width - side - 4, 0.8 * scale];
   const road: Layout['road'] = [
     [side, ROAD],

@@ -1,8 +1,9 @@
 /** What the trace says about binding: when the scheduler counted each Pod on a node, and when etcd did. */
 import type { Node, Pod } from '#engine';
-import { nameOf, objectsOf, ofKind, type Run, writesOf } from '../../trace/run.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { type Cycle, cyclesOf } from '../../../../../programs/questions/scheduling.ts';
+import { objectsOf, writesOf } from '../../../../../programs/questions/versions.ts';
 import { allocatableOf, podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
-import { type Cycle, cyclesOf } from '../scheduling/cycles.ts';
 
 /** One attempt to place a Pod. Times are milliseconds since the first attempt started. */
 export interface Attempt {
@@ -107,16 +108,16 @@ export const isRetry = (attempt: Attempt, { attempts }: Facts): boolean =>
 export const lacksCpu = ({ refusal }: Attempt): boolean => refusal?.includes('Insufficient cpu') ?? false;
 
 /** Something that happened to an attempt. Each one is a stop. */
-export interface Moment {
+export interface Milestone {
   readonly kind: 'Assume' | 'Refuse' | 'Store' | 'Undo';
   readonly at: number;
   readonly attempt: Attempt;
 }
 
-export const momentsOf = ({ attempts }: Facts): Moment[] =>
+export const milestonesOf = ({ attempts }: Facts): Milestone[] =>
   attempts
     .flatMap((attempt) => {
-      const moment = (kind: Moment['kind'], at: number | undefined): Moment[] =>
+      const moment = (kind: Milestone['kind'], at: number | undefined): Milestone[] =>
         at === undefined ? [] : [{ kind, at, attempt }];
       return [
         ...moment(attempt.node === undefined ? 'Refuse' : 'Assume', attempt.decided),

@@ -1,16 +1,16 @@
 /** Step 15's stops: each decision of the scheduler, and each binding that arrives or fails. */
+
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
-import { Name } from '../../kit/text.tsx';
-import { type Facts, isRetry, lacksCpu, type Moment, momentsOf, rivalOf } from './facts.ts';
+import { Name, unbrokenTime } from '../../kit/text.tsx';
+import { type Facts, isRetry, lacksCpu, type Milestone, milestonesOf, rivalOf } from './facts.ts';
 
-export const inMs = (millis: number): string =>
-  millis < 1000 ? `${Math.round(millis)}\u00a0ms` : `${(millis / 1000).toFixed(1)}\u00a0s`;
+export const inMs = (millis: number): string => unbrokenTime(Math.round(millis) * 1000);
 
 export function stops(facts: Facts): Stop[] {
   const [first] = facts.attempts;
   const rival = rivalOf(facts);
-  const moments = momentsOf(facts);
+  const moments = milestonesOf(facts);
   return [
     {
       name: 'Pods',
@@ -32,7 +32,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function captionOf({ kind, at, attempt }: Moment, facts: Facts): ComponentChildren {
+function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChildren {
   const { node, attempts } = facts;
   const { pod, decided, stored, forgotten, storedNode } = attempt;
   const list = <Name tone="scheduler">list</Name>;

@@ -5,7 +5,7 @@ import { Line } from '../../../shapes/block.tsx';
 import { Slip } from '../../../shapes/document.tsx';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Stamp, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Stamp } from '../../kit/things.tsx';
 import { PodCopy } from '../scheduling/shapes.tsx';
 import { BIN_HEIGHT, blockHeightOf, heightOf, labelOf, Request } from './bin.tsx';
 import { type Attempt, type Facts, isRetry, lacksCpu } from './facts.ts';
@@ -72,7 +72,7 @@ export function InList({ layout, attempt }: AttemptProps): ComponentChildren {
             width={1.5}
           />
           <At spot={[binWidth / 2 - 8, 2 - height]}>
-            <Verdict isGood={false} shown={during(share, 0.8, 1)} />
+            <PassOrFail isGood={false} shown={during(share, 0.8, 1)} />
           </At>
         </>
       )}
@@ -145,8 +145,8 @@ export function Binding({ layout, attempt }: AttemptProps): ComponentChildren {
         {words}
       </Text>
       <At spot={[width / 2 + 3, -11]}>
-        <Verdict isGood={false} shown={during(failed, 0.1, 0.4)} />
-        <Verdict isGood shown={during(shareOf(layout, attempt, 'Store'), 0.7, 0.9)} />
+        <PassOrFail isGood={false} shown={during(failed, 0.1, 0.4)} />
+        <PassOrFail isGood shown={during(shareOf(layout, attempt, 'Store'), 0.7, 0.9)} />
       </At>
     </At>
   );
@@ -185,7 +185,7 @@ export function WaitingPod({
         {labelOf(pod)}
       </Text>
       <At spot={[16, -4]}>
-        <Verdict isGood={false} shown={attempt.node ? during(back, 0.8, 1) : 0} />
+        <PassOrFail isGood={false} shown={attempt.node ? during(back, 0.8, 1) : 0} />
       </At>
     </At>
   );

@@ -7,7 +7,7 @@ import type { DrawingProps } from '../../close-up.ts';
 import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tag, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tag } from '../../kit/things.tsx';
 import { ballOutline, dropped, Missing } from '../node/scenery.tsx';
 import { Cable, cableBetween } from './cable.tsx';
 import type { Facts, Packet } from './facts.ts';
@@ -191,7 +191,7 @@ function Trip({ packet, way, ends: [nodeX, podX], sent, answered }: TripProps): 
         </At>
       )}
       <At spot={[nodeX + 30, INSIDE_Y - 62]}>
-        <Verdict
+        <PassOrFail
           isGood={isGood}
           shown={outcome === 'lost' ? between(sent, 0.85, 1) : between(answered, 0.8, 1)}
         />

@@ -1,6 +1,14 @@
 /** What the trace says about a Pod's network: its cable, and a packet that was sent through it. */
-import { ofKind, type Run } from '../../trace/run.ts';
-import { type Cable, cableOf, callsFor, containersOf, nodeOf, stateOf } from '../node/runtime-trace.ts';
+
+import {
+  type Cable,
+  cableOf,
+  containerStateOf,
+  containersOf,
+  criCallsFor,
+  nodeOf,
+} from '../../../../../programs/questions/containers.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 
 export interface Packet {
   /** Undefined for a ping. */
@@ -22,7 +30,7 @@ export interface Facts {
 }
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const call = callsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? cableOf(each));
+  const call = criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? cableOf(each));
   if (!call) return undefined;
   const answers = ofKind(call.events, 'cni.answered')
     .map(({ data }) => data)
@@ -34,7 +42,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const sent = ofKind(run.events, 'packet.sent').findLast(
     (event) => event.id > call.called.id && nodeOf(event) === node && event.data.to === cable?.address,
   );
-  const isRunning = (id: string): boolean => stateOf(run, id, sent?.id)?.state === 'running';
+  const isRunning = (id: string): boolean => containerStateOf(run, id, sent?.id)?.state === 'running';
   return {
     node,
     cable,

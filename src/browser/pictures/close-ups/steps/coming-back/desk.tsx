@@ -6,7 +6,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import type { Finding } from './turn.ts';
 
@@ -101,7 +101,7 @@ export function Desk({ facts, progress, roof, bars }: Props): ComponentChildren 
             isBold
           >{`wants ${count.wanted}, finds ${read > 0.8 ? found : '…'}`}</Text>
           <At spot={[78, 0]} opacity={found === count.wanted ? 1 : 0}>
-            <Verdict isGood shown={during(progress('Again'), 0.9, 1)} />
+            <PassOrFail isGood shown={during(progress('Again'), 0.9, 1)} />
           </At>
         </At>
       )}

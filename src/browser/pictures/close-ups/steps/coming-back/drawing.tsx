@@ -7,7 +7,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, along, type Spot, slot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Tag, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import { Desk } from './desk.tsx';
 import { type Facts, type Item, shortName } from './facts.ts';
 import { Loop, waysOf } from './loop.tsx';
@@ -133,7 +133,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         opacity={refused > 0 ? during(written, 0, 0.1) : 0}
       >
         <Slip tone={tone} />
-        <Verdict isGood={false} shown={during(written, 0.8, 1)} />
+        <PassOrFail isGood={false} shown={during(written, 0.8, 1)} />
       </At>
     </>
   );

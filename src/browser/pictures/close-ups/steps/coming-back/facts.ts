@@ -1,6 +1,7 @@
 /** What the trace says about one turn of a control loop: what woke the controller, what it read, and what it wrote. */
 import type { KubeObject } from '#engine';
-import { ofKind, type Run, requestBehind } from '../../trace/run.ts';
+import { requestBehind } from '../../../../../programs/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { ownTurns } from './own-turns.ts';
 import { pauseAround, replicaSetTurns } from './replica-set-turns.ts';
 import { answerTo, type Change, type Finding, type Turn } from './turn.ts';

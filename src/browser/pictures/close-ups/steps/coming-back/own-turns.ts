@@ -1,6 +1,7 @@
 /** The turns of a reader's controllers. Each one runs a reconcile at a time, so its events are in order. */
 import type { KubeObject, TraceEvent } from '#engine';
-import { nameOf, objectsOf, type Run } from '../../trace/run.ts';
+import { nameOf, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf } from '../../../../../programs/questions/versions.ts';
 import type { Change, Finding, Turn } from './turn.ts';
 
 const words = { ADDED: 'new', MODIFIED: 'changed', DELETED: 'gone' } as const;

@@ -1,6 +1,7 @@
 /** The turns in which the ReplicaSet controller changed Pods. Writes with the same watch event as their cause are one turn. */
 import type { KubeObject, Pod, ReplicaSet, TraceEvent } from '#engine';
-import { causesOf, objectsOf, ofKind, type Run } from '../../trace/run.ts';
+import { causesOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf } from '../../../../../programs/questions/versions.ts';
 import { answerTo, type Change, type Finding, ownerOf, type Turn } from './turn.ts';
 
 export const MANAGER = 'kube-controller-manager';

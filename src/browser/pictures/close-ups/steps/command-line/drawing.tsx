@@ -5,7 +5,7 @@ import { Document } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Sheet, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
 import { ApiServer } from '../client/api-server.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import type { Facts } from './facts.ts';
@@ -130,7 +130,7 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
         </Text>
         {!facts.isSent && (
           <At spot={[-30, -30]}>
-            <Verdict isGood={false} shown={during(sent, 0.5, 1)} />
+            <PassOrFail isGood={false} shown={during(sent, 0.5, 1)} />
           </At>
         )}
       </At>

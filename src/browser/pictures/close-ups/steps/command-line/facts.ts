@@ -1,7 +1,7 @@
 /** What the trace says about step 1: the Pod that kubectl built, and which of your words each line comes from. */
 import { shellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
-import { linesOf, type PodLine } from '../../trace/pod-lines.ts';
-import { ofKind, type Run } from '../../trace/run.ts';
+import { linesOf, type PodLine } from '../../../../../programs/questions/lines.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { builtPod, type Command, commandsWith, subjectsOf } from '../client/commands.ts';
 
 export interface Word {
@@ -54,7 +54,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const command = commandsOf(run).find((each) => each.subject === subject);
   const object = command && builtPod(command.events);
   if (!object) return undefined;
-  const lines = linesOf([{ object, author: { name: 'template', tone: 'kubectl' } }]);
+  const lines = linesOf([{ object, author: { name: 'template', role: 'kubectl' } }]);
   const words = wordsOf(command.line);
   const roles = new Set(words.map(({ role }) => role));
   const roleOf = ({ path, text }: PodLine): string | undefined =>

@@ -4,7 +4,7 @@ import { between, during, mix, pop } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet, Tower } from '../../kit/things.tsx';
 import { dropped } from '../node/scenery.tsx';
 import { Chip, chipsOf } from './chips.tsx';
 import { type Facts, halvesOf, type Words } from './facts.ts';
@@ -215,7 +215,7 @@ const Refusal = ({
         kubelet
       </Text>
       <At spot={[34, -78]}>
-        <Verdict isGood={false} shown={between(shown, 0.3, 0.7)} />
+        <PassOrFail isGood={false} shown={between(shown, 0.3, 0.7)} />
       </At>
     </At>
     <At spot={[124, 90]} opacity={during(shown, 0.5, 1)}>

@@ -1,15 +1,15 @@
 /** What the trace says about `201 Created`: what was stored by then, and what others made of it afterward. */
 import type { Pod, TraceEvent } from '#engine';
+import { podCreates } from '../../../../../programs/questions/requests.ts';
 import {
   aboutPod,
   causesOf,
   nameOf,
   ofKind,
   ofRequest,
-  podCreates,
   type Run,
-  writesOf,
-} from '../../trace/run.ts';
+} from '../../../../../programs/questions/run.ts';
+import { writesOf } from '../../../../../programs/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 /** A version of the Pod in etcd. Times are microseconds since the command began. */

@@ -1,8 +1,7 @@
 /** Step 11's stops: the record, kubectl's answer, and then what each watcher makes of the record. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
-import { Name } from '../../kit/text.tsx';
-import { spanWords } from '../store/time-words.ts';
+import { Name, unbrokenTime } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
 
 const scheduler = <Name tone="scheduler">scheduler</Name>;
@@ -24,7 +23,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Answer',
       caption: stored ? (
         <>
-          {who} is done after {spanWords(done.at)}.
+          {who} is done after {unbrokenTime(done.at)}.
         </>
       ) : (
         <>{who} gets “created”, but nothing is stored.</>
@@ -87,7 +86,7 @@ function kubeletCaption({
   if (startedAt !== undefined)
     return (
       <>
-        The {kubelet} starts {pod} after {spanWords(startedAt)}.
+        The {kubelet} starts {pod} after {unbrokenTime(startedAt)}.
       </>
     );
   if (!(bound ?? stored)?.node) return <>Without a node, no {kubelet} gets a copy.</>;

@@ -4,7 +4,7 @@ import { between, during, mix, pulse } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Stamp, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Stamp, Tower } from '../../kit/things.tsx';
 import { type Facts, type Mistake, RESOURCES, type Resource } from './facts.ts';
 import { FORM_HEIGHT, Form, slotOf, toneOf } from './form.tsx';
 import { Hardware, NodeWithSockets } from './hardware.tsx';
@@ -63,7 +63,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           )}
         </At>
         <At spot={[56, 16]}>
-          <Verdict isGood={!mistake} shown={between(checked, 0.1, 0.5)} />
+          <PassOrFail isGood={!mistake} shown={between(checked, 0.1, 0.5)} />
         </At>
       </At>
       {node &&

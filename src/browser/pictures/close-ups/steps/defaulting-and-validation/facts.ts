@@ -2,8 +2,10 @@
 import type { Node, Pod } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
-import { linesOf, podVersions } from '../../trace/pod-lines.ts';
-import { createRequestOf, nameOf, objectsOf, ofKind, type Run, writesOf } from '../../trace/run.ts';
+import { linesOf } from '../../../../../programs/questions/lines.ts';
+import { createRequestOf } from '../../../../../programs/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
 
 export const RESOURCES = ['cpu', 'memory'] as const;
 export type Resource = (typeof RESOURCES)[number];

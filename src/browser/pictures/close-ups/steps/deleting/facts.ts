@@ -1,6 +1,8 @@
 /** What the trace says about a Pod's deletion. Times are in milliseconds since the API server accepted the request. */
 import type { Pod, TraceEvent } from '#engine';
-import { aboutPod, nameOf, ofKind, podsOf, type Run, writesOf } from '../../trace/run.ts';
+import { podsOf } from '../../../../../programs/questions/requests.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { writesOf } from '../../../../../programs/questions/versions.ts';
 import { msOf } from '../pod-status/spans.ts';
 
 type Signaled = TraceEvent<'container.signaled'>['data'];

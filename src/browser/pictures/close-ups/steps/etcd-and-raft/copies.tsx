@@ -7,7 +7,7 @@ import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text } from '../../kit/text.tsx';
-import { Verdict } from '../../kit/things.tsx';
+import { PassOrFail } from '../../kit/things.tsx';
 import { copiesOf, type Facts } from './facts.ts';
 import { stopOf, stops } from './stops.tsx';
 
@@ -78,12 +78,12 @@ export function Copies({ facts, time, progress, width }: DrawingProps<Facts>): C
       ))}
       {storedAt !== undefined && (
         <At spot={[xOf(storedAt) + level + 8, -majority * level]}>
-          <Verdict isGood shown={between(progress('Majority'), 0.3, 1)} />
+          <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
         </At>
       )}
       {answer?.error && (
         <At spot={[xOf(answer.at), -level / 2]}>
-          <Verdict isGood={false} shown={between(progress('Answer'), 0.7, 1)} />
+          <PassOrFail isGood={false} shown={between(progress('Answer'), 0.7, 1)} />
         </At>
       )}
     </>

@@ -7,7 +7,7 @@ import { Badge } from '../../../shapes/process.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, along, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Tag, Verdict } from '../../kit/things.tsx';
+import { PassOrFail, Tag } from '../../kit/things.tsx';
 import { ApiServer, DISKS_ROOF, Disks, POD_BARS } from '../store/buildings.tsx';
 import { Copies } from './copies.tsx';
 import type { Facts, Member } from './facts.ts';
@@ -113,7 +113,7 @@ const Entry = ({
   <>
     <Document bars={POD_BARS} isCopy={isCopy} />
     <At spot={[18, -10]}>
-      <Verdict isGood shown={between(progress('Majority'), 0.3, 1)} />
+      <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
     </At>
   </>
 );
@@ -152,7 +152,7 @@ function Crossing({
             <Document bars={POD_BARS} isCopy />
           </At>
           <At spot={above(DEAD_END)}>
-            <Verdict isGood={false} shown={fallen} />
+            <PassOrFail isGood={false} shown={fallen} />
           </At>
         </>
       )}

@@ -2,8 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
-import { Name } from '../../kit/text.tsx';
-import { spanWords } from '../store/time-words.ts';
+import { Name, unbrokenTime } from '../../kit/text.tsx';
 import { copiesOf, type Facts, type Member } from './facts.ts';
 
 export interface TimedStop extends Stop {
@@ -50,10 +49,10 @@ export function stops(facts: Facts): TimedStop[] {
       at: answer.at,
       caption: answer.error ? (
         <>
-          <Name tone="bad">The request fails</Name> after {spanWords(answer.at)}, without a majority.
+          <Name tone="bad">The request fails</Name> after {unbrokenTime(answer.at)}, without a majority.
         </>
       ) : (
-        `The API server gets its answer after ${spanWords(answer.at)}.`
+        `The API server gets its answer after ${unbrokenTime(answer.at)}.`
       ),
       shows: answer,
       seconds: 1.8,

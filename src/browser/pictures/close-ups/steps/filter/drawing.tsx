@@ -4,7 +4,7 @@ import { arrival, between, during, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
 import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { FailedEvent } from './event.tsx';
 import { countNodes, depthOf, type Facts, type Lane } from './facts.ts';
@@ -142,7 +142,7 @@ function FallingNode(props: NodeProps): ComponentChildren {
           {fall > 0 ? undefined : traitAt({ plugin: plugin?.name, lane, facts, width, checked })}
         </Machine>
         <At spot={[0, plugin ? STANDING + 4 : -STANDING - 5]} scale={hasAnswer ? 1 - leaving : 0}>
-          <Verdict isGood={!isStopped} shown={answered} />
+          <PassOrFail isGood={!isStopped} shown={answered} />
         </At>
       </At>
     </g>

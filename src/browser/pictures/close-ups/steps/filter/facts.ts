@@ -1,8 +1,9 @@
 /** What the trace says about filtering: the plugins in their order, and the one that ruled out each node. */
 import type { Node, TraceEvent } from '#engine';
-import { nameOf, objectsOf, ofKind, type Run } from '../../trace/run.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { cyclesOf } from '../../../../../programs/questions/scheduling.ts';
+import { objectsOf } from '../../../../../programs/questions/versions.ts';
 import { podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
-import { cyclesOf } from '../scheduling/cycles.ts';
 import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.ts';
 
 export interface Plugin {

@@ -5,7 +5,7 @@ import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail } from '../../kit/things.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
 import { depthOf, type Facts, type Plugin } from './facts.ts';
 import { type Column, levelOf, SHELF_HEIGHT } from './layout.ts';
@@ -56,7 +56,7 @@ export function Shelf(props: ShelfProps): ComponentChildren {
           <Sign plugin={plugin} facts={facts} width={left - 8} isBusy={isBusy && !plugin.isSkipped} />
         </At>
         <At spot={[left + 8, 0]}>
-          <Verdict isGood={false} shown={during(failed, 0.6, 1)} />
+          <PassOrFail isGood={false} shown={during(failed, 0.6, 1)} />
         </At>
       </g>
     </At>

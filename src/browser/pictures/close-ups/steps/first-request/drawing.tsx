@@ -5,7 +5,7 @@ import type { DrawingProps } from '../../close-up.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tag, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet, Tag, Tower } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import { type Layout, layoutOf, NODE_BOTTOM, NODE_TOP, SLICE_WIDTH } from './layout.ts';
 import { Label, NEW_LABEL_Y, PACKET_WIDTH, Packet } from './packet.tsx';
@@ -86,7 +86,7 @@ function Lookup({ facts, progress, layout }: PartProps): ComponentChildren {
         CoreDNS
       </Text>
       <At spot={[eye[0] + 44, 52]} opacity={unknownName ? 1 : 0}>
-        <Verdict isGood={false} shown={during(asked, 0.45, 0.7)} />
+        <PassOrFail isGood={false} shown={during(asked, 0.45, 0.7)} />
       </At>
       {asked > 0 && asked < 0.9 && (
         <At
@@ -130,7 +130,7 @@ function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChil
         >
           <Text tone="runtime">{address}</Text>
           <At spot={[64, 0]} scale={0.68}>
-            <Verdict isGood={isReady} shown={during(listed, 0.8, 1)} />
+            <PassOrFail isGood={isReady} shown={during(listed, 0.8, 1)} />
           </At>
         </At>
       ))}
@@ -228,7 +228,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
         spot={hasRule ? [layout.client[0] + 22, layout.client[1] - 22] : (way.at(-1) ?? spot)}
         opacity={first.address ? 0 : 1}
       >
-        <Verdict isGood={false} shown={during(deliver, 0.8, 1)} />
+        <PassOrFail isGood={false} shown={during(deliver, 0.8, 1)} />
       </At>
     </>
   );

@@ -2,7 +2,8 @@
 import type { Pod, TraceEvent } from '#engine';
 import type { Service } from '../../../../../engine/api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
-import { nameOf, objectsOf, ofKind, type Run } from '../../trace/run.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf } from '../../../../../programs/questions/versions.ts';
 
 type Sync = TraceEvent<'proxy.synced'>;
 

@@ -5,7 +5,7 @@ import { Envelope } from '../../../shapes/document.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, along, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Verdict } from '../../kit/things.tsx';
+import { PassOrFail } from '../../kit/things.tsx';
 import type { Facts, Request } from './facts.ts';
 import { type Lane, type Layout, NODE_BOTTOM } from './layout.ts';
 
@@ -90,7 +90,7 @@ export function Pod({ facts, lane, trips }: Omit<Props, 'layout'> & { lane: Lane
           ]}
           scale={0.7}
         >
-          <Verdict isGood={isGood} shown={shown} />
+          <PassOrFail isGood={isGood} shown={shown} />
         </At>
       ))}
     </At>

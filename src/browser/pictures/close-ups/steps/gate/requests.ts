@@ -1,30 +1,6 @@
 /** The requests of a run, for the steps that are about any request, and not only about a Pod. */
-import type { TraceEvent } from '#engine';
-import type { Run } from '../../trace/run.ts';
-
-export interface Request {
-  readonly received: TraceEvent<'request.received'>;
-  /** The API server's events about it. */
-  readonly events: TraceEvent[];
-  /** Such as `kubectl`, `program` or `kubelet/node-1`. */
-  readonly client: string;
-}
-
-export function requestsOf(run: Run): Request[] {
-  const requests = new Map<unknown, Request>();
-  for (const event of run.events) {
-    if (event.kind === 'request.received') {
-      const client = run.events[(event.cause ?? 0) - 1]?.actor ?? '';
-      requests.set(event.data.request, { received: event, events: [], client });
-    }
-    if (event.actor === 'kube-apiserver' && 'request' in event.data)
-      requests.get(event.data.request)?.events.push(event);
-  }
-  return [...requests.values()];
-}
-
-/** The reader sent it, and not one of the cluster's components. */
-export const isOwn = ({ client }: Request): boolean => client === 'kubectl' || client === 'program';
+import { isOwn, type Request, requestsOf } from '../../../../../programs/questions/requests.ts';
+import type { Run } from '../../../../../programs/questions/run.ts';
 
 const SUBJECTS_MAX = 30;
 

@@ -7,7 +7,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tag, Verdict } from '../../kit/things.tsx';
+import { PassOrFail, Tag } from '../../kit/things.tsx';
 import type { Facts, Layer } from './facts.ts';
 import { FullName } from './full-name.tsx';
 
@@ -102,7 +102,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </Text>
       </At>
       <At spot={[nodeX + 48, GROUND + 22]}>
-        <Verdict isGood={!error} shown={ended} />
+        <PassOrFail isGood={!error} shown={ended} />
       </At>
       {error && (
         <At spot={[middle, 112]} opacity={ended}>

@@ -1,8 +1,10 @@
 /** What the trace says about a Pod's first image: its full name, the requests for it, and what happened to each layer. */
 import type { Pod } from '#engine';
 import { parseReference } from '../../../../../engine/api/image-reference.ts';
-import { ofKind, type Run, waitingMessage, writesOf } from '../../trace/run.ts';
-import { type Call, callsFor, containersOf } from '../node/runtime-trace.ts';
+import { type CriCall, containersOf, criCallsFor } from '../../../../../programs/questions/containers.ts';
+import { waitingMessage } from '../../../../../programs/questions/pod-state.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { writesOf } from '../../../../../programs/questions/versions.ts';
 
 export interface NamePart {
   readonly role: 'server' | 'folder' | 'name' | 'tag' | 'digest';
@@ -34,7 +36,7 @@ export interface Facts {
 export function read(run: Run, pod: string): Facts | undefined {
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   const { name, image = '', imagePullPolicy = '' } = stored?.spec.containers[0] ?? {};
-  const pulls = callsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
+  const pulls = criCallsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
     const asked = (called.data.request as { image: { image: string } }).image.image;
     return answer && [image, `${image}:latest`].includes(asked);
   });
@@ -80,7 +82,7 @@ function partsOf(image: string): NamePart[] {
 }
 
 /** @param all the sizes of all the image's layers, which the trace has once there's a container */
-function layersOf(pull: Call | undefined, all: readonly number[] | undefined): Layer[] {
+function layersOf(pull: CriCall | undefined, all: readonly number[] | undefined): Layer[] {
   const events = pull?.events ?? [];
   const answers = ofKind(events, 'registry.answered').filter(({ data }) => data.mediaType?.includes('layer'));
   // Layers are requested in order, but small ones arrive first.

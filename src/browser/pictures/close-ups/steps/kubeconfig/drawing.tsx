@@ -7,7 +7,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Sheet, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
 import { ApiServer } from '../client/api-server.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import type { Entry, Facts, File } from './facts.ts';
@@ -175,7 +175,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       )}
       {(hasConnected || hasFailed) && (
         <At spot={[clusterX - 56, ROWS.server - 10]}>
-          <Verdict isGood={hasConnected && !isMisled} shown={during(progress('Call'), 0.8, 1)} />
+          <PassOrFail isGood={hasConnected && !isMisled} shown={during(progress('Call'), 0.8, 1)} />
         </At>
       )}
     </>

@@ -4,7 +4,7 @@ import { arrival, clamp, during, mix, track } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text } from '../../kit/text.tsx';
-import { Box, Stamp, Station, Tag, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Stamp, Station, Tag } from '../../kit/things.tsx';
 import { type Facts, FIRST_MUTATOR_STOP } from './facts.ts';
 import { type GrowingLine, linesAt } from './growing-lines.ts';
 import { ARRIVED, Bars, countOf, HEADER, PodSheet, rowsAt, SHEET_WIDTH } from './pod-sheet.tsx';
@@ -68,7 +68,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
           );
         })}
         <At spot={isWide ? [exit, 33] : [width - 16, RAIL]}>
-          <Verdict isGood shown={during(progress('Done'), ARRIVED, 1)} />
+          <PassOrFail isGood shown={during(progress('Done'), ARRIVED, 1)} />
         </At>
         <Wire
           way={[

@@ -6,8 +6,10 @@ import {
   MUTATING_WEBHOOKS,
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
-import { linesOf, podVersions } from '../../trace/pod-lines.ts';
-import { createRequestOf, nameOf, ofKind, type Run } from '../../trace/run.ts';
+import { linesOf } from '../../../../../programs/questions/lines.ts';
+import { createRequestOf } from '../../../../../programs/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { podVersions } from '../../../../../programs/questions/versions.ts';
 import { type GrowingLine, growingLines, TOKEN_PATH } from './growing-lines.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */
@@ -97,7 +99,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     mutators,
     hasSecondRound: Number.isFinite(secondRound),
     lines: growingLines(versions, stopOf),
-    sender: versions[0]?.author.name.endsWith('controller') ? 'a controller' : 'kubectl',
+    sender: versions[0]?.author.role === 'controller' ? 'a controller' : 'kubectl',
     containers: containers.map(({ name, volumeMounts = [] }) => ({
       name,
       hasToken: volumeMounts.some(({ mountPath }) => mountPath === TOKEN_PATH),

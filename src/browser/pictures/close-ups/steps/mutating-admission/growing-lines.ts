@@ -1,6 +1,9 @@
 /** Every line that a Pod ever had during admission, in one list, with the stop at which it came and went. */
+
+import { linesOf } from '../../../../../programs/questions/lines.ts';
+import type { PodVersion } from '../../../../../programs/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { linesOf, type PodVersion } from '../../trace/pod-lines.ts';
+import { toneOfRole } from '../../../shapes/tone.ts';
 
 export const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 
@@ -36,7 +39,7 @@ export function growingLines(
         path,
         version,
         text,
-        tone: author.tone,
+        tone: toneOfRole(author.role),
         added: stop,
         ...labelsOf(path, text),
       });

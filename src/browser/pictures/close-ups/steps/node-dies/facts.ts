@@ -1,6 +1,7 @@
 /** What the API server says about a failed node and its Pods, and what really runs. Times are in milliseconds since the failure. */
 import type { Node, Pod, ReplicaSet, TraceEvent } from '#engine';
-import { objectsOf, ofKind, type Run } from '../../trace/run.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf } from '../../../../../programs/questions/versions.ts';
 import { columnsOf } from '../pod-status/columns.ts';
 import { msOf } from '../pod-status/spans.ts';
 

@@ -6,7 +6,7 @@ import { Document } from '../../../shapes/document.tsx';
 import { Process } from '../../../shapes/process.tsx';
 import { At, slot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
 import type { NodeState } from './facts.ts';
 
 const PODS_MAX = 2;
@@ -135,7 +135,7 @@ export function Machine({ from, to, share, width, beat }: NodeProps & { beat: nu
             isPale
           />
           <At spot={[x + 20, CUT_Y - 4]}>
-            <Verdict isGood={false} />
+            <PassOrFail isGood={false} />
           </At>
         </>
       )}

@@ -9,7 +9,7 @@ import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tag, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { Gate } from '../pod-status/gate.tsx';
 import { type Facts, type Report, STRIKES } from './facts.ts';
@@ -214,7 +214,7 @@ function Strikes({ name, x, target, played, life }: StrikesProps): ComponentChil
       {row.map(({ at, works, share }, index) => (
         <At key={at} spot={thrown(slot(index), target, during(share, 0, 0.45) - during(share, 0.55, 1))}>
           <circle r="8" data-tone="kubelet" fill="var(--solid)" />
-          <Verdict isGood={works} shown={between(share, 0.45, 0.6)} />
+          <PassOrFail isGood={works} shown={between(share, 0.45, 0.6)} />
         </At>
       ))}
     </>
@@ -237,7 +237,7 @@ const Requests = ({ x, width, open, works }: RequestsProps): ComponentChildren =
       </At>
     ))}
     <At spot={[x + 20, FLOOR - 40]}>
-      <Verdict isGood={works} shown={between(open, 0.7, 1)} />
+      <PassOrFail isGood={works} shown={between(open, 0.7, 1)} />
     </At>
     <At spot={[x + 52, FLOOR]}>
       <Gate open={open} />

@@ -1,6 +1,7 @@
 /** What the trace says about a Pod's first container: each of its lives, its probe, and what kubectl shows. */
 import type { Pod, TraceEvent } from '#engine';
-import { aboutPod, ofKind, type Run, writesOf } from '../../trace/run.ts';
+import { aboutPod, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { writesOf } from '../../../../../programs/questions/versions.ts';
 import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-status/attempts.ts';
 import { columnsOf } from '../pod-status/columns.ts';
 import { msOf } from '../pod-status/spans.ts';

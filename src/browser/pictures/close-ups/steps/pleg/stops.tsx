@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Beat, type Cut, only, type Scene, scenesOf } from '../pod-status/beats.ts';
+import { type Beat, type Cut, only, type StopWithBeats, scenesOf } from '../pod-status/beats.ts';
 import { type Facts, type Report, wrongFor } from './facts.ts';
 
 export type Happening = Beat &
@@ -33,7 +33,7 @@ function happenings({ lives, reports, end }: Facts): Happening[] {
 /** A report that comes within this time of something is about it. */
 const SOON_MS = 200;
 
-export function stops(facts: Facts): Scene<Happening>[] {
+export function stops(facts: Facts): StopWithBeats<Happening>[] {
   const { container, probe, lives } = facts;
   const beats = happenings(facts);
   const reports = only(beats, 'report');

@@ -14,7 +14,7 @@ export interface Cut<Kind extends Beat> extends Pick<Stop, 'name' | 'caption'> {
   readonly last: Kind | undefined;
 }
 
-export interface Scene<Kind extends Beat> extends Stop {
+export interface StopWithBeats<Kind extends Beat> extends Stop {
   readonly beats: readonly Kind[];
 }
 
@@ -33,7 +33,7 @@ const lengthOf = (beats: readonly Beat[], from: number): number =>
 export function scenesOf<Kind extends Beat>(
   beats: readonly Kind[],
   cuts: readonly Cut<Kind>[],
-): Scene<Kind>[] {
+): StopWithBeats<Kind>[] {
   return cuts
     .flatMap(({ last, ...stop }) => (last ? [{ stop, end: beats.indexOf(last) + 1 }] : []))
     .sort((a, b) => a.end - b.end)
@@ -48,7 +48,7 @@ export function scenesOf<Kind extends Beat>(
 
 /** The beats that have begun at a time of the picture's clock, and the time of the run. */
 export function playedAt<Kind extends Beat>(
-  scenes: readonly Scene<Kind>[],
+  scenes: readonly StopWithBeats<Kind>[],
   time: number,
 ): { readonly now: number; readonly played: readonly Played<Kind>[] } {
   const stop = Math.floor(time);

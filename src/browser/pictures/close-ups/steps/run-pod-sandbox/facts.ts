@@ -1,15 +1,16 @@
 /** What the trace says about a Pod's sandboxes: their processes, and which Linux namespaces those share. */
 import type { OciSpec, Pod } from '#engine';
-import { ofKind, type Run, writesOf } from '../../trace/run.ts';
 import {
-  type Call,
+  type CriCall,
   cableOf,
-  callsFor,
+  containerStateOf,
   containersOf,
-  type NamespaceType,
+  criCallsFor,
   specOf,
-  stateOf,
-} from '../node/runtime-trace.ts';
+} from '../../../../../programs/questions/containers.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { writesOf } from '../../../../../programs/questions/versions.ts';
+import type { NamespaceType } from '../node/namespaces.ts';
 
 /** Whose namespace the processes are in: the node's, one for the whole Pod, or one each. */
 export type Owner = 'node' | 'pod' | 'process';
@@ -41,7 +42,7 @@ const TYPES: readonly NamespaceType[] = ['network', 'uts', 'ipc', 'pid', 'mount'
 const MAX_CONTAINERS = 2;
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const calls = callsFor(run, pod, 'RunPodSandbox')
+  const calls = criCallsFor(run, pod, 'RunPodSandbox')
     .filter(({ answer }) => answer?.response)
     .slice(-2);
   const [sandbox, previous] = calls.flatMap((call) => sandboxOf(run, pod, call) ?? []).reverse();
@@ -49,7 +50,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   return { sandbox, ...(previous && { previous }) };
 }
 
-function sandboxOf(run: Run, pod: string, call: Call): Sandbox | undefined {
+function sandboxOf(run: Run, pod: string, call: CriCall): Sandbox | undefined {
   const id = ofKind(call.events, 'container.state').at(-1)?.data.id ?? '';
   const pause = specOf(run, id);
   if (!pause) return undefined;
@@ -58,13 +59,13 @@ function sandboxOf(run: Run, pod: string, call: Call): Sandbox | undefined {
     const spec = specOf(run, data.id);
     if (spec?.annotations['io.kubernetes.cri.sandbox-id'] !== id) return [];
     const isReplacement = all.findIndex((each) => each.data.container === data.container) < index;
-    const isRunning = stateOf(run, data.id)?.state === 'running';
+    const isRunning = containerStateOf(run, data.id)?.state === 'running';
     return [{ spec, process: { name: data.container, isRunning, isReplacement } }];
   });
   const processes = containers.map(({ process }) => process);
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   return {
-    isReady: stateOf(run, id)?.state === 'running',
+    isReady: containerStateOf(run, id)?.state === 'running',
     address: cableOf(call)?.address ?? stored?.status.hostIP ?? '',
     namespaces: TYPES.map((type) => ({ type, owner: ownerOf(type, pause, containers[0]?.spec) })),
     containers: processesToDraw(processes),

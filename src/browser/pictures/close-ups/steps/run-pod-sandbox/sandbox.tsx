@@ -8,7 +8,7 @@ import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Tag } from '../../kit/things.tsx';
-import { type NamespaceType, namespaceNames } from '../node/runtime-trace.ts';
+import { type NamespaceType, namespaceNames } from '../node/namespaces.ts';
 import { ballOutline, dropped, Missing } from '../node/scenery.tsx';
 import { hasOwnNetwork, type Sandbox, typesOf } from './facts.ts';
 

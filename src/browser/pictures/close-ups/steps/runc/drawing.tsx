@@ -8,8 +8,8 @@ import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Ball, Glass, Slabs, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Station, Tag, Verdict } from '../../kit/things.tsx';
-import { namespaceNames } from '../node/runtime-trace.ts';
+import { Box, PassOrFail, Station, Tag } from '../../kit/things.tsx';
+import { namespaceNames } from '../node/namespaces.ts';
 import { Floor } from '../node/scenery.tsx';
 import type { Facts, Stage } from './facts.ts';
 import { shortName, stopNames } from './stops.tsx';
@@ -115,7 +115,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             <Ball
               tone={tone}
               radius={42}
-              name={hasBecome ? nameOf(facts) : 'runc'}
+              name={hasBecome ? programNameOf(facts) : 'runc'}
               note={own > 0.5 ? 'PID 1 inside' : undefined}
             />
           </At>
@@ -152,7 +152,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 }
 
 /** An image's start script hands over to the real program, so the process gets the image's name. */
-const nameOf = ({ program, image }: Facts): string =>
+const programNameOf = ({ program, image }: Facts): string =>
   shortName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
 
 interface CallProps {
@@ -174,7 +174,7 @@ const Call = ({ name, spot, isBusy, ended, isGood }: CallProps): ComponentChildr
       isOff={!isBusy && ended === 0}
     />
     <At spot={[0, 24]}>
-      <Verdict isGood={isGood} shown={ended} />
+      <PassOrFail isGood={isGood} shown={ended} />
     </At>
   </At>
 );

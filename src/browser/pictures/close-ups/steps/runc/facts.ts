@@ -1,6 +1,13 @@
 /** What the trace says about runc's work on a Pod's newest container: what it set up, and how far it got. */
-import { nameOf, ofKind, type Run } from '../../trace/run.ts';
-import { containersOf, type NamespaceType, nodeOf, specOf, stateOf } from '../node/runtime-trace.ts';
+
+import {
+  containerStateOf,
+  containersOf,
+  nodeOf,
+  specOf,
+} from '../../../../../programs/questions/containers.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import type { NamespaceType } from '../node/namespaces.ts';
 
 export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', 'wait', 'execve'] as const;
 export type Stage = (typeof stages)[number];
@@ -59,7 +66,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     uid: process.user.uid,
     done,
     failure: stage && { stage, message: messageAfter(run, answer.id, nodeOf(container)) },
-    exitCode: stage ? undefined : stateOf(run, id)?.exitCode,
+    exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
   };
 }
 

@@ -4,7 +4,7 @@ import { arrival, during, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Station, Tag, Tower, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Station, Tag, Tower } from '../../kit/things.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
 import type { Facts, ScoredNode } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
@@ -160,7 +160,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
             </Tag>
           </At>
           <At spot={[110, -14]}>
-            <Verdict isGood={false} shown={during(progress('Error'), 0.7, 1)} />
+            <PassOrFail isGood={false} shown={during(progress('Error'), 0.7, 1)} />
           </At>
         </At>
       )}

@@ -1,6 +1,7 @@
 /** What the trace says about scoring: each node's points from each plugin, and who won. */
 import type { Node } from '#engine';
-import { aboutPod, nameOf, objectsOf, ofKind, type Run } from '../../trace/run.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf } from '../../../../../programs/questions/versions.ts';
 
 export interface Plugin {
   readonly name: string;

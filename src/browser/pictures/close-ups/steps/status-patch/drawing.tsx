@@ -8,7 +8,7 @@ import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tower, Verdict } from '../../kit/things.tsx';
+import { PassOrFail, Tower } from '../../kit/things.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { GATE_HEIGHT, GATE_LIFT, Gate } from '../pod-status/gate.tsx';
 import { type Span, spansOf } from '../pod-status/spans.ts';
@@ -89,7 +89,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
           </Text>
           <At spot={thrown(...probeWay, during(probe.share, 0, 0.45) - during(probe.share, 0.55, 1))}>
             <circle r="8" data-tone="kubelet" fill="var(--solid)" />
-            <Verdict isGood={probe.works} shown={between(probe.share, 0.45, 0.6)} />
+            <PassOrFail isGood={probe.works} shown={between(probe.share, 0.45, 0.6)} />
           </At>
         </>
       )}
@@ -228,7 +228,7 @@ function Request({
       <Envelope tone={tone} />
       {isWrong && (
         <At spot={[0, -27]}>
-          <Verdict isGood={works} shown={between(share, 0.5, 0.7)} />
+          <PassOrFail isGood={works} shown={between(share, 0.5, 0.7)} />
         </At>
       )}
     </At>

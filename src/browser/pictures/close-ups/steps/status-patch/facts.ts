@@ -1,8 +1,10 @@
 /** What the trace says about a Pod's conditions, its readiness probes, and whether it answered requests. */
+
 import type { Pod } from '#engine';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { podVersions } from '../../trace/pod-lines.ts';
-import { aboutPod, nameOf, ofKind, type Run, writesOf } from '../../trace/run.ts';
+import { toneOfRole } from '../../../shapes/tone.ts';
 import { type Attempt, changesOf, probesOf, visitsTo } from '../pod-status/attempts.ts';
 import { columnsOf } from '../pod-status/columns.ts';
 import { msOf } from '../pod-status/spans.ts';
@@ -58,7 +60,7 @@ export function read(run: Run, key: string): Facts | undefined {
     return {
       at: msOf(write),
       author: author?.name ?? 'created',
-      tone: author?.tone ?? 'server',
+      tone: toneOfRole(author?.role ?? 'server'),
       conditions,
       changed: Object.keys(conditions).filter((type) => conditions[type] !== before[type]),
       ...columnsOf(write.data.value as Pod, write.at),

@@ -4,7 +4,7 @@ import { between } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
 import type { Version } from './facts.ts';
 
 export const SHEET_WIDTH = 232;
@@ -77,7 +77,9 @@ export function StatusSheet({ types, before, version, written, on }: StatusSheet
             ) : (
               <At spot={[SHEET_WIDTH - 20, 0]} scale={0.8}>
                 <circle r="9" fill="none" data-tone="quiet" stroke="var(--solid)" stroke-width="2" />
-                {shown?.conditions[type] && <Verdict isGood shown={before?.conditions[type] ? 1 : written} />}
+                {shown?.conditions[type] && (
+                  <PassOrFail isGood shown={before?.conditions[type] ? 1 : written} />
+                )}
               </At>
             )}
           </At>

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Attempt } from '../pod-status/attempts.ts';
-import { type Beat, only, type Scene, scenesOf } from '../pod-status/beats.ts';
+import { type Beat, only, type StopWithBeats, scenesOf } from '../pod-status/beats.ts';
 import { type Facts, lostOf, unusedOf, type Version, type Visit } from './facts.ts';
 
 export type Happening = Beat &
@@ -33,7 +33,7 @@ function happenings({ versions, startedAt, answers, probes, visits, end }: Facts
 
 const ready = <Name tone="good">Ready</Name>;
 
-export function stops(facts: Facts): Scene<Happening>[] {
+export function stops(facts: Facts): StopWithBeats<Happening>[] {
   const { pod, hasProbe, startedAt = Number.POSITIVE_INFINITY, answers } = facts;
   const beats = happenings(facts);
   const versions = only(beats, 'version');

@@ -1,7 +1,8 @@
 /** What the trace says about the kubelet's sync: who heard of the Pod, what it should have, and what it has. */
 import type { KubeObject, Node, Pod, TraceEvent } from '#engine';
-import { aboutPod, nameOf, objectsOf, ofKind, type Run, writesOf } from '../../trace/run.ts';
-import { callsFor } from '../node/runtime-trace.ts';
+import { criCallsFor } from '../../../../../programs/questions/containers.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf, writesOf } from '../../../../../programs/questions/versions.ts';
 import { type Phase, phasesOf } from './phases.ts';
 
 /** A volume or a container. */
@@ -56,7 +57,7 @@ export function read(whole: Run, key: string): Facts | undefined {
       ({ persistentVolumeClaim }, index) => persistentVolumeClaim && volumes[index]?.state === 'unused',
     )?.name,
     phases: heard ? phasesOf(run, key, heard) : [],
-    hasDownloaded: callsFor(run, key, 'PullImage').some(
+    hasDownloaded: criCallsFor(run, key, 'PullImage').some(
       (pull) => ofKind(pull.events, 'layer.unpacked').length > 0,
     ),
   };

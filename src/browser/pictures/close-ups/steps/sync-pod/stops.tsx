@@ -1,6 +1,6 @@
 /** Step 16's stops: the Pod arrives, and then there's one for each phase of the kubelet's work. */
 import type { ComponentChildren } from 'preact';
-import { durationOf } from '../../../world/durations.ts';
+import { timeWords } from '../../../../../programs/time-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, gapOf, isLacking } from './facts.ts';
@@ -13,7 +13,7 @@ export const stopNames: Readonly<Record<Phase['name'], string>> = {
   container: 'Start',
 };
 
-export const timeOf = (millis: number): string => durationOf(millis * 1000);
+export const timeOf = (millis: number): string => timeWords(millis * 1000);
 
 export function stops(facts: Facts): Stop[] {
   const { pod, node, nodeExists, isHeard, phases } = facts;

@@ -6,7 +6,7 @@ import { Document, Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Stamp, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet, Stamp } from '../../kit/things.tsx';
 import { ApiServer } from '../client/api-server.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
 import { Laptop, NEW_POD, Road, Terminal } from '../client/machines.tsx';
@@ -148,7 +148,7 @@ function Certificate({ facts: { host, peer, failed }, progress }: PartProps): Co
             </Text>
             <Box tone="quiet" width={20} height={20} fill="none" stroke="var(--solid)" isDashed />
           </At>
-          <Verdict
+          <PassOrFail
             isGood={check !== failed}
             shown={during(progress(stopNames[check]), check === 'signature' ? 0.55 : 0.1, 0.8)}
           />

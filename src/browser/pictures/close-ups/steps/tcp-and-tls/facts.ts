@@ -1,5 +1,5 @@
 /** What the trace says about step 3: who answered a command, and what kubectl made of the certificate. */
-import { ofKind, type Run } from '../../trace/run.ts';
+import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 
 /** In the order in which kubectl checks them. It stops at the first one that fails. */

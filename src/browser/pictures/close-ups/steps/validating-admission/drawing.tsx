@@ -9,7 +9,7 @@ import { arrowsAlong, wayThrough } from '../../../world/way.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Verdict } from '../../kit/things.tsx';
+import { Box, PassOrFail } from '../../kit/things.tsx';
 import { Disks, POD_BARS } from '../store/buildings.tsx';
 import { type Facts, type Gate, isClosed, LISTS, type List } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
@@ -124,7 +124,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             </Text>
             <At spot={lamp(gate)}>
               {gate.outcome !== 'not asked' && (
-                <Verdict isGood={!isClosed(gate)} shown={between(shareOf(gate), READ, 0.9)} />
+                <PassOrFail isGood={!isClosed(gate)} shown={between(shareOf(gate), READ, 0.9)} />
               )}
             </At>
           </g>
@@ -227,7 +227,7 @@ const RidingPod = ({ at, isPrivileged, refused }: Rider): ComponentChildren => (
   <g transform={facing(at)}>
     <Document bars={isPrivileged ? ['kubectl', 'bad', 'bad', 'kubectl', 'server', 'server'] : POD_BARS} />
     <At spot={[17, -46]}>
-      <Verdict isGood={false} shown={refused} />
+      <PassOrFail isGood={false} shown={refused} />
     </At>
   </g>
 );

@@ -7,8 +7,9 @@ import {
   VALIDATING_POLICIES,
   VALIDATING_WEBHOOKS,
 } from '../../../../../engine/apiserver/admission/order.ts';
-import { podVersions } from '../../trace/pod-lines.ts';
-import { createRequestOf, nameOf, objectsOf, ofKind, podsOf, type Run, writesOf } from '../../trace/run.ts';
+import { createRequestOf, podsOf } from '../../../../../programs/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
 
 export const LISTS = ['initContainers', 'containers'] as const;
 export type List = (typeof LISTS)[number];

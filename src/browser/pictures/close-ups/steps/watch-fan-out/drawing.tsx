@@ -1,10 +1,12 @@
 /** Step 12's drawing: the API server, a pipe with a filter for each watch, and the messages that get through. */
+
 import type { ComponentChildren } from 'preact';
 import { between, during, mix, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { type Point, RISE, TILT, TURN } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { toneOfRole } from '../../../shapes/tone.ts';
 import { Pipe } from '../../../world/scenery/lanes.tsx';
 import { wayThrough } from '../../../world/way.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
@@ -94,7 +96,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 /** Each write adds a bar in its author's color. */
 const barsOf = (writes: readonly Write[], row: number): Tone[] => [
   ...POD_BARS.slice(1, 5),
-  ...writes.slice(1, row + 1).map(({ author }) => author.tone),
+  ...writes.slice(1, row + 1).map(({ author }) => toneOfRole(author.role)),
 ];
 
 interface WatchProps {
@@ -174,7 +176,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
             opacity={Math.min(8 * share, type ? 1 : 1 - beyond)}
           >
             <At scale={width === WIDE ? 0.74 : 0.64}>
-              <Document bars={Array<Tone>(5).fill(writes[row]?.author.tone ?? 'server')} isCopy />
+              <Document bars={Array<Tone>(5).fill(toneOfRole(writes[row]?.author.role ?? 'server'))} isCopy />
             </At>
             {type && signs[type] && (
               <At spot={[8, -32]} scale={pop(beyond)}>

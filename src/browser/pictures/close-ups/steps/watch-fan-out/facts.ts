@@ -1,7 +1,7 @@
 /** What the trace says about watches: each write of a Pod, and what each watcher was sent about it. */
 import type { Node, Pod, TraceEvent } from '#engine';
-import { type Author, podVersions } from '../../trace/pod-lines.ts';
-import { nameOf, objectsOf, ofKind, type Run, writesOf } from '../../trace/run.ts';
+import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { type Author, objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 export interface Write {
@@ -53,7 +53,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const writes = puts.map(({ id, data }): Write => {
     const { spec, status } = data.value as Pod;
     return {
-      author: authors.get(id) ?? { name: 'API server', tone: 'server' },
+      author: authors.get(id) ?? { name: 'API server', role: 'server' },
       phase: status?.phase ?? 'Pending',
       ...(spec.nodeName && { node: spec.nodeName }),
     };

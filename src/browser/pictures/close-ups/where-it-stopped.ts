@@ -1,6 +1,8 @@
 /** Why a close-up has nothing to draw: the last thing that happened to the Pod. */
 import type { Pod } from '#engine';
-import { aboutPod, createRequestOf, nameOf, ofKind, podsOf, type Run, writesOf } from './run.ts';
+import { createRequestOf, podsOf } from '../../../programs/questions/requests.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../programs/questions/run.ts';
+import { writesOf } from '../../../programs/questions/versions.ts';
 
 export function whereItStopped(run: Run, subject: string): string {
   const pods = podsOf(run);

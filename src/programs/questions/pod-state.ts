@@ -1,5 +1,8 @@
 /** How a Pod is doing, according to its stored status. */
+
 import type { KubeObject, Pod } from '#engine';
+import type { Run } from './run.ts';
+import { writesOf } from './versions.ts';
 
 export type PodState =
   | 'pending'
@@ -45,4 +48,12 @@ export function stateOf(pod: Pod): PodState {
   if (!pod.spec?.nodeName) return conditionOf(pod, 'PodScheduled') === 'False' ? 'unschedulable' : 'pending';
   if (conditionOf(pod, 'Ready') === 'True') return 'ready';
   return pod.status?.phase === 'Running' ? 'not ready' : 'starting';
+}
+
+/** The kubelet's message, if the run ends with one of the Pod's containers waiting for this reason. */
+export function waitingMessage(run: Run, pod: string, reason: string): string | undefined {
+  const { status } = (writesOf(run, pod).at(-1)?.data.value ?? {}) as Partial<Pod>;
+  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
+    .map(({ state }) => state?.waiting)
+    .find((waiting) => waiting?.reason === reason)?.message;
 }

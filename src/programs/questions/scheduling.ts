@@ -1,6 +1,6 @@
-/** The scheduler's attempts to place Pods, which steps 13 and 15 both draw. */
+/** The scheduler's attempts to place Pods. */
 import type { TraceEvent } from '#engine';
-import { ofKind, type Run } from '../../trace/run.ts';
+import { ofKind, type Run } from './run.ts';
 
 export interface Cycle {
   readonly pod: string;

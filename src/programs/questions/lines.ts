@@ -1,14 +1,6 @@
-/** The Pod as a document: its lines of YAML, and who wrote each one. */
-import type { TraceEvent } from '#engine';
-import { isBuiltInPlugin } from '../../../../engine/apiserver/admission/order.ts';
-import { toYaml } from '../../../../programs/object-text.ts';
-import type { Tone } from '../../shapes/tone.ts';
-import { createRequestOf, ofKind, ofRequest, type Run, requestBehind, writesOf } from './run.ts';
-
-export interface Author {
-  readonly name: string;
-  readonly tone: Tone;
-}
+/** An object as a document: its lines of YAML, and who wrote each one. */
+import { toYaml } from '../object-text.ts';
+import type { Author, PodVersion } from './versions.ts';
 
 export interface PodLine {
   /** Such as `spec.containers.nginx.image`. A list's item goes by its name, type or key, or else by its index. */
@@ -18,31 +10,6 @@ export interface PodLine {
   readonly author: Author;
   /** Which of the versions wrote it, counted from 0. */
   readonly version: number;
-}
-
-export interface PodVersion {
-  readonly object: unknown;
-  readonly author: Author;
-  /** The id of the event that shows this version. */
-  readonly event: number;
-}
-
-/** Each version of a Pod, from the request that created it to its last write. */
-export function podVersions(run: Run, pod: string): PodVersion[] {
-  const create = createRequestOf(run, pod);
-  const admitted = create.flatMap((event): PodVersion[] => {
-    const author = authorInRequest(event, create);
-    return author && 'object' in event.data ? [{ object: event.data.object, author, event: event.id }] : [];
-  });
-  const stored = writesOf(run, pod)
-    .filter(({ id }) => id > (create[0]?.id ?? 0))
-    .map((write): PodVersion => {
-      const request = ofRequest(run, requestBehind(run, write) ?? -1);
-      const author: Author =
-        write.data.version === 1 ? { name: 'API server', tone: 'server' } : clientOf(request);
-      return { object: write.data.value, author, event: write.id };
-    });
-  return [...admitted, ...stored];
 }
 
 /** The lines of the last version. A line belongs to the last author who changed it. */
@@ -58,22 +25,6 @@ export function linesOf(versions: readonly Omit<PodVersion, 'event'>[]): PodLine
     });
   }
   return lines;
-}
-
-function authorInRequest(event: TraceEvent, request: readonly TraceEvent[]): Author | undefined {
-  if (event.kind === 'object.decoded') return clientOf(request);
-  if (event.kind === 'object.defaulted') return { name: 'defaults', tone: 'quiet' };
-  if (event.kind !== 'admission.mutated') return undefined;
-  const { plugin, hook } = event.data;
-  return { name: hook ?? plugin, tone: hook || !isBuiltInPlugin(plugin) ? 'reader' : 'server' };
-}
-
-function clientOf(request: readonly TraceEvent[]): Author {
-  const user = ofKind(request, 'request.authenticated')[0]?.data.user ?? '';
-  if (user === 'system:kube-scheduler') return { name: 'scheduler', tone: 'scheduler' };
-  if (user.startsWith('system:node:')) return { name: 'kubelet', tone: 'kubelet' };
-  const controller = /^system:serviceaccount:kube-system:(.+)/.exec(user)?.[1];
-  return controller ? { name: controller, tone: 'scheduler' } : { name: 'kubectl', tone: 'kubectl' };
 }
 
 /** A line stays the same when it stops being the first of its item. */

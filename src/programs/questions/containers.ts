@@ -1,12 +1,12 @@
-/** The questions that steps 17 to 21 ask about what containerd did for a Pod. */
+/** What containerd did for a Pod. */
 import type { OciSpec, TraceEvent } from '#engine';
-import type { PodSandboxConfig } from '../../../../../engine/api/types/cri-v1.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../trace/run.ts';
+import type { PodSandboxConfig } from '../../engine/api/types/cri-v1.ts';
+import { aboutPod, nameOf, ofKind, type Run } from './run.ts';
 
 /** `node-1` for an event of `containerd/node-1`. */
 export const nodeOf = ({ actor }: TraceEvent): string => nameOf(actor);
 
-export interface Call {
+export interface CriCall {
   readonly called: TraceEvent<'cri.called'>;
   /** What the call led to, up to its answer. */
   readonly events: readonly TraceEvent[];
@@ -15,7 +15,7 @@ export interface Call {
 }
 
 /** The kubelet's calls to containerd for this Pod, in order. */
-export function callsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'PullImage'): Call[] {
+export function criCallsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'PullImage'): CriCall[] {
   return ofKind(run.events, 'cri.called')
     .filter(({ data }) => {
       if (data.method !== method) return false;
@@ -26,7 +26,7 @@ export function callsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'PullI
     .map((called) => follow(run, called));
 }
 
-function follow(run: Run, called: TraceEvent<'cri.called'>): Call {
+function follow(run: Run, called: TraceEvent<'cri.called'>): CriCall {
   const causes = new Set<number | undefined>([called.id]);
   const events: TraceEvent[] = [];
   for (const event of run.events.slice(called.id)) {
@@ -44,7 +44,7 @@ export const containersOf = (run: Run, pod: string): TraceEvent<'container.state
   ofKind(aboutPod(run, pod), 'container.state').filter(({ data }) => data.state === 'created');
 
 /** The state of a container or of pause before an event, or at the end of the run. */
-export const stateOf = (
+export const containerStateOf = (
   run: Run,
   id: string,
   before = Number.POSITIVE_INFINITY,
@@ -68,7 +68,7 @@ export interface Cable {
 }
 
 /** The cable that the CNI plugins made during a call of RunPodSandbox. */
-export function cableOf({ events }: Call): Cable | undefined {
+export function cableOf({ events }: CriCall): Cable | undefined {
   for (const { data } of ofKind(events, 'cni.answered')) {
     const { interfaces = [], ips = [] } = (data.stdout ?? {}) as CniResult;
     const hasNodeEnd = interfaces.some(({ sandbox }) => !sandbox);
@@ -78,16 +78,3 @@ export function cableOf({ events }: Call): Cable | undefined {
   }
   return undefined;
 }
-
-/** The kinds of Linux namespaces that the pictures show, and the names on their trays. */
-export const namespaceNames = {
-  network: 'network',
-  uts: 'hostname',
-  ipc: 'IPC',
-  pid: 'PIDs',
-  mount: 'mounts',
-  cgroup: 'cgroups',
-  user: 'users',
-} as const;
-
-export type NamespaceType = keyof typeof namespaceNames;

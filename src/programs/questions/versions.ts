@@ -1,0 +1,80 @@
+/** The versions of an object, from the request that created it to its last write, and who wrote each one. */
+import type { KubeObject, TraceEvent } from '#engine';
+import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
+import { createRequestOf, requestBehind } from './requests.ts';
+import { ofKind, ofRequest, PODS, type Run } from './run.ts';
+
+/** `reader` is a webhook, a policy or a plugin that isn't built in. */
+export type Role = 'kubectl' | 'defaults' | 'server' | 'reader' | 'controller' | 'scheduler' | 'kubelet';
+
+export interface Author {
+  readonly name: string;
+  readonly role: Role;
+}
+
+export interface PodVersion {
+  readonly object: unknown;
+  readonly author: Author;
+  /** The id of the event that shows this version. */
+  readonly event: number;
+}
+
+/** The writes of a Pod to etcd, in order. */
+export const writesOf = ({ events }: Run, pod: string): TraceEvent<'etcd.put'>[] =>
+  ofKind(events, 'etcd.put').filter(({ data }) => data.key === PODS + pod);
+
+/** The objects of a kind as they were before an event, or at the end of the run. */
+export function objectsOf<Kind = KubeObject>(
+  run: Run,
+  kind: string,
+  before = Number.POSITIVE_INFINITY,
+): Kind[] {
+  const stored = new Map<string, unknown>();
+  for (const { after, kv } of run.untraced) if (after < before) stored.set(kv.key, kv.value);
+  for (const event of run.events) {
+    if (event.id >= before) break;
+    if (event.kind === 'etcd.put') stored.set(event.data.key, event.data.value);
+    if (event.kind === 'etcd.deleted') stored.delete(event.data.key);
+  }
+  return [...stored.values()].filter((object) => (object as KubeObject).kind === kind) as Kind[];
+}
+
+/** Each version of a Pod, from the request that created it to its last write. */
+export const podVersions = (run: Run, pod: string): PodVersion[] => {
+  const create = createRequestOf(run, pod);
+  const writes = writesOf(run, pod).filter(({ id }) => id > (create[0]?.id ?? 0));
+  return [...admittedVersions(create), ...writes.map((write) => storedVersion(run, write))];
+};
+
+/** The versions that a request's object had before it was stored. */
+export const admittedVersions = (request: readonly TraceEvent[]): PodVersion[] =>
+  ofKind(request, 'object.decoded', 'object.defaulted', 'admission.mutated').map((event) => ({
+    object: event.data.object,
+    author: authorInRequest(event, request),
+    event: event.id,
+  }));
+
+/** The first write is the API server's, because it adds fields such as the UID. */
+export function storedVersion(run: Run, write: TraceEvent<'etcd.put'>): PodVersion {
+  const author: Author =
+    write.data.version === 1
+      ? { name: 'API server', role: 'server' }
+      : clientOf(ofRequest(run, requestBehind(run, write) ?? -1));
+  return { object: write.data.value, author, event: write.id };
+}
+
+function authorInRequest(event: TraceEvent, request: readonly TraceEvent[]): Author {
+  if (event.kind === 'object.defaulted') return { name: 'defaults', role: 'defaults' };
+  if (event.kind !== 'admission.mutated') return clientOf(request);
+  const { plugin, hook } = event.data;
+  return { name: hook ?? plugin, role: hook || !isBuiltInPlugin(plugin) ? 'reader' : 'server' };
+}
+
+/** Who sent a request, from its events. */
+export function clientOf(request: readonly TraceEvent[]): Author {
+  const user = ofKind(request, 'request.authenticated')[0]?.data.user ?? '';
+  if (user === 'system:kube-scheduler') return { name: 'scheduler', role: 'scheduler' };
+  if (user.startsWith('system:node:')) return { name: 'kubelet', role: 'kubelet' };
+  const controller = /^system:(?:serviceaccount:kube-system:)?([^:]+)$/.exec(user)?.[1];
+  return controller ? { name: controller, role: 'controller' } : { name: 'kubectl', role: 'kubectl' };
+}
