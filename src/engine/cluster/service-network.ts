@@ -14,7 +14,7 @@ import { isAllowed, type PolicyTables } from '../cni/network-policies.ts';
 import { sandboxAt } from '../containerd/node/pod-network.ts';
 import { nodesOf } from '../containerd/node/routing.ts';
 import { portForward } from '../containerd/tasks/exec.ts';
-import { nodeNameOf, runtimes } from '../containerd/tasks/task.ts';
+import { nodeNameOf, podKey, runtimes } from '../containerd/tasks/task.ts';
 import { type DnsRecords, lookUp } from '../coredns/names.ts';
 import { iptablesOf } from '../kube-proxy/iptables.ts';
 import { routeTo } from '../kube-proxy/routes.ts';
@@ -22,7 +22,8 @@ import type { ServiceRule } from '../kube-proxy/rules.ts';
 import type { ClusterNetwork } from '../linux/cluster-network.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
 import { ConnectionError, DNS_SERVER, portForwardUrls } from '../linux/network.ts';
-import type { Simulation } from '../sim/simulation.ts';
+import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
+import type { Process, Simulation } from '../sim/simulation.ts';
 import { UNTRACED } from '../trace/trace.ts';
 import type { Network } from '../wire/dial-tcp-tls.ts';
 import { etcdMemberNames } from './etcd-members.ts';
@@ -41,13 +42,16 @@ const coreDns = {
   status: { phase: 'Running', podIP: DNS_SERVER },
 } as unknown as Pod;
 
-const networks = new WeakMap<Simulation, Promise<ClusterNetwork>>();
+const starts: PerSimulation<{ start?: Process; network?: ClusterNetwork }> = perSimulation(() => ({}));
 
-/** Returns the cluster's network, and starts it on the first call. */
-export function serviceNetwork(sim: Simulation, network: Network): Promise<ClusterNetwork> {
-  const found = networks.get(sim) ?? bringUp(sim, network);
-  networks.set(sim, found);
-  return found;
+/** Returns the cluster's network. The first call starts it, and any others wait for that. */
+export async function serviceNetwork(sim: Simulation, network: Network): Promise<ClusterNetwork> {
+  const state = starts(sim);
+  state.start ??= sim.spawn('network start', async () => {
+    state.network = await bringUp(sim, network);
+  });
+  await sim.join(state.start);
+  return state.network as ClusterNetwork;
 }
 
 async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwork> {
@@ -84,6 +88,12 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
   // An etcd that runs in a Pod has no machine of its own.
   const etcdMachines = (): string[] => (componentPrograms(sim).has('etcd') ? [] : etcdMemberNames(sim));
   const rulesOn = (node: string): readonly ServiceRule[] => kubeProxies(sim).get(node)?.rules ?? [];
+  // A Pod can connect before its status has its address. A real client would retry until the agent knows it.
+  const podAt = (podIP: string): Pod[] => {
+    const found = sandboxAt(sim, podIP);
+    const pod = found && pods.get(podKey(found.sandbox.config));
+    return pod ? [{ ...pod, status: { podIP } }] : [];
+  };
   return {
     lookUp: (name, type, upstream) =>
       lookUp({ ...records, namespaces: policies.namespaces, upstream }, name, type),
@@ -118,8 +128,12 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
     iptables: (node) => iptablesOf(rulesOn(node)),
     allows: (connection) => {
       const toApiServer = API_SERVERS.includes(`${connection.to}:${connection.port}`);
+      if (policies.policies.size === 0) return true;
       return isAllowed(
-        { ...policies, pods: [coreDns, ...pods.values()] },
+        {
+          ...policies,
+          pods: [coreDns, ...podAt(connection.from), ...podAt(connection.to), ...pods.values()],
+        },
         toApiServer ? { ...connection, ...API_SERVER } : connection,
       );
     },

@@ -37,12 +37,11 @@ interface Rule {
   readonly peers: readonly DeepReadonly<NetworkPolicyPeer>[] | undefined;
 }
 
-/** Whether the policies of the Pods at both ends allow a connection. Connections from a node are always allowed. */
+/** Whether the policies of the Pods at both ends allow a connection. Don't ask about a Pod's own node, which is exempt. */
 export function isAllowed(tables: PolicyTables, connection: Connection): boolean {
   if (tables.policies.size === 0) return true;
   const from = endAt(tables, connection.from);
   const to = endAt(tables, connection.to);
-  if (!from.pod) return true;
   const passes = (own: End, peer: End, type: Direction): boolean => {
     const policies = policiesFor(tables, own, type);
     const allows = ({ ports, peers }: Rule, namespace = ''): boolean =>

@@ -33,7 +33,8 @@ export const clusterNetwork: PerSimulation<{ load?: () => Promise<ClusterNetwork
 /** Returns the cluster's network. The first call loads its code. */
 export async function serviceNetworkOf(sim: Simulation): Promise<ServiceNetwork | undefined> {
   const network = clusterNetwork(sim);
-  const loading = network.load?.();
-  if (loading) network.load = () => loading;
-  return loading;
+  const loaded = await network.load?.();
+  // Don't share the promise: a process may only wait for what the simulation knows about.
+  if (loaded) network.load = async () => loaded;
+  return loaded;
 }

@@ -43,12 +43,12 @@ export function workstationNetwork(sim: Simulation): NetworkNamespace {
       const endpoint = route?.endpoint;
       if (!endpoint && !route?.drops && (route || network.nodes().includes(address)))
         throw new ConnectionError('refused');
-      if (!endpoint) {
+      // The node usually replaces the client's address with its own, so that the answer comes back through it.
+      const client = route?.keepsSource ? ADDRESS : address;
+      if (!endpoint || !network.allows({ from: client, to: endpoint.address, port: endpoint.port })) {
         await wait<void>('an answer', (end) => sim.after(TIMEOUT_MICROS, () => end(undefined)));
         throw new ConnectionError('timeout');
       }
-      // The node usually replaces the client's address with its own, so that the answer comes back through it.
-      const client = route.keepsSource ? ADDRESS : address;
       return { http: (request) => network.request(endpoint, { ...request, client }) };
     },
     isReachable: async (address) => isOwn(address) || (await clusterNetworkOf(sim)).nodes().includes(address),

@@ -27,24 +27,24 @@ const ingress = (...rules: NonNullable<NetworkPolicySpec['ingress']>): Partial<N
   ingress: rules,
 });
 
-/** Whether web gets requests from `api` here, from `api` in `shop`, and from a node; and whether it reaches `api`. */
+/** Whether web gets requests from `api` here, from `api` in `shop`, and from another node; and whether it reaches `api`. */
 test.each<[string, Partial<NetworkPolicySpec>, string]>([
-  ['nothing comes in', { policyTypes: ['Ingress'] }, '--+ +'],
+  ['nothing comes in', { policyTypes: ['Ingress'] }, '--- +'],
   ['nothing goes out', { policyTypes: ['Egress'] }, '+++ -'],
   ['a rule for everyone', ingress({}), '+++ +'],
-  ['Pods of the own namespace', ingress({ from: [api] }), '+-+ +'],
-  ['all Pods of another', ingress({ from: [shop] }), '-++ +'],
-  ['these Pods of another', ingress({ from: [{ ...api, ...shop }] }), '-++ +'],
-  ['one or the other', ingress({ from: [api, shop] }), '+++ +'],
+  ['Pods of the own namespace', ingress({ from: [api] }), '+-- +'],
+  ['all Pods of another', ingress({ from: [shop] }), '-+- +'],
+  ['these Pods of another', ingress({ from: [{ ...api, ...shop }] }), '-+- +'],
+  ['one or the other', ingress({ from: [api, shop] }), '++- +'],
   [
     'a block',
     ingress({ from: [{ ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.2.0/24'] } }] }),
-    '+-+ +',
+    '+-- +',
   ],
   ['the port by number', ingress({ ports: [{ port: 80 }] }), '+++ +'],
   ['the port by name', ingress({ ports: [{ port: 'http' }] }), '+++ +'],
-  ['a range of ports', ingress({ ports: [{ port: 8000, endPort: 9000 }] }), '--+ +'],
-  ['another protocol', ingress({ ports: [{ protocol: 'UDP', port: 80 }] }), '--+ +'],
+  ['a range of ports', ingress({ ports: [{ port: 8000, endPort: 9000 }] }), '--- +'],
+  ['another protocol', ingress({ ports: [{ protocol: 'UDP', port: 80 }] }), '--- +'],
   ['other Pods', { podSelector: { matchLabels: { app: 'db' } }, policyTypes: ['Ingress'] }, '+++ +'],
 ])('%s', (_, spec, expected) => {
   const policy = {
@@ -94,4 +94,34 @@ test('a policy holds for running Pods, until it is deleted', async () => {
   await cluster.sleep('1s');
   expect(await sh('stranger', get)).toBe('1\n');
   expect(await sh('friend', get)).toBe('1\n');
+});
+
+test("only a Pod's own node is exempt, and a new Pod counts from its first connection", async () => {
+  const cluster = new Cluster();
+  await cluster.kubectl('run web --image nginx');
+  await cluster.until({ pod: 'web', phase: 'Running' });
+  await cluster.kubectl('expose pod web --port 80 --type NodePort');
+  await cluster.create({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'web' },
+    spec: {
+      podSelector: { matchLabels: { run: 'web' } },
+      ingress: [{ from: [{ podSelector: { matchLabels: { run: 'friend' } } }] }],
+    },
+  });
+  await cluster.sleep('3s');
+  const type = async (line: string): Promise<number> => (await cluster.kubectl(`true && ${line}`)).exitCode;
+  const curl = `curl -m 2 ${cluster.pod('web')?.status.podIP}`;
+  expect(cluster.pod('web')?.spec.nodeName).toBe('node-1');
+  expect([await type(`ssh node-1 ${curl}`), await type(`ssh node-2 ${curl}`)]).toEqual([0, 28]);
+  const { stdout: port } = await cluster.kubectl('get service web -o jsonpath={.spec.ports[0].nodePort}');
+  expect(await type(`curl -m 2 node-2:${port}`)).toBe(28);
+  for (const name of ['friend', 'stranger'])
+    await cluster.kubectl(`run ${name} --image busybox --restart Never -- wget -T 2 -qO- web`);
+  await cluster.sleep('30s');
+  expect(['friend', 'stranger'].map((name) => cluster.pod(name)?.status.phase)).toEqual([
+    'Succeeded',
+    'Failed',
+  ]);
 });
