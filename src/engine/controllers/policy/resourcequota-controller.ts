@@ -64,7 +64,8 @@ export function startController(context: ControllerContext): void {
         continue;
       const objects = watch(path, {
         updated(before, after) {
-          if (!deepEqual(evaluator.usage(before), evaluator.usage(after))) enqueueCounting(after, evaluator);
+          if (!deepEqual(evaluator.usage(before, sim.now), evaluator.usage(after, sim.now)))
+            enqueueCounting(after, evaluator);
         },
         deleted: (object) => enqueueCounting(object, evaluator),
       });
@@ -90,7 +91,8 @@ export function startController(context: ControllerContext): void {
       for (const name of names.filter(evaluator.measures)) used[name] = '0';
       for (const object of objects.values()) {
         if (object.metadata.namespace !== metadata.namespace) continue;
-        if (scopes.every((scope) => evaluator.inScope(scope, object))) addTo(used, evaluator.usage(object));
+        if (scopes.every((scope) => evaluator.inScope(scope, object)))
+          addTo(used, evaluator.usage(object, sim.now));
       }
     }
     return used;

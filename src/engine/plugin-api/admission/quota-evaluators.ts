@@ -15,9 +15,11 @@ import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { addTo, type ResourceList, wholePodTotals } from '../../api/pod-totals.ts';
 import { qosClass } from '../../api/qos-class.ts';
 import { type GroupResource, qualified } from '../../api/status.ts';
+import { EPOCH_SECONDS, type Micros, parseRfc3339, seconds } from '../../sim/time.ts';
 import { classOfClaim } from '../scheduling/volume-claims.ts';
 import type { AdmissionAttributes } from './admission.ts';
 
+type Metadata = DeepReadonly<KubeObject>['metadata'];
 type Scope = DeepReadonly<ScopedResourceSelectorRequirement>;
 
 export interface QuotaEvaluator {
@@ -27,7 +29,7 @@ export interface QuotaEvaluator {
   inScope(scope: Scope, object: DeepReadonly<KubeObject>): boolean;
   /** The limited resources that the object should specify, but doesn't. */
   missing?(resources: readonly string[], object: DeepReadonly<KubeObject>): string;
-  usage(object: DeepReadonly<KubeObject>): ResourceList;
+  usage(object: DeepReadonly<KubeObject>, now: Micros): ResourceList;
 }
 
 const RESOURCE_CLAIMS = 'resourceclaims.resource.k8s.io';
@@ -60,6 +62,13 @@ const isExtended = (name: string): boolean => name.includes('/') && !name.includ
 const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const isTerminating = ({ spec }: DeepReadonly<Pod>): boolean => (spec.activeDeadlineSeconds ?? -1) >= 0;
 
+/** A Pod that's stuck in Terminating, as on a dead node, stops counting, so that it can be replaced (`QuotaV1Pod`). */
+function isOverdue({ deletionTimestamp, deletionGracePeriodSeconds }: Metadata, now: Micros): boolean {
+  const deleted = parseRfc3339(deletionTimestamp ?? '');
+  if (deleted === undefined || deletionGracePeriodSeconds === undefined) return false;
+  return now > seconds(deleted + deletionGracePeriodSeconds - EPOCH_SECONDS);
+}
+
 const podEvaluator: QuotaEvaluator = {
   handles({ operation, subresource, object, oldObject }) {
     if (subresource === 'resize') return operation === 'UPDATE';
@@ -89,10 +98,10 @@ const podEvaluator: QuotaEvaluator = {
       .join('; ');
   },
 
-  usage(object) {
-    const { spec, status } = object as DeepReadonly<Pod>;
+  usage(object, now) {
+    const { metadata, spec, status } = object as DeepReadonly<Pod>;
     const counted: ResourceList = { 'count/pods': '1' };
-    if (status.phase === 'Succeeded' || status.phase === 'Failed') return counted;
+    if (status.phase === 'Succeeded' || status.phase === 'Failed' || isOverdue(metadata, now)) return counted;
     const requests = wholePodTotals(spec, 'requests');
     const limits = wholePodTotals(spec, 'limits');
     addTo(requests, spec.overhead);

@@ -16,6 +16,7 @@ import { addQuantities, subtractQuantities } from '../../../api/canonical-quanti
 import type { ResourceList } from '../../../api/pod-totals.ts';
 import { compareQuantities } from '../../../api/quantities.ts';
 import { evaluatorOf, type QuotaEvaluator } from '../../../plugin-api/admission/quota-evaluators.ts';
+import type { Micros } from '../../../sim/time.ts';
 
 type StoredQuota = DeepReadonly<Quota>;
 type Amounts = Readonly<ResourceList>;
@@ -32,11 +33,14 @@ export const ResourceQuota: AdmissionPlugin = {
       .filter((quota) => matches(quota, object, evaluator));
     for (const quota of quotas) checkConstraints(quota, attributes, evaluator);
     if (quotas.length === 0) return;
-    const usage = evaluator.usage(object);
+    const usage = evaluator.usage(object, server.sim.now);
     const negative = Object.keys(usage).filter((name) => compareQuantities(usage[name] as Quantity, '0') < 0);
     if (negative.length > 0)
       throw refused(attributes, `quota usage is negative for resource(s): ${negative.sort().join(',')}`);
-    const charges = quotas.map((quota) => ({ quota, delta: deltaFor(quota, usage, attributes, evaluator) }));
+    const charges = quotas.map((quota) => ({
+      quota,
+      delta: deltaFor(quota, usage, attributes, evaluator, server.sim.now),
+    }));
     for (const { quota, delta } of charges) charged(quota, delta, attributes);
     if (attributes.dryRun) return;
     for (const { quota, delta } of charges) {
@@ -80,9 +84,10 @@ function deltaFor(
   usage: Amounts,
   { operation, oldObject }: AdmissionAttributes,
   evaluator: QuotaEvaluator,
+  now: Micros,
 ): Amounts {
   const counted = operation === 'UPDATE' && oldObject && matches(quota, oldObject, evaluator);
-  const before = counted ? evaluator.usage(oldObject) : {};
+  const before = counted ? evaluator.usage(oldObject, now) : {};
   const delta = Object.entries(usage).map(
     ([name, amount]) => [name, subtractQuantities(amount, before[name] ?? '0')] as const,
   );
