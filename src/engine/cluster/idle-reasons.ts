@@ -11,7 +11,7 @@ export const idleKinds: Readonly<Record<string, string>> = {
   'ServiceCIDR.networking.k8s.io': 'Services in this cluster only get addresses from the first range',
   'VolumeAttachment.storage.k8s.io': noDriver,
   'VolumeAttributesClass.storage.k8s.io': noDriver,
-  'CSIDriver.storage.k8s.io': noDriver,
+  'CSIDriver.storage.k8s.io': `${noDriver}, and its stand-in only reads attachRequired`,
   'CSINode.storage.k8s.io': noDriver,
   'CSIStorageCapacity.storage.k8s.io': noDriver,
   'DeviceClass.resource.k8s.io': noDevices,

@@ -1,7 +1,7 @@
 /** The list of all controllers. Source: cmd/kube-controller-manager/names and pkg/controller, 1.36.4. */
 
 import type { Job } from '../api/generated/batch-v1.ts';
-import type { PersistentVolumeClaim, Pod, Secret } from '../api/generated/core-v1.ts';
+import type { PersistentVolume, PersistentVolumeClaim, Pod, Secret } from '../api/generated/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import type { ControllerContext } from './controller-context.ts';
 import type { RateLimit } from './rate-limit.ts';
@@ -132,6 +132,13 @@ export const controllers: readonly Controller[] = [
     component: 'persistentvolume-controller',
     actsOn: actsOn('persistentvolumes', 'persistentvolumeclaims'),
     load: () => import('./volumes/persistentvolume-binder-controller.ts'),
+  },
+  {
+    name: 'persistentvolume-attach-detach-controller',
+    account: 'attachdetach-controller',
+    component: 'attachdetach-controller',
+    actsOn: actsOnSome<PersistentVolume>('persistentvolumes', ({ spec }) => spec?.csi !== undefined),
+    load: () => import('./volumes/persistentvolume-attach-detach-controller.ts'),
   },
   {
     name: 'persistentvolumeclaim-protection-controller',

@@ -43,8 +43,9 @@ const driverVolumes =
   'csi awsElasticBlockStore azureDisk azureFile cinder gcePersistentDisk portworxVolume vsphereVolume';
 const removedVolumes = 'cephfs flocker glusterfs photonPersistentDisk quobyte rbd scaleIO storageos';
 const volumeRemarks = {
-  csi: 'The nodes have no CSI drivers, so this fails with `FailedMount`. So do cloud disks, and the types that Kubernetes has removed. Volumes for a StorageClass always work.',
-  hostPath: 'With a `type`, a missing path fails with `FailedMount` until you create it with `ssh`.',
+  csi: 'The nodes have no CSI drivers, so this fails with `FailedMount`. So do cloud disks, and the types that Kubernetes has removed. A stand-in creates and attaches the volumes of a StorageClass.',
+  hostPath:
+    'The types `DirectoryOrCreate` and `FileOrCreate` create a missing path. With any other `type`, it fails with `FailedMount` until you create it with `ssh`.',
 };
 
 const securityRemarks = {
@@ -112,6 +113,10 @@ const claim: FieldGroup = {
   title: 'PersistentVolumeClaims',
   noun: 'a PersistentVolumeClaim',
   simulated: 'accessModes selector resources.requests volumeName storageClassName volumeMode',
+  remarks: {
+    accessModes:
+      'A `ReadWriteOnce` disk is attached to one node at a time. The default StorageClass makes a folder on one node instead.',
+  },
   noEffect: { 'resources.limits': "The default StorageClass doesn't read it." },
   notSimulated: {
     dataSource: emptyVolume,
@@ -241,6 +246,6 @@ export const specFields: Readonly<Record<string, FieldGroup>> = {
     title: 'NetworkPolicies',
     noun: 'a NetworkPolicy',
     simulated: 'podSelector policyTypes ingress egress',
-    remarks: { ingress: 'Connections from a node, or from outside the cluster, are always allowed here.' },
+    remarks: { ingress: "Connections from the Pod's own node are always allowed." },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * Creates volumes for the claims of any StorageClass, and deletes them. On a real cluster, each class names a provisioner
- * that someone has installed. Here, this one stands in for all of them. If a claim without a class finds no volume, the
- * cluster gets a default class, the one that kind has.
+ * Creates volumes for the claims of any StorageClass, attaches them when it's asked to, and deletes them. On a real
+ * cluster, each class names a provisioner that someone has installed. Here, this one stands in for all of them. If a
+ * claim without a class finds no volume, the cluster gets a default class, the one that kind has.
  * Source: sigs.k8s.io/sig-storage-lib-external-provisioner/controller, and rancher/local-path-provisioner.
  */
 
@@ -13,17 +13,21 @@ import type {
   PersistentVolumeSpec,
 } from '../../api/generated/core-v1.ts';
 import { objectReference } from '../../api/object-reference.ts';
-import type { StorageClass } from '../../api/types/storage-v1.ts';
+import type { StorageClass, VolumeAttachment } from '../../api/types/storage-v1.ts';
 import { findMatchingVolume, selectedNode } from '../../plugin-api/scheduling/persistent-volumes.ts';
 import { classAnnotation, classOfClaim } from '../../plugin-api/scheduling/volume-claims.ts';
+import { seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { EventRecorder } from '../event-recorder.ts';
+import { updateStatus } from '../object-requests.ts';
 import { provisionedBy } from './volume-reclaim.ts';
+import { affinityFor } from './volume-topology.ts';
 
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const VOLUMES = '/api/v1/persistentvolumes';
 const LOCAL_PATH = 'rancher.io/local-path';
-/** These create folders on a node. All others create volumes that every node can reach. */
+const ATTACH_MICROS = seconds(2);
+/** These create folders on a node. All others create CSI volumes. */
 const localProvisioners = [
   LOCAL_PATH,
   'k8s.io/minikube-hostpath',
@@ -45,12 +49,16 @@ export function startController({ sim, client, watch, queue }: ControllerContext
   const claimQueue = queue({ workers: 4, sync: syncClaim });
   const volumeQueue = queue({ workers: 4, sync: syncVolume });
   const classes = watch<StorageClass>(CLASSES);
-  watch<Node>('/api/v1/nodes');
+  const nodes = watch<Node>('/api/v1/nodes');
   const claims = watch<PersistentVolumeClaim>(
     '/api/v1/persistentvolumeclaims',
     onAddOrUpdate(claimQueue.enqueue),
   );
   const volumes = watch<PersistentVolume>(VOLUMES, onAddOrUpdate(volumeQueue.enqueue));
+  const attachQueue = queue({ workers: 10, sync: attach });
+  const attachments = watch<VolumeAttachment>('/apis/storage.k8s.io/v1/volumeattachments', {
+    added: ({ metadata }) => attachQueue.addAfter(metadata.name ?? '', ATTACH_MICROS),
+  });
 
   async function syncClaim(key: string): Promise<void> {
     const claim = claims.get(key);
@@ -67,8 +75,21 @@ export function startController({ sim, client, watch, queue }: ControllerContext
     const record = (reason: string, message: string): void => events.event(claim, 'Normal', reason, message);
     record('Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
     const volume = volumeFor(claim, storageClass, provisioner);
+    if (volume.spec?.csi) {
+      const picked = nodes.get(annotations[selectedNode] ?? '');
+      const candidates = picked ? [picked] : [...nodes.values()];
+      const affinity = affinityFor(storageClass, provisioner, candidates, sim.random('storage-provisioner'));
+      if (affinity) volume.spec.nodeAffinity = affinity;
+    }
     await client.create(VOLUMES, volume);
     record('ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`);
+  }
+
+  async function attach(name: string): Promise<void> {
+    const attachment = attachments.get(name);
+    const volume = volumes.get(attachment?.spec.source.persistentVolumeName ?? '');
+    if (attachment && !attachment.status?.attached && volume?.metadata.annotations?.[provisionedBy])
+      await updateStatus(client, attachment, { attached: true });
   }
 
   async function offerDefault(claim: PersistentVolumeClaim): Promise<void> {

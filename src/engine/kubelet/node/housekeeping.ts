@@ -5,6 +5,7 @@ import { type Duration, millis } from '../../sim/time.ts';
 import { rotateToken } from '../pods/pod-files.ts';
 import { isTerminal } from '../status/pod-status.ts';
 import { merged } from '../status-manager.ts';
+import { reportDisksInUse } from '../volumes/attached-disks.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { evictionManager } from './eviction.ts';
 import { collectGarbage } from './garbage-collection.ts';
@@ -31,6 +32,7 @@ export function keepHouse(context: WorkerContext): void {
   const agreed: AgreedStatuses = new WeakMap();
   every('10s', 'pods', async () => {
     correctStatuses(context, agreed);
+    await reportDisksInUse(context);
     for (const worker of workers.values()) {
       if (worker.allocation.canGoOn) worker.update('sync');
       await rotateToken(context, worker.pod);

@@ -17,6 +17,7 @@ import { containersOf } from '../containers/restart-rules.ts';
 import { StartError } from '../containers/start-error.ts';
 import { volumePath } from '../pods/pod-paths.ts';
 import type { WorkerContext } from '../worker-context.ts';
+import { waitForAttach } from './attached-disks.ts';
 import { setUpHostPath } from './host-path.ts';
 import { requireDriver } from './missing-drivers.ts';
 import { MountError } from './mount-error.ts';
@@ -35,7 +36,8 @@ export async function setUpClaim(
   volume: DeepReadonly<Volume>,
 ): Promise<void> {
   const { sim, nodeName } = context;
-  const { metadata, spec = {} } = await boundVolume(context, pod, volume);
+  const bound = await boundVolume(context, pod, volume);
+  const { metadata, spec = {} } = bound;
   const mode = spec.volumeMode ?? 'Filesystem';
   const wrongList = mode === 'Block' ? 'volumeMounts' : 'volumeDevices';
   const wrongMode = `volume ${volume.name} has volumeMode ${mode}, but is specified in ${wrongList}`;
@@ -43,6 +45,7 @@ export async function setUpClaim(
     throw refusal(context, pod, volume, wrongMode);
   // The cluster's provisioner stands in for the drivers of the volumes that it creates.
   if (!metadata.annotations?.['pv.kubernetes.io/provisioned-by']) requireDriver(spec);
+  await waitForAttach(context, pod, bound);
   if (spec.hostPath && mode !== 'Block') setUpHostPath(context, spec.hostPath);
   if (spec.local && mode !== 'Block' && !nodeAt(systemDisk(sim, nodeName), spec.local.path))
     throw new MountError(`path "${spec.local.path}" does not exist`);
@@ -54,7 +57,7 @@ export async function setUpClaim(
     return;
   }
   const disk = own ? systemDisk(sim, nodeName) : diskOf(sim, 'storage');
-  // Readers can't attach a disk to a node, so a disk is created when a volume names it.
+  // Readers can't add a device to a node, so one is created when a volume names it.
   const all = makeDirectories(diskOf(sim, 'storage'), '/dev').entries;
   const bytes = quantityValue(spec.capacity?.['storage'] ?? 0);
   const device = nodeAt(disk, path) ?? place(disk, path, rawDisk((all.size + 1) * MINORS_PER_DISK, bytes));

@@ -4,9 +4,10 @@
  */
 
 import type { PersistentVolume } from '../../api/generated/core-v1.ts';
-import { deepCopy, deepFreeze } from '../../api/object.ts';
+import { type DeepReadonly, deepCopy, deepFreeze } from '../../api/object.ts';
 import { quantityValue } from '../../api/quantities.ts';
 import { type Labels, labelSelector } from '../../api/selectors.ts';
+import type { StorageClass } from '../../api/types/storage-v1.ts';
 import { matchesNodeSelector } from './node-affinity.ts';
 import type { Claim, Volume } from './volume-binding.ts';
 import { classAnnotation, classOfClaim } from './volume-claims.ts';
@@ -101,4 +102,15 @@ export function reservedFor(volume: Volume, claim: Claim): Volume {
   }
   if (!byUser) (draft.metadata.annotations ??= {})[boundByController] = 'yes';
   return deepFreeze(draft);
+}
+
+/** Whether the StorageClass's `allowedTopologies` match a node's labels. An empty list allows every node. */
+export function allowsTopology(storageClass: DeepReadonly<StorageClass>, labels: Labels): boolean {
+  const { allowedTopologies = [] } = storageClass;
+  if (allowedTopologies.length === 0) return true;
+  return allowedTopologies.some(
+    ({ matchLabelExpressions = [] }) =>
+      matchLabelExpressions.length > 0 &&
+      matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? '') && key in labels),
+  );
 }

@@ -1,6 +1,6 @@
 /**
- * Checks whether a StorageClass can create a volume for a node, given `allowedTopologies` and free storage.
- * Source: plugins/volumebinding/binder.go, and `MatchTopologySelectorTerms` in pkg/apis/core/v1/helper, 1.36.4.
+ * Checks whether a StorageClass can create a volume for a node, given its free storage.
+ * Source: plugins/volumebinding/binder.go, 1.36.4.
  */
 import type { DeepReadonly } from '../../api/object.ts';
 import { type Labels, labelSelector } from '../../api/selectors.ts';
@@ -9,17 +9,6 @@ import type { Handle } from '../../plugin-api/scheduling/framework.ts';
 import { claimBytes } from '../../plugin-api/scheduling/persistent-volumes.ts';
 import { storageLimit } from '../../plugin-api/scheduling/storage-limit.ts';
 import type { Claim } from '../../plugin-api/scheduling/volume-binding.ts';
-
-/** Whether the StorageClass's `allowedTopologies` match a node's labels. An empty list allows every node. */
-export function allowsTopology(storageClass: DeepReadonly<StorageClass>, labels: Labels): boolean {
-  const { allowedTopologies = [] } = storageClass;
-  if (allowedTopologies.length === 0) return true;
-  return allowedTopologies.some(
-    ({ matchLabelExpressions = [] }) =>
-      matchLabelExpressions.length > 0 &&
-      matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? '') && key in labels),
-  );
-}
 
 /** Whether the node's storage can fit the claim. True if the driver doesn't publish its capacity. */
 export function hasEnoughStorage(

@@ -10,6 +10,7 @@ import type { StorageClass } from '../../api/types/storage-v1.ts';
 import type { Handle } from '../../plugin-api/scheduling/framework.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import {
+  allowsTopology,
   claimBytes,
   classOfVolume,
   findMatchingVolume,
@@ -35,7 +36,7 @@ import {
 } from '../../plugin-api/scheduling/volume-claims.ts';
 import { seconds } from '../../sim/time.ts';
 import { AssumedObjects } from '../cache/assumed-objects.ts';
-import { allowsTopology, hasEnoughStorage } from './storage-capacity.ts';
+import { hasEnoughStorage } from './storage-capacity.ts';
 
 const reasonNodeConflict = "node(s) didn't match PersistentVolume's node affinity";
 const reasonBindConflict = "node(s) didn't find available persistent volumes to bind";
