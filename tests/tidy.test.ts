@@ -15,6 +15,7 @@ import {
 import {
   everyFileIsUsed,
   noUnfinishedWork,
+  oneWordOneMeaning,
   pluginsImportOnlyTheEngine,
   programsFitThePage,
   type SourceFile,
@@ -24,6 +25,7 @@ import {
 const root = resolve(import.meta.dirname, '..');
 const rules = {
   noUnfinishedWork,
+  oneWordOneMeaning,
   tellingNames,
   pluginsImportOnlyTheEngine,
   programsFitThePage,
@@ -57,6 +59,12 @@ describe('the rules', () => {
   test('a name that says nothing is refused, one that contains it is not', () => {
     expect(tellingNames([file('src/engine/utils.ts'), file('src/engine/common-names.ts')])).toEqual([
       'src/engine/utils.ts:1: the name says nothing: name the concern (quantities.ts, selectors.ts)',
+    ]);
+  });
+
+  test('a second meaning for a common word is refused', () => {
+    expect(oneWordOneMeaning([file('src/a.ts', 'type RunFacts = 1;\nexport interface Run {}')])).toEqual([
+      'src/a.ts:2: Run is defined in src/engine/history/history.ts: import it, or find a more exact name',
     ]);
   });
 

@@ -43,7 +43,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   cni: [...ground, 'linux'],
   runc: [...ground, 'linux'],
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
-  history: [...ground, 'runc'],
+  history: ground,
   // Puts the components together.
   cluster: [
     ...ground,

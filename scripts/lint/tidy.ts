@@ -35,6 +35,30 @@ export const tellingNames: Rule = (files) =>
     .filter(({ path }) => emptyNames.test(posix.basename(path)))
     .map(({ path }) => `${path}:1: the name says nothing: name the concern (quantities.ts, selectors.ts)`);
 
+/** Common words, and the file that defines each. */
+const homes: Readonly<Record<string, string>> = {
+  Run: 'src/engine/history/history.ts',
+  Scene: 'src/browser/pictures/close-ups/scene.ts',
+  Moment: 'src/browser/state/run/run.ts',
+  Verdict: 'src/engine/plugin-api/scheduling/framework.ts',
+  nameOf: 'src/programs/questions/run.ts',
+};
+const declaration = new RegExp(
+  `^(?:export )?(?:type|interface|class|function|const) (${Object.keys(homes).join('|')})\\b`,
+  'gm',
+);
+
+export const oneWordOneMeaning: Rule = (files) =>
+  files
+    .filter(({ path }) => path.startsWith('src/'))
+    .flatMap(({ path, text }) =>
+      [...text.matchAll(declaration)].flatMap(({ index, 1: word = '' }) =>
+        homes[word] === path
+          ? []
+          : `${path}:${lineAt(text, index)}: ${word} is defined in ${homes[word]}: import it, or find a more exact name`,
+      ),
+    );
+
 /** The folders whose every file opens in a cell of its own, and what lies there without being a plugin. */
 const pluginFolders = ['src/engine/scheduler/plugins/', 'src/engine/apiserver/admission/plugins/'];
 const notPlugins = /\/registry\.ts$/;

@@ -110,8 +110,6 @@ const moved: Readonly<Record<string, string>> = {
   'containerd/sandbox-setup.ts': 'containerd/spec/sandbox-spec.ts',
   'display.ts': 'display/display.ts',
   'faults.ts': 'cluster/faults.ts',
-  'history/raft-log.ts': 'history/history.ts',
-  'history/watches.ts': 'history/history.ts',
   'host.ts': 'sim/host.ts',
   'initial-objects.ts': 'cluster/initial-objects.ts',
   'kubectl/args-before-dash.ts': 'kubectl/command-line/flags.ts',
@@ -180,8 +178,6 @@ const moved: Readonly<Record<string, string>> = {
   'trace/identity.ts': 'trace/trace.ts',
   'trace/pod-versions.ts': 'apiserver/storage/pod-versions.ts',
   'trace/state': 'history',
-  'trace/state/raft-log.ts': 'history/history.ts',
-  'trace/state/watches.ts': 'history/history.ts',
   'trace/system-calls.ts': 'runc/container-system-calls.ts',
   'until-errors.ts': 'cluster/until-errors.ts',
   'until.ts': 'cluster/until.ts',
@@ -210,6 +206,10 @@ const sorted: Readonly<Record<string, string>> = {
   wire: 'capture certificates http',
 };
 
+/** Files of history, which was trace/state before. history.ts does their job. */
+const mergedIntoHistory =
+  'containers etcd fold folded-trace kubelet network nodes raft-log scheduler watches';
+
 /** The old and the new path of each file, those of the folders included. `engine` is the folder src/engine. */
 export function movedSources(engine: string): { readonly from: string; readonly to: string }[] {
   const filesIn = (folder: string) =>
@@ -229,5 +229,7 @@ export function movedSources(engine: string): { readonly from: string; readonly 
     paths.set(from, to);
     if (!to.endsWith('.ts')) for (const file of filesIn(to)) paths.set(`${from}/${file}`, `${to}/${file}`);
   }
+  for (const name of mergedIntoHistory.split(' '))
+    for (const folder of ['history', 'trace/state']) paths.set(`${folder}/${name}.ts`, 'history/history.ts');
   return [...paths].map(([from, to]) => ({ from, to }));
 }

@@ -10,9 +10,7 @@ import { createAdmissionChain } from '../apiserver/admission/chain.ts';
 import { ApiServer } from '../apiserver/api-server.ts';
 import { findKind } from '../apiserver/resources/registry.ts';
 import { Etcd } from '../etcd/etcd.ts';
-import { liveKeys } from '../history/etcd.ts';
-import type { TraceRecord } from '../history/fold.ts';
-import { History } from '../history/history.ts';
+import { etcdAt, type Run } from '../history/history.ts';
 import { type Kubeconfig, kubeconfig } from '../kubectl/clientcmd/kubeconfig.ts';
 import { CommandError } from '../kubectl/errors/errors.ts';
 import { type CommandResult, kubectl } from '../kubectl/kubectl.ts';
@@ -31,7 +29,7 @@ import { provideNetwork } from './provide-network.ts';
 export function kubectlInThePast(
   line: string,
   position: number,
-  record: TraceRecord,
+  record: Run,
   options: CommandOptions,
 ): Promise<CommandResult & { readonly forks: boolean }> {
   const at = (record.events[position - 1]?.at ?? 0) as Micros;
@@ -81,9 +79,9 @@ export function kubectlInThePast(
 }
 
 /** Fills etcd with the objects of that moment, each at its original revision. */
-async function fill(server: ApiServer, etcd: Etcd, record: TraceRecord, position: number): Promise<void> {
-  const { etcd: state } = new History(record).at(position);
-  const versions = liveKeys(state).sort((a, b) => a.modRevision - b.modRevision);
+async function fill(server: ApiServer, etcd: Etcd, record: Run, position: number): Promise<void> {
+  const state = etcdAt(record, position);
+  const versions = [...state.keys.values()].sort((a, b) => a.modRevision - b.modRevision);
   const definitions = versions
     .map(({ value }) => value as CustomResourceDefinition)
     .filter((object) => object?.kind === 'CustomResourceDefinition');

@@ -1,64 +1,59 @@
-/** The cluster's visible state at any moment of a run, however long the run is. */
+/** What etcd held at any moment of a run. It's read from the trace, so compaction removes nothing here. */
 import type { KubeObject } from '../api/object.ts';
-import { type EtcdState, etcdFold, liveKeys, objectOf } from './etcd.ts';
-import type { Fold, TraceRecord } from './fold.ts';
-import { FoldedTrace } from './folded-trace.ts';
-import { type NodesState, nodesFold } from './nodes.ts';
-import { type SchedulerState, schedulerFold } from './scheduler.ts';
+import type { KeyValue } from '../api/types/key-value.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import type { UntracedWrite } from '../trace/trace.ts';
 
-/** The visible state of all components. Treat it as read-only. */
-export interface ClusterState {
-  /** How many events have happened. */
-  readonly position: number;
-  readonly etcd: EtcdState;
-  readonly scheduler: SchedulerState;
-  readonly nodes: NodesState;
+/** A `Trace`, or the part of one that a page has received. */
+export interface Run {
+  readonly events: readonly TraceEvent[];
+  /** The writes to etcd that have no event, such as those of the nodes that a cluster starts with. */
+  readonly untraced: readonly UntracedWrite[];
 }
 
-type Parts = Omit<ClusterState, 'position'>;
-
-/** Combines the folds of all components. */
-const clusterFold: Fold<Parts> = {
-  initial: () => ({
-    etcd: etcdFold.initial(),
-    scheduler: schedulerFold.initial(),
-    nodes: nodesFold.initial(),
-  }),
-  load({ etcd, nodes }, write) {
-    etcdFold.load?.(etcd, write);
-    nodesFold.load?.(nodes, write);
-  },
-  apply({ etcd, scheduler, nodes }, event) {
-    etcdFold.apply(etcd, event);
-    schedulerFold.apply(scheduler, event);
-    nodesFold.apply(nodes, event);
-  },
-  copy: ({ etcd, scheduler, nodes }) => ({
-    etcd: etcdFold.copy(etcd),
-    scheduler: schedulerFold.copy(scheduler),
-    nodes: nodesFold.copy(nodes),
-  }),
-};
-
-export class History {
-  readonly #record: TraceRecord;
-  readonly #folded: FoldedTrace<Parts>;
-
-  /** @param record can grow later, but its existing entries must not change */
-  constructor(record: TraceRecord) {
-    this.#record = record;
-    this.#folded = new FoldedTrace(clusterFold, record);
-  }
-
-  /** The state after `position` events. A position outside the trace is clamped to its start or end. */
-  at(position: number): ClusterState {
-    const wanted = Math.max(0, Math.min(position, this.#record.events.length));
-    return { position: wanted, ...clusterFold.copy(this.#folded.at(wanted)) };
-  }
+export interface KeyVersion extends KeyValue {
+  /** The id of the event that wrote it. Undefined for an untraced write. */
+  readonly event?: number;
 }
 
-/** The objects in etcd after `position` events, by key and with their resourceVersions. */
-export function objectsAt(record: TraceRecord, position: number): ReadonlyMap<string, KubeObject> {
-  const { etcd } = new History(record).at(position);
-  return new Map(liveKeys(etcd, '/registry/').map((version) => [version.key, objectOf(version)]));
+export interface EtcdState {
+  /** The revision of the last write. */
+  readonly revision: number;
+  /** In the order in which they were created. */
+  readonly keys: ReadonlyMap<string, KeyVersion>;
+}
+
+/** etcd after `position` events, or at the end of the run. */
+export function etcdAt({ events, untraced }: Run, position = events.length): EtcdState {
+  const keys = new Map<string, KeyVersion>();
+  let [revision, loaded] = [1, 0];
+  for (let done = 0; done <= Math.min(position, events.length); done++) {
+    const event = events[done - 1];
+    if (event?.kind === 'etcd.put') {
+      const { revision: modRevision, ...kv } = event.data;
+      keys.set(kv.key, { ...kv, modRevision, event: event.id });
+      revision = modRevision;
+    } else if (event?.kind === 'etcd.deleted') {
+      keys.delete(event.data.key);
+      revision = event.data.revision;
+    }
+    for (let write = untraced[loaded]; write && write.after <= done; write = untraced[++loaded]) {
+      keys.set(write.kv.key, write.kv);
+      revision = Math.max(revision, write.kv.modRevision);
+    }
+  }
+  return { revision, keys };
+}
+
+/** The objects in etcd after `position` events, sorted by key, and with their resourceVersions. */
+export function objectsAt(run: Run, position: number): ReadonlyMap<string, KubeObject> {
+  const versions = [...etcdAt(run, position).keys.values()].filter(({ key }) => key.startsWith('/registry/'));
+  return new Map(
+    versions
+      .sort((a, b) => (a.key < b.key ? -1 : 1))
+      .map(({ key, value, modRevision }) => {
+        const stored = value as KubeObject;
+        return [key, { ...stored, metadata: { ...stored.metadata, resourceVersion: String(modRevision) } }];
+      }),
+  );
 }

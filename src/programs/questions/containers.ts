@@ -14,13 +14,20 @@ export interface CriCall {
   readonly answer: TraceEvent<'cri.answered'>['data'] | undefined;
 }
 
+/** The name, namespace and UID of the Pod that a call of RunPodSandbox or PullImage is for. */
+export function sandboxOf(call: TraceEvent<'cri.called'>['data']): PodSandboxConfig['metadata'] | undefined {
+  const { config, sandboxConfig = config } = call.request as Partial<
+    Record<'config' | 'sandboxConfig', PodSandboxConfig>
+  >;
+  return sandboxConfig?.metadata;
+}
+
 /** The kubelet's calls to containerd for this Pod, in order. */
 export function criCallsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'PullImage'): CriCall[] {
   return ofKind(run.events, 'cri.called')
     .filter(({ data }) => {
       if (data.method !== method) return false;
-      const request = data.request as Partial<Record<'config' | 'sandboxConfig', PodSandboxConfig>>;
-      const metadata = (request.sandboxConfig ?? request.config)?.metadata;
+      const metadata = sandboxOf(data);
       return `${metadata?.namespace}/${metadata?.name}` === pod;
     })
     .map((called) => follow(run, called));

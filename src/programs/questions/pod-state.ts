@@ -1,6 +1,7 @@
 /** How a Pod is doing, according to its stored status. */
 
 import type { KubeObject, Pod } from '#engine';
+import type { ContainerStateWaiting, ContainerStatus } from '../../engine/api/generated/core-v1.ts';
 import type { Run } from './run.ts';
 import { writesOf } from './versions.ts';
 
@@ -28,17 +29,39 @@ interface WithConditions {
 
 /** The status of one of an object's conditions: `True`, `False` or `Unknown`. */
 export const conditionOf = (object: unknown, type: string): string | undefined =>
-  (object as WithConditions).status?.conditions?.find((condition) => condition.type === type)?.status;
+  (object as WithConditions | undefined)?.status?.conditions?.find((condition) => condition.type === type)
+    ?.status;
 
-/** A container's waiting reason, or the reason why the Pod has failed. */
-export function troubleOf({ status }: Pod): string | undefined {
-  if (status?.phase === 'Failed') return status.reason ?? 'Failed';
-  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
-    .map(
+export const isReady = (object: unknown): boolean => conditionOf(object, 'Ready') === 'True';
+
+/** The init containers come first. */
+export const containerStatusesOf = (pod: Partial<Pod> | undefined): ContainerStatus[] => [
+  ...(pod?.status?.initContainerStatuses ?? []),
+  ...(pod?.status?.containerStatuses ?? []),
+];
+
+/** The first container's reason and message, of those that are waiting. */
+export const waitingOf = (pod: Partial<Pod> | undefined): ContainerStateWaiting | undefined =>
+  containerStatusesOf(pod).find(({ state }) => state?.waiting)?.state?.waiting;
+
+const firstBad = (reasons: readonly (string | undefined)[]): string | undefined =>
+  reasons.find((reason) => reason !== undefined && !onItsWay.includes(reason));
+
+/** Why a container can't start, or why the kubelet rejected or evicted the Pod. */
+export function stuckReason(pod: Partial<Pod> | undefined): string | undefined {
+  if (pod?.status?.phase === 'Failed') return pod.status.reason;
+  return firstBad(containerStatusesOf(pod).map(({ state }) => state?.waiting?.reason));
+}
+
+/** Like `stuckReason`, but a container that has exited with an error counts, too. */
+export function troubleOf(pod: Pod): string | undefined {
+  if (pod.status?.phase === 'Failed') return pod.status.reason ?? 'Failed';
+  return firstBad(
+    containerStatusesOf(pod).map(
       ({ state }) =>
         state?.waiting?.reason ?? (state?.terminated?.exitCode ? state.terminated.reason : undefined),
-    )
-    .find((reason) => reason !== undefined && !onItsWay.includes(reason));
+    ),
+  );
 }
 
 export function stateOf(pod: Pod): PodState {
@@ -46,14 +69,13 @@ export function stateOf(pod: Pod): PodState {
   if (pod.status?.phase === 'Succeeded') return 'finished';
   if (troubleOf(pod)) return 'failing';
   if (!pod.spec?.nodeName) return conditionOf(pod, 'PodScheduled') === 'False' ? 'unschedulable' : 'pending';
-  if (conditionOf(pod, 'Ready') === 'True') return 'ready';
+  if (isReady(pod)) return 'ready';
   return pod.status?.phase === 'Running' ? 'not ready' : 'starting';
 }
 
 /** The kubelet's message, if the run ends with one of the Pod's containers waiting for this reason. */
 export function waitingMessage(run: Run, pod: string, reason: string): string | undefined {
-  const { status } = (writesOf(run, pod).at(-1)?.data.value ?? {}) as Partial<Pod>;
-  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
+  return containerStatusesOf(writesOf(run, pod).at(-1)?.data.value as Pod | undefined)
     .map(({ state }) => state?.waiting)
     .find((waiting) => waiting?.reason === reason)?.message;
 }

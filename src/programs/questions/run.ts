@@ -2,13 +2,11 @@
  * A run, and how to find its events. The files in this folder answer the questions that the close-ups, the world, the
  * story and the summary of a change have in common. Each is a pure function of the run. A Pod's key is `default/nginx`.
  */
-import type { EventKind, TraceEvent, UntracedWrite } from '#engine';
 
-export interface Run {
-  readonly events: readonly TraceEvent[];
-  /** What etcd had before the first event, such as the nodes. */
-  readonly untraced: readonly UntracedWrite[];
-}
+import type { EventKind, TraceEvent } from '#engine';
+import type { Run } from '../../engine/history/history.ts';
+
+export type { Run };
 
 export const ofKind = <Kind extends EventKind>(
   events: readonly TraceEvent[],

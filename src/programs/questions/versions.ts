@@ -1,6 +1,8 @@
 /** The versions of an object, from the request that created it to its last write, and who wrote each one. */
+
 import type { KubeObject, TraceEvent } from '#engine';
 import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
+import { etcdAt } from '../../engine/history/history.ts';
 import { createRequestOf, requestBehind } from './requests.ts';
 import { ofKind, ofRequest, PODS, type Run } from './run.ts';
 
@@ -29,14 +31,8 @@ export function objectsOf<Kind = KubeObject>(
   kind: string,
   before = Number.POSITIVE_INFINITY,
 ): Kind[] {
-  const stored = new Map<string, unknown>();
-  for (const { after, kv } of run.untraced) if (after < before) stored.set(kv.key, kv.value);
-  for (const event of run.events) {
-    if (event.id >= before) break;
-    if (event.kind === 'etcd.put') stored.set(event.data.key, event.data.value);
-    if (event.kind === 'etcd.deleted') stored.delete(event.data.key);
-  }
-  return [...stored.values()].filter((object) => (object as KubeObject).kind === kind) as Kind[];
+  const objects = [...etcdAt(run, before - 1).keys.values()].map(({ value }) => value as KubeObject);
+  return objects.filter((object) => object.kind === kind) as Kind[];
 }
 
 /** Each version of a Pod, from the request that created it to its last write. */

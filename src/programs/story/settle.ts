@@ -1,6 +1,8 @@
 /** Lets time pass until a workload's Pods have arrived and stayed well, or until nothing new happens to them. */
+
 import type { Cluster } from '#engine';
 import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
+import { containerStatusesOf } from '../questions/pod-state.ts';
 import { type Family, familyOf, hasArrived, isComplete } from './read/family.ts';
 import { statusesOf } from './read/pods.ts';
 import type { RunIndex, Stored } from './read/run.ts';
@@ -70,7 +72,7 @@ function isSettled(family: Family, now: number): boolean {
   const [pod] = pods;
   if (!pod) return quiet >= STUCK;
   if (owner?.kind === 'Job' && pod.status?.phase === 'Failed' && pods.length > 1) return true;
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const statuses = containerStatusesOf(pod);
   if (statuses.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff')) return quiet >= STUCK / 2;
   const isWhole = pods.every(hasArrived) && pods.length >= ((owner && wantedBy(owner)) ?? 1);
   const hasRestarted = statuses.some(({ restartCount }) => restartCount > 0);

@@ -2,7 +2,9 @@
  * What a run says for the story on the title page. It's plain JSON, so the build can store it and a worker can send it.
  * The story follows one Pod. Times are microseconds after Enter, and a missing time means that it never happened.
  */
+
 import type { GateName } from '../questions/requests.ts';
+import type { Role } from '../questions/versions.ts';
 import type { StoryVerdict } from './verdict.ts';
 
 /** The scenes, in their order. `owners` comes once for each controller on the way to the Pod. */
@@ -154,7 +156,7 @@ export interface Watcher {
 }
 
 /** Who wrote a line, or sent a write. `reader` is the reader's webhook. */
-export type Author = 'kubectl' | 'server' | 'reader' | 'controller' | 'scheduler' | 'kubelet';
+export type Author = Exclude<Role, 'defaults'>;
 
 export interface Write {
   readonly author: Author;

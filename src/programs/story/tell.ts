@@ -6,8 +6,10 @@
  * 3. judge/ says why the story stops early, if it does. For a Pod that exists, it asks `why`.
  * 4. read/ turns the trace into the fields of a Story.
  */
+
 import { Cluster, host, type MutatingHook, type ScorePlugin } from '#engine';
 import { objectKey } from '../../engine/api/object.ts';
+import { decisionsOf } from '../questions/scheduling.ts';
 import { NoStory, REPLICAS_MAX, type StoryInput } from './input.ts';
 import { judge } from './judge/judge.ts';
 import { objectsOf } from './manifest.ts';
@@ -16,7 +18,7 @@ import type { Outcome } from './outcome.ts';
 import { prepare } from './prepare.ts';
 import { type Attempt, attemptsOf, builtObjects } from './read/documents.ts';
 import { familyOf, hasArrived, ownersOf } from './read/family.ts';
-import { linesOf } from './read/lines.ts';
+import { cardLines } from './read/lines.ts';
 import { nodesOf } from './read/nodes.ts';
 import { bodyOf, isRejected, passageOf, requestOf, type Sent, savedByMembers } from './read/passage.ts';
 import { definedOnly, podOf, statusesOf, tableOf } from './read/pods.ts';
@@ -175,8 +177,9 @@ function read(
   );
   const versions = (stored: Stored | undefined) => stored?.versions.filter(({ at }) => at <= endsAt) ?? [];
   const own =
-    followed.sent && linesOf(run, followed.sent, versions(followed.stored).slice(0, podSent && 1), webhook);
+    followed.sent && cardLines(run, followed.sent, versions(followed.stored).slice(0, podSent && 1), webhook);
   const owners = ownersOf(family);
+  const decisions = decisionsOf(run.trace);
   const facts = definedOnly({
     ...told,
     documents: attempts.map(({ object, sent, stored, ...document }) => document),
@@ -194,9 +197,11 @@ function read(
     ),
     pods: family.pods
       .slice(0, PODS_MAX)
-      .map((each) => podOf(run, each, (podPassage ?? passage)?.webhook?.added ?? [])),
+      .map((each) =>
+        podOf(run, each, decisions.get(objectKey(each.last)), (podPassage ?? passage)?.webhook?.added ?? []),
+      ),
     writes: writes.map(({ version, ...write }) => write),
-    lines: podSent ? linesOf(run, podSent, versions(pod), webhook) : (own ?? []),
+    lines: podSent ? cardLines(run, podSent, versions(pod), webhook) : (own ?? []),
     ownerLines: podSent && own,
     request,
     endsAt,

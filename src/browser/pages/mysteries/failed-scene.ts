@@ -1,6 +1,8 @@
 /** Picks what a close-up shows of a mystery's run: the Pod that failed, or the request that was refused. */
+
 import type { Node, Pod } from '#engine';
 import type { Variant } from '../../../programs/mystery/variant.ts';
+import { isReady } from '../../../programs/questions/pod-state.ts';
 import { podsOf } from '../../../programs/questions/requests.ts';
 import { nameOf, type Run } from '../../../programs/questions/run.ts';
 import { objectsOf, writesOf } from '../../../programs/questions/versions.ts';
@@ -51,6 +53,3 @@ export function failedScene(
   const subject = candidates[ranks.lastIndexOf(Math.max(...ranks))];
   return subject === undefined ? undefined : sceneOf(closeUp, run, subject);
 }
-
-const isReady = ({ status }: Pod | Node): boolean =>
-  status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;

@@ -1,7 +1,9 @@
 /** The Playground's "Try" buttons. Each one is a few commands that fit the reader's cluster. */
+
 import type { KubeObject, Pod } from '#engine';
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
+import { isReady } from '../../../programs/questions/pod-state.ts';
 
 export const experiments = {
   scale: 'Scale',
@@ -62,8 +64,6 @@ export function commandsFor(experiment: Experiment, objects: readonly KubeObject
 
 /** Undoes the last experiment with a node, so that the Pods have somewhere to go. */
 function repairs(nodes: readonly Node[], objects: readonly KubeObject[]): string[] {
-  const isReady = ({ status }: Node): boolean =>
-    status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
   return [
     ...objects
       .filter(({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === BUDGET)

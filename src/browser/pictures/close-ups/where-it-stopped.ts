@@ -1,5 +1,7 @@
 /** Why a close-up has nothing to draw: the last thing that happened to the Pod. */
+
 import type { Pod } from '#engine';
+import { waitingOf } from '../../../programs/questions/pod-state.ts';
 import { createRequestOf, podsOf } from '../../../programs/questions/requests.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../programs/questions/run.ts';
 import { writesOf } from '../../../programs/questions/versions.ts';
@@ -23,9 +25,8 @@ export function whereItStopped(run: Run, subject: string): string {
       ? `The scheduler found no node for ${name}: ${failure}`
       : `${name} doesn’t have a node yet.`;
   }
-  const { initContainerStatuses = [], containerStatuses = [], phase, message } = stored.status ?? {};
-  const waiting = [...initContainerStatuses, ...containerStatuses].find(({ state }) => state?.waiting)?.state
-    ?.waiting;
+  const { phase, message } = stored.status ?? {};
+  const waiting = waitingOf(stored);
   const why = [waiting?.reason ?? phase, waiting?.message ?? message].filter(Boolean).join(': ');
   return `The run ends with ${name} on ${stored.spec.nodeName}, in the state ${why}`;
 }

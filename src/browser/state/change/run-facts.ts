@@ -1,8 +1,13 @@
 /** The facts in a run's trace that we compare with another run's: its Pods, requests and stored objects. */
+
 import type { Pod, TraceEvent } from '#engine';
+import { etcdAt } from '../../../engine/history/history.ts';
+import { type PodProgress, podsAfter } from '../../../programs/questions/pod-progress.ts';
+import { containerStatusesOf, isReady } from '../../../programs/questions/pod-state.ts';
+import { PODS } from '../../../programs/questions/run.ts';
+import { type Cycle, decisionsOf } from '../../../programs/questions/scheduling.ts';
 import { answerWords } from '../../base/words/answer-words.ts';
 import { failureWords, refusalsInWords } from '../../base/words/refusal-words.ts';
-import { type PodProgress, podsAfter } from './pod-progress.ts';
 
 export interface PodFacts extends Readonly<PodProgress> {
   /** How many events had happened when the scheduler decided, or when the Pod was stored. */
@@ -55,13 +60,9 @@ interface Asked {
 }
 
 export function factsOf(events: readonly TraceEvent[]): RunFacts {
-  const decided = new Map<string, Pick<PodFacts, 'decidedAt' | 'points' | 'unplaced'>>();
   const running = new Map<string, number>();
   const asked = new Map<number, Asked>();
   const requests: RequestFacts[] = [];
-  const objects = new Map<string, StoredObject>();
-  let points: ReadonlyMap<string, number> = new Map();
-  let refused = '';
   for (const [index, event] of events.entries()) {
     const position = index + 1;
     switch (event.kind) {
@@ -95,50 +96,26 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
         });
         break;
       }
-      case 'etcd.put':
-        if (!bookkeeping.test(event.data.key))
-          objects.set(event.data.key, { position, value: event.data.value });
-        break;
-      case 'etcd.deleted':
-        objects.delete(event.data.key);
-        break;
-      case 'cycle.started':
-        points = new Map();
-        refused = '';
-        break;
-      case 'nodes.filtered':
-        refused = event.data.feasible.length === 0 ? refusalsInWords(event.data.refused) : '';
-        break;
-      case 'nodes.scored':
-        points = new Map(event.data.nodes.map((node, at) => [node, event.data.totals[at] ?? 0]));
-        break;
-      case 'node.selected':
-        decided.set(event.data.pod, { decidedAt: position, points });
-        break;
-      case 'cycle.failed':
-        if (decided.get(event.data.pod)?.unplaced === undefined)
-          decided.set(event.data.pod, {
-            decidedAt: position,
-            points,
-            unplaced: refused || failureWords(event.data),
-          });
-        break;
       case 'container.state':
         if (event.data.state !== 'running' || event.data.container === 'pause') break;
         if (!running.has(event.data.pod)) running.set(event.data.pod, event.at);
         break;
     }
   }
+  const objects = new Map<string, StoredObject>();
+  for (const { key, value, event = 0 } of etcdAt({ events, untraced: [] }).keys.values())
+    if (!bookkeeping.test(key)) objects.set(key, { position: event, value });
+  const decisions = decisionsOf({ events });
   const pods = new Map(
     [...podsAfter(events)].map(([key, pod]): [string, PodFacts] => {
       const runningAt = running.get(key);
-      const stored = objects.get(`/registry/pods/${key}`);
+      const stored = objects.get(PODS + key);
       const storedAt = stored?.position ?? events.length;
       return [
         key,
         {
           ...pod,
-          ...(decided.get(key) ?? { decidedAt: storedAt, points: new Map() }),
+          ...decisionFacts(decisions.get(key), storedAt),
           ...storedFacts(stored?.value as Pod | undefined),
           ...(runningAt !== undefined && { runningAt }),
         },
@@ -148,17 +125,30 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
   return { pods, requests, objects };
 }
 
+function decisionFacts(
+  cycle: Cycle | undefined,
+  storedAt: number,
+): Pick<PodFacts, 'decidedAt' | 'points' | 'unplaced'> {
+  const { filtered, scored, selected, failed } = cycle ?? {};
+  const { nodes = [], totals = [] } = scored?.data ?? {};
+  const refused = filtered?.data.feasible.length === 0 && refusalsInWords(filtered.data.refused);
+  return {
+    decidedAt: (failed ?? selected)?.id ?? storedAt,
+    points: new Map(nodes.map((node, at) => [node, totals[at] ?? 0])),
+    ...(failed && { unplaced: refused || failureWords(failed.data) }),
+  };
+}
+
 function storedFacts(
   pod: Pod | undefined,
 ): Pick<PodFacts, 'restarts' | 'isOomKilled' | 'isReady' | 'containerNames'> {
-  const statuses = [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])];
+  const statuses = containerStatusesOf(pod);
   return {
     restarts: statuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
     isOomKilled: statuses.some(
       ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.reason === 'OOMKilled',
     ),
-    isReady:
-      pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false,
+    isReady: isReady(pod),
     containerNames: pod?.spec.containers.map(({ name }) => name) ?? [],
   };
 }

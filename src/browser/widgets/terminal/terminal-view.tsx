@@ -57,7 +57,7 @@ export function TerminalView({
             </p>
           )}
         </LogView>
-        <Moment terminal={terminal} />
+        <MomentNote terminal={terminal} />
         <Status terminal={terminal} />
         <LineView terminal={terminal} field={field} />
       </div>
@@ -86,7 +86,7 @@ function Tools({ terminal, makesPrograms }: Props): ComponentChildren {
   );
 }
 
-function Moment({ terminal: { store } }: { readonly terminal: Terminal }): ComponentChildren {
+function MomentNote({ terminal: { store } }: { readonly terminal: Terminal }): ComponentChildren {
   const moment = store.moment.value;
   return (
     <p class="moment" hidden={!moment}>

@@ -216,7 +216,7 @@ function escaped(char: string): string {
 }
 
 /** Sorts keys: numbers by value, letters by code, and letters last. Source: `sorter.go`, `keyList.Less`. */
-function byNaturalOrder(a: string, b: string): number {
+export function byNaturalOrder(a: string, b: string): number {
   return naturallyLess(a, b) ? -1 : naturallyLess(b, a) ? 1 : 0;
 }
 

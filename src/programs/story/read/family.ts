@@ -1,6 +1,6 @@
 /** The followed document, the objects that controllers made from it, and its Pods. */
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
-import { conditionOf } from '../../why/pods.ts';
+import { conditionOf, isReady } from '../../questions/pod-state.ts';
 import type { Owner } from '../story.ts';
 import { ownerKinds, type Workload, wantedBy } from '../workloads.ts';
 import type { RunIndex, Stored } from './run.ts';
@@ -26,11 +26,9 @@ export function familyOf(run: RunIndex, root: Stored<Workload> | undefined): Fam
 }
 
 /** Whether a Pod has done what it's for: it's ready, or it has finished without an error. */
-export const hasArrived = (pod: Pod): boolean =>
-  pod.status?.phase === 'Succeeded' || conditionOf(pod, 'Ready')?.status === 'True';
+export const hasArrived = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || isReady(pod);
 
-export const isComplete = ({ status }: Workload): boolean =>
-  status?.conditions?.some(({ type, status }) => type === 'Complete' && status === 'True') ?? false;
+export const isComplete = (workload: Workload): boolean => conditionOf(workload, 'Complete') === 'True';
 
 /** A stuck Pod is the news, unless its Job has succeeded with another one. */
 function inOrderOfInterest(pods: readonly Stored<Pod>[], owner: Stored<Workload>): Stored<Pod>[] {

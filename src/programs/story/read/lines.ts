@@ -1,75 +1,53 @@
-/** An object's YAML over time, with the author of each line. */
-import { diffLines } from '#engine';
-import { toYaml } from '../../../engine/api/encoding/yaml.ts';
-import type { KubeObject } from '../../../engine/api/object.ts';
-import type { Author, Line } from '../story.ts';
+/** An object's YAML over time, as the story's card shows it. */
+import { byNaturalOrder } from '../../../engine/api/encoding/yaml.ts';
+import { isJsonObject } from '../../../engine/api/object.ts';
+import { everyLineOf } from '../../questions/lines.ts';
+import { admittedVersions, clientOf, storedVersion } from '../../questions/versions.ts';
+import type { Line } from '../story.ts';
 import type { Sent } from './passage.ts';
 import type { RunIndex, Version } from './run.ts';
-import { authorOfSender, writerOf } from './writes.ts';
-
-interface Draft {
-  readonly object: unknown;
-  readonly author: Author;
-  readonly at: number;
-}
+import { storyAuthor } from './writes.ts';
 
 /** Longer documents are cut off here. */
 const LINES_MAX = 600;
 const LINE_CHARS_MAX = 200;
 
-/** From the request that sent the object, through admission, to each of `versions`. */
-export function linesOf(
+/** From the request that sent the object, through admission, to each of `stored`. */
+export function cardLines(
   run: RunIndex,
   sent: Sent,
-  versions: readonly Version[],
+  stored: readonly Version[],
   webhook: string | undefined,
 ): Line[] {
-  const admitted = run.ofRequest(sent.data.request).flatMap((event): Draft[] => {
-    if (event.kind !== 'object.defaulted' && event.kind !== 'admission.mutated') return [];
-    const isReaders = webhook !== undefined && 'hook' in event.data && event.data.hook === webhook;
-    return [{ object: event.data.object, author: isReaders ? 'reader' : 'server', at: run.since(event.at) }];
-  });
-  const stored = versions.map(
-    (version, index): Draft => ({
-      ...version,
-      author: index === 0 ? 'server' : writerOf(run, version).author,
-    }),
-  );
-  const first = { object: sent.data.body, author: authorOfSender(sent.actor), at: run.since(sent.at) };
-  return withKeys([first, ...admitted, ...stored].reduce(revised, []));
+  const request = run.ofRequest(sent.data.request);
+  // The story starts when the request is sent, and the API server may fail to decode it.
+  const versions = [
+    { object: sent.data.body, author: clientOf(request), event: sent.id },
+    ...admittedVersions(request),
+    ...stored.map(({ put }) => storedVersion(run.trace, put)),
+  ];
+  const timeOf = (version: number): number => run.timeOf(run.trace.event(versions[version]?.event ?? 0)) ?? 0;
+  const shown = versions.map(({ object, author }) => ({ object: asKubectlShowsIt(object), author }));
+  const lines = everyLineOf(shown, LINES_MAX).map(({ text, author, from, until }) => ({
+    text: text.length > LINE_CHARS_MAX ? `${text.slice(0, LINE_CHARS_MAX)}…` : text,
+    author: storyAuthor(author, webhook),
+    at: timeOf(from),
+    ...(until !== undefined && { until: timeOf(until) }),
+    isKey: false,
+  }));
+  return withKeys(lines.filter(({ at, until }) => at !== until));
 }
 
-/** Adds a draft's new lines, and ends those that it no longer has. Ended lines keep their place. */
-function revised(lines: readonly Line[], { object, author, at }: Draft): Line[] {
-  const current = lines.filter(({ until }) => until === undefined).map(({ text }) => text);
-  const result: Line[] = [];
-  const rest = lines.values();
-  for (const { change, text } of diffLines(current, yamlLines(object as KubeObject))) {
-    if (change === 'added') {
-      result.push({ text, author, at, isKey: false });
-      continue;
-    }
-    let line = rest.next().value;
-    for (; line?.until !== undefined; line = rest.next().value) result.push(line);
-    if (line) result.push(change === 'same' ? line : { ...line, until: at });
-  }
-  return [...result, ...rest].filter((line) => line.at !== line.until);
-}
-
-/** Without the bookkeeping that kubectl hides too, and without `apply`'s copy of the whole document. */
-function yamlLines(object: KubeObject): string[] {
-  const { 'kubectl.kubernetes.io/last-applied-configuration': _, ...annotations } =
-    object.metadata?.annotations ?? {};
-  const { managedFields: _fields, annotations: _all, ...metadata } = object.metadata ?? {};
-  const shown = {
-    ...object,
-    metadata: { ...metadata, ...(Object.keys(annotations).length > 0 && { annotations }) },
-  };
-  const lines = toYaml(JSON.parse(JSON.stringify(shown)))
-    .trimEnd()
-    .split('\n');
-  return [...lines.slice(0, LINES_MAX), ...(lines.length > LINES_MAX ? ['…'] : [])].map((line) =>
-    line.length > LINE_CHARS_MAX ? `${line.slice(0, LINE_CHARS_MAX)}…` : line,
+/** With sorted keys, and without `apply`'s copy of the whole document. */
+function asKubectlShowsIt(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(asKubectlShowsIt);
+  if (!isJsonObject(value)) return value;
+  const fields = Object.keys(value)
+    .filter((key) => key !== 'kubectl.kubernetes.io/last-applied-configuration')
+    .sort(byNaturalOrder)
+    .map((key) => [key, asKubectlShowsIt(value[key])] as const);
+  return Object.fromEntries(
+    fields.filter(([key, field]) => key !== 'annotations' || JSON.stringify(field) !== '{}'),
   );
 }
 

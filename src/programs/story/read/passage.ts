@@ -1,10 +1,12 @@
 /** One request's way through the API server's checks and into etcd. */
+
 import type { TraceEvent } from '#engine';
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { gatesOf } from '../../questions/requests.ts';
+import { ofKind } from '../../questions/run.ts';
 import type { Passage, Story } from '../story.ts';
-import { among, type RunIndex, type Version } from './run.ts';
+import type { RunIndex, Version } from './run.ts';
 
 export type Sent = TraceEvent<'request.sent'>;
 
@@ -15,7 +17,7 @@ export const requestOf = (run: RunIndex, { put }: Version<unknown>): Sent | unde
   run.causeOf(put, 'request.sent');
 
 export const answerTo = (run: RunIndex, sent: Sent): TraceEvent<'response.sent'> | undefined =>
-  among(run.ofRequest(sent.data.request), 'response.sent')[0];
+  ofKind(run.ofRequest(sent.data.request), 'response.sent')[0];
 
 export const isRejected = (run: RunIndex, sent: Sent): boolean =>
   (answerTo(run, sent)?.data.status ?? 0) >= 400;
@@ -30,11 +32,11 @@ export function passageOf(
   const events = run.ofRequest(sent.data.request);
   const answer = answerTo(run, sent) ?? sent;
   const { kind = '', metadata } = stored?.object ?? bodyOf(sent);
-  const called = among(events, 'hook.called').find(({ data }) => data.hook === webhook);
+  const called = ofKind(events, 'hook.called').find(({ data }) => data.hook === webhook);
   return {
     kind,
     name: metadata?.name ?? `${metadata?.generateName ?? ''}…`,
-    user: among(events, 'request.authenticated')[0]?.data.user ?? '',
+    user: ofKind(events, 'request.authenticated')[0]?.data.user ?? '',
     sentAt: run.since(sent.at),
     gates: gatesOf(events).map(({ name, outcome, end = sent }) => ({
       name,
@@ -56,7 +58,7 @@ function outcomeOfWebhook(
     (event.kind === 'admission.validated' && event.data.hook === hook && !event.data.allowed) ||
     (event.kind === 'admission.failed' && event.data.hook === hook && !event.data.ignored);
   if (events.some(isRefusal)) return { outcome: 'rejected', added: [] };
-  const change = among(events, 'admission.mutated').find(({ data }) => data.hook === hook)?.data;
+  const change = ofKind(events, 'admission.mutated').find(({ data }) => data.hook === hook)?.data;
   if (!change?.patch.length) return { outcome: 'unchanged', added: [] };
   const before = containerNames(change.before);
   return {

@@ -1,4 +1,5 @@
 /** What happened to a Pod, from the scheduler's choice to its containers. */
+
 import type { TraceEvent } from '#engine';
 import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
 import { fullImageName, imageReference, parseReference } from '../../../engine/api/image-reference.ts';
@@ -7,6 +8,9 @@ import { podTable } from '../../../engine/apiserver/resources/pods/pod-table.ts'
 import { isKnownApp } from '../../../engine/containerd/images/image-programs.ts';
 import { isInCatalog, originalOf } from '../../../engine/containerd/images/registry.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
+import { sandboxOf } from '../../questions/containers.ts';
+import { columnsOf } from '../../questions/pod-columns.ts';
+import type { Cycle } from '../../questions/scheduling.ts';
 import type { StoryContainer, StoryPod } from '../story.ts';
 import type { RunIndex, Stored } from './run.ts';
 
@@ -14,19 +18,16 @@ const RUNS_MAX = 4;
 const PROBES_MAX = 6;
 const TABLE_ROWS = 6;
 
-/** What the kubelet's calls to containerd have in common, as far as the story reads them. */
-interface CriRequest {
-  readonly config?: { readonly metadata?: { readonly uid?: string } };
-  readonly sandboxConfig?: CriRequest['config'];
-  readonly image?: { readonly image: string };
-}
-
 /** `added` has the names of the containers that the reader's webhook added. */
-export function podOf(run: RunIndex, stored: Stored<Pod>, added: readonly string[]): StoryPod {
+export function podOf(
+  run: RunIndex,
+  stored: Stored<Pod>,
+  decision: Cycle | undefined,
+  added: readonly string[],
+): StoryPod {
   const { last: pod, first, versions } = stored;
   const isAbout = ({ data }: { readonly data: { readonly pod: string } }): boolean =>
     data.pod === objectKey(pod);
-  const decision = run.ofKind('node.selected').findLast(isAbout) ?? run.ofKind('cycle.failed').find(isAbout);
   const asked = callsFor(run, pod, 'RunPodSandbox')[0];
   const made = answerTo(run, asked);
   const { initContainers = [], containers, volumes = [], nodeName, hostNetwork = false } = pod.spec;
@@ -35,7 +36,7 @@ export function podOf(run: RunIndex, stored: Stored<Pod>, added: readonly string
     namespace: pod.metadata.namespace ?? '',
     storedAt: first.at,
     node: nodeName,
-    decidedAt: run.timeOf(decision),
+    decidedAt: run.timeOf(decision?.selected ?? decision?.failed),
     boundAt: versions.find(({ object }) => object.spec.nodeName)?.at,
     heardAt: run.timeOf(run.ofKind('kubelet.pod').find(isAbout)),
     volumes: volumes.map(({ name, ...source }) =>
@@ -75,10 +76,7 @@ export function podOf(run: RunIndex, stored: Stored<Pod>, added: readonly string
 
 export function statusesOf({ versions }: Stored<Pod>): StoryPod['statuses'] {
   return versions
-    .map(({ object, at }) => {
-      const [, ready, status] = podTable.cells(object, 0 as Micros);
-      return { at, status: String(status), ready: String(ready) };
-    })
+    .map(({ object, at, put }) => ({ at, ...columnsOf(object, put.at) }))
     .filter(
       ({ status, ready }, index, all) => status !== all[index - 1]?.status || ready !== all[index - 1]?.ready,
     );
@@ -150,7 +148,9 @@ export function isStandIn(image: string): boolean {
 
 function pullOf(run: RunIndex, pod: Pod, image: string): StoryContainer['pull'] {
   const call = callsFor(run, pod, 'PullImage').find(
-    ({ data }) => fullImageName((data.request as CriRequest).image?.image ?? '') === fullImageName(image),
+    ({ data }) =>
+      fullImageName((data.request as { image?: { image: string } }).image?.image ?? '') ===
+      fullImageName(image),
   );
   const answer = answerTo(run, call);
   if (!call || !answer) return undefined;
@@ -164,11 +164,9 @@ function pullOf(run: RunIndex, pod: Pod, image: string): StoryContainer['pull'] 
 }
 
 const callsFor = (run: RunIndex, pod: Pod, method: string): TraceEvent<'cri.called'>[] =>
-  run.ofKind('cri.called').filter(({ data }) => {
-    if (data.method !== method) return false;
-    const { config, sandboxConfig = config } = data.request as CriRequest;
-    return sandboxConfig?.metadata?.uid === pod.metadata.uid;
-  });
+  run
+    .ofKind('cri.called')
+    .filter(({ data }) => data.method === method && sandboxOf(data)?.uid === pod.metadata.uid);
 
 const answerTo = (run: RunIndex, call: TraceEvent | undefined): TraceEvent<'cri.answered'> | undefined =>
   call && run.ofKind('cri.answered').find(({ cause }) => cause === call.id);

@@ -1,6 +1,9 @@
-/** A trace, arranged for the story's questions: each object's versions, and each request's events. */
+/** An index of a growing trace. The story asks about each object and request again and again, while its cluster runs. */
+
 import type { EventKind, Trace, TraceEvent } from '#engine';
 import type { KubeObject } from '../../../engine/api/object.ts';
+import { etcdAt } from '../../../engine/history/history.ts';
+import { causesOf } from '../../questions/run.ts';
 
 export interface Version<T = KubeObject> {
   readonly object: T;
@@ -58,9 +61,8 @@ export class RunIndex {
 
   /** The nearest event of a kind among the causes of an event. */
   causeOf<K extends EventKind>(event: TraceEvent, kind: K): TraceEvent<K> | undefined {
-    let cause = this.trace.event(event.cause ?? 0);
-    while (cause && cause.kind !== kind) cause = this.trace.event(cause.cause ?? 0);
-    return cause as TraceEvent<K> | undefined;
+    for (const cause of causesOf(this.trace, event)) if (cause.kind === kind) return cause as TraceEvent<K>;
+    return undefined;
   }
 
   all<T = KubeObject>(kind?: string): Stored<T>[] {
@@ -81,9 +83,7 @@ export class RunIndex {
 
   /** Every object that's stored now, including those that the cluster started with. */
   current(): KubeObject[] {
-    const initial = new Map(this.trace.untraced.map(({ kv }) => [kv.key, kv.value as KubeObject]));
-    for (const key of this.#byKey.keys()) initial.delete(key);
-    return [...initial.values(), ...this.all().flatMap(({ last, isDeleted }) => (isDeleted ? [] : [last]))];
+    return [...etcdAt(this.trace).keys.values()].map(({ value }) => value as KubeObject);
   }
 
   #add(event: TraceEvent): void {
@@ -115,7 +115,3 @@ function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
   if (list) list.push(value);
   else lists.set(key, [value]);
 }
-
-/** The events of one kind in a list. */
-export const among = <K extends EventKind>(events: readonly TraceEvent[], kind: K): TraceEvent<K>[] =>
-  events.filter((event) => event.kind === kind) as TraceEvent<K>[];

@@ -1,25 +1,27 @@
 /** Who wrote each version of the story's objects, and who got a copy of it. */
+
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
+import { containerStatusesOf, isReady } from '../../questions/pod-state.ts';
+import { clientOf, type Author as VersionAuthor } from '../../questions/versions.ts';
 import { conditionOf } from '../../why/pods.ts';
 import type { Author, StoryNode, Watcher, Write } from '../story.ts';
 import { ownerKinds, type Workload } from '../workloads.ts';
 import { requestOf } from './passage.ts';
-import { among, type RunIndex, type Stored, type Version } from './run.ts';
+import type { RunIndex, Stored, Version } from './run.ts';
 
 export interface VersionWrite extends Write {
   readonly version: Version;
 }
 
-export function writerOf(run: RunIndex, version: Version<unknown>): Pick<Write, 'author' | 'by'> {
-  const request = requestOf(run, version)?.data.request ?? 0;
-  const user = among(run.ofRequest(request), 'request.authenticated')[0]?.data.user ?? '';
-  const name = user.slice(user.lastIndexOf(':') + 1);
-  if (user.startsWith('system:node:')) return { author: 'kubelet', by: `kubelet/${name}` };
-  if (name === 'kube-scheduler') return { author: 'scheduler', by: 'scheduler' };
-  return user.startsWith('system:')
-    ? { author: 'controller', by: name }
-    : { author: 'kubectl', by: 'kubectl' };
+/** The story counts defaults, and hooks other than the reader's webhook, as the API server. */
+export const storyAuthor = ({ name, role }: VersionAuthor, webhook?: string): Author =>
+  role === 'defaults' || (role === 'reader' && name !== webhook) ? 'server' : role;
+
+function writerOf(run: RunIndex, version: Version): Pick<Write, 'author' | 'by'> {
+  const sent = requestOf(run, version);
+  const client = clientOf(run.ofRequest(sent?.data.request ?? 0));
+  return { author: storyAuthor(client), by: (client.role === 'kubelet' && sent?.actor) || client.name };
 }
 
 export const writesOf = (run: RunIndex, objects: readonly Stored[], until: number): VersionWrite[] =>
@@ -67,8 +69,8 @@ function keyLines(object: KubeObject): string[] {
 }
 
 function podLines(pod: Pod): [string, unknown][] {
-  const { phase, podIP, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
-  const reasons = [...initContainerStatuses, ...containerStatuses].map(({ state }): [string, unknown] => [
+  const { phase, podIP } = pod.status ?? {};
+  const reasons = containerStatusesOf(pod).map(({ state }): [string, unknown] => [
     'reason',
     (state?.waiting ?? state?.terminated)?.reason,
   ]);
@@ -78,7 +80,7 @@ function podLines(pod: Pod): [string, unknown][] {
     ...reasons.filter(([, reason]) => reason !== 'PodInitializing' || !podIP),
     ['phase', phase],
     ['podIP', podIP],
-    ['ready', conditionOf(pod, 'Ready')?.status === 'True' || undefined],
+    ['ready', isReady(pod) || undefined],
   ];
 }
 
@@ -131,5 +133,3 @@ export function watchersOf(
     ),
   ];
 }
-
-export const authorOfSender = (actor: string): Author => (actor === 'kubectl' ? 'kubectl' : 'controller');

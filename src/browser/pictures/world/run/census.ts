@@ -1,6 +1,6 @@
 /** What the cluster has at one moment: its nodes, its Pods, and the objects that count Pods. */
 import type { KubeObject, Pod } from '#engine';
-import { conditionOf, isPod, type PodState, stateOf } from '../../../../programs/questions/pod-state.ts';
+import { isPod, isReady, type PodState, stateOf } from '../../../../programs/questions/pod-state.ts';
 
 /** The cluster's raw state. */
 export interface Stored {
@@ -166,7 +166,7 @@ export function censusOf({ objects, faults, requests }: Stored): Census {
         name,
         isControlPlane: 'node-role.kubernetes.io/control-plane' in labels,
         isCordoned: node.spec?.unschedulable ?? false,
-        isReady: conditionOf(node, 'Ready') === 'True',
+        isReady: isReady(node),
         isDown: faults.has(name) || faults.has(`kubelet/${name}`) || faults.has(`node/${name}`),
       };
     });

@@ -1,6 +1,8 @@
 /** The events of a run that are worth watching, each with the words for it. */
+
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import { conditionOf, isPod, stateOf, troubleOf } from '../../../../programs/questions/pod-state.ts';
+import { causesOf, type Run } from '../../../../programs/questions/run.ts';
 
 export interface Change {
   /** How many events have happened, with this one. */
@@ -81,13 +83,9 @@ function wordsFor(before: Compared | undefined, after: Compared | undefined, by:
 }
 
 /** Who sent the request that led to an event, and what it asked for. */
-function requestBehind(
-  events: readonly TraceEvent[],
-  event: TraceEvent,
-): { by: string; method: string; path: string } {
-  const first = events[0]?.id ?? 1;
+function senderOf(run: Run, event: TraceEvent): { by: string; method: string; path: string } {
   let user = '';
-  for (let each: TraceEvent | undefined = event; each; each = events[(each.cause ?? 0) - first]) {
+  for (const each of causesOf(run, event)) {
     if (each.kind === 'request.authenticated') user = each.data.user;
     if (each.kind !== 'request.sent') continue;
     const names: Record<string, string> = {
@@ -101,12 +99,8 @@ function requestBehind(
 }
 
 /** @param before the object that a write replaced */
-export function changeOf(
-  events: readonly TraceEvent[],
-  position: number,
-  before: KubeObject | undefined,
-): Change | undefined {
-  const event = events[position - 1];
+export function changeOf(run: Run, position: number, before: KubeObject | undefined): Change | undefined {
+  const event = run.events[position - 1];
   if (!event) return undefined;
   const when = { position, at: event.at };
   switch (event.kind) {
@@ -115,7 +109,7 @@ export function changeOf(
       const after = event.kind === 'etcd.put' ? (event.data.value as KubeObject) : undefined;
       const object = after ?? before;
       if (!object?.metadata || isNoise(event.data.key)) return undefined;
-      const { by } = requestBehind(events, event);
+      const { by } = senderOf(run, event);
       const words = wordsFor(before, after, by);
       const { kind, metadata } = object;
       const name = kind === 'Node' ? (metadata.name ?? '') : kind === 'Pod' ? 'a Pod' : `the ${kind}`;
@@ -136,7 +130,7 @@ export function changeOf(
     case 'response.sent': {
       const { status, reason } = event.data;
       if (status < 400 || status === 404 || status === 409) return undefined;
-      const { by, method, path } = requestBehind(events, event);
+      const { by, method, path } = senderOf(run, event);
       if (method === 'GET' || !by) return undefined;
       const isEviction = /\/eviction\b/.test(path) && status === 429;
       const does = isEviction ? 'can’t evict #: the budget says no' : `is refused: ${reason ?? status}`;

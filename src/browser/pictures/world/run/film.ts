@@ -45,7 +45,7 @@ const STOP_SECONDS = 2.4;
 export function filmOf(run: Run, from = 0): Film {
   const changes: Change[] = [];
   walk(run, (position, before) => {
-    const change = position > from && changeOf(run.events, position, before);
+    const change = position > from && changeOf(run, position, before);
     if (change) changes.push(change);
   });
   const fine = batchesOf(changes, true);

@@ -67,10 +67,15 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-function readAttempt(run: Run, { pod, started, events }: Cycle, node: string, zero: number): Attempt {
+function readAttempt(
+  run: Run,
+  { pod, started, events, filtered, failed }: Cycle,
+  node: string,
+  zero: number,
+): Attempt {
   const timeOf = (event?: { at: number }): number | undefined => event && (event.at - zero) / 1000;
-  const [[assumed], [failed]] = [ofKind(events, 'pod.assumed'), ofKind(events, 'cycle.failed')];
-  const refused = ofKind(events, 'nodes.filtered')[0]?.data.refused.find((each) => each.node === node);
+  const [assumed] = ofKind(events, 'pod.assumed');
+  const refused = filtered?.data.refused.find((each) => each.node === node);
   const decision = {
     pod: nameOf(pod),
     cpuMillis: requestOf(podsBefore(run, started.id).get(pod)),

@@ -1,7 +1,7 @@
 /** What the trace says about filtering: the plugins in their order, and the one that ruled out each node. */
-import type { Node, TraceEvent } from '#engine';
+import type { Node } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { cyclesOf } from '../../../../../programs/questions/scheduling.ts';
+import { type Cycle, cyclesOf } from '../../../../../programs/questions/scheduling.ts';
 import { objectsOf } from '../../../../../programs/questions/versions.ts';
 import { podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
 import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.ts';
@@ -53,13 +53,13 @@ const MAX_PLUGINS = 5;
 export function read(run: Run, key: string): Facts | undefined {
   const cycle = cyclesOf(run).findLast(({ pod }) => pod === key);
   if (!cycle) return undefined;
-  const { events, started } = cycle;
+  const { events, started, filtered } = cycle;
   const pod = podsBefore(run, started.id).get(key);
   const nodes = objectsOf<Node>(run, 'Node', started.id);
   if (!pod || nodes.length === 0) return undefined;
 
   const [labelKeys, requested] = [labelKeysOf(pod, nodes), requestedBefore(run, started.id)];
-  const fateOf = fatesIn(events);
+  const fateOf = fatesIn(cycle);
   const each = nodes
     .map((node) => {
       const { name = '' } = node.metadata;
@@ -70,12 +70,12 @@ export function read(run: Run, key: string): Facts | undefined {
     each.length > MAX_LANES ? `${result} ${stoppedBy}` : name,
   );
   const lanes = groups.map(laneOf);
-  const message = ofKind(events, 'cycle.failed')[0]?.data.message ?? '';
+  const message = cycle.failed?.data.message ?? '';
   const [, inPreFilter, failed, error = ''] =
     /^running (PreFilter plugin )?"([^"]+)"(?: filter plugin)?: (.*)/s.exec(message) ?? [];
   const { custom = [] } = started.data;
   const stoppers = failed ? [failed] : lanes.flatMap(({ stoppedBy }) => stoppedBy ?? []);
-  const { plugins = pluginsWithTraits, skipped = [] } = ofKind(events, 'nodes.filtered')[0]?.data ?? {};
+  const { plugins = pluginsWithTraits, skipped = [] } = filtered?.data ?? {};
   // PreFilter plugins come before the Filter plugins, and extenders after them.
   const early = ofKind(events, 'nodes.prefiltered').map(({ data }) => data.plugin);
   const all = new Set([...early, ...(inPreFilter ? stoppers : []), ...plugins, ...stoppers]);
@@ -100,8 +100,8 @@ function worthDrawing(all: string[], stoppers: readonly string[], custom: readon
   return all.filter((name) => drawn.includes(name) || stoppers.includes(name));
 }
 
-function fatesIn(events: readonly TraceEvent[]): (node: string) => Fate {
-  const filtered = ofKind(events, 'nodes.filtered')[0]?.data;
+function fatesIn({ events, ...cycle }: Cycle): (node: string) => Fate {
+  const filtered = cycle.filtered?.data;
   const refused = new Map(filtered?.refused.map((refusal) => [refusal.node, refusal]));
   // A nominated node is tried first, and if it passes, there's no search.
   const feasible = new Set(

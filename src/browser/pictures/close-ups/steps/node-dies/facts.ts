@@ -1,8 +1,10 @@
 /** What the API server says about a failed node and its Pods, and what really runs. Times are in milliseconds since the failure. */
+
 import type { Node, Pod, ReplicaSet, TraceEvent } from '#engine';
+import { columnsOf } from '../../../../../programs/questions/pod-columns.ts';
+import { isReady } from '../../../../../programs/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { objectsOf } from '../../../../../programs/questions/versions.ts';
-import { columnsOf } from '../pod-status/columns.ts';
 import { msOf } from '../pod-status/spans.ts';
 
 export type Failure = 'power' | 'network' | 'kubelet';
@@ -158,8 +160,7 @@ function snapshotsOf(
       return {
         name,
         failure: last?.kind === 'fault.began' ? failureOf(last, name) : undefined,
-        isReady:
-          node?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false,
+        isReady: isReady(node),
         isTainted: hasTaint(node),
         pods: pods
           .filter(({ spec }) => spec.nodeName === name)

@@ -1,9 +1,11 @@
 /** What the trace says about a Pod's first container: each of its lives, its probe, and what kubectl shows. */
+
 import type { Pod, TraceEvent } from '#engine';
+import { columnsOf } from '../../../../../programs/questions/pod-columns.ts';
+import { isReady } from '../../../../../programs/questions/pod-state.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { writesOf } from '../../../../../programs/questions/versions.ts';
 import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-status/attempts.ts';
-import { columnsOf } from '../pod-status/columns.ts';
 import { msOf } from '../pod-status/spans.ts';
 
 /** The times are missing if the news never got that far. */
@@ -145,12 +147,12 @@ const withoutRepeats = (probes: readonly Attempt[]): Attempt[] =>
 
 function reportOf(write: TraceEvent<'etcd.put'>, container: string): Report {
   const pod = write.data.value as Pod;
-  const { containerStatuses = [], conditions = [] } = pod.status;
+  const { containerStatuses = [] } = pod.status;
   return {
     at: msOf(write),
     ...columnsOf(pod, write.at),
     restarts: containerStatuses.find(({ name }) => name === container)?.restartCount ?? 0,
-    isReady: conditions.some(({ type, status }) => type === 'Ready' && status === 'True'),
+    isReady: isReady(pod),
   };
 }
 

@@ -1,6 +1,8 @@
 /** What the trace says about the kubelet's sync: who heard of the Pod, what it should have, and what it has. */
+
 import type { KubeObject, Node, Pod, TraceEvent } from '#engine';
 import { criCallsFor } from '../../../../../programs/questions/containers.ts';
+import { waitingOf } from '../../../../../programs/questions/pod-state.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../programs/questions/versions.ts';
 import { type Phase, phasesOf } from './phases.ts';
@@ -40,8 +42,8 @@ export function read(whole: Run, key: string): Facts | undefined {
   const created = writes.findLast(({ data }) => data.version === 1)?.id ?? 0;
   const events = aboutPod(run, key).filter(({ id }) => id > created);
   const [heard] = ofKind(events, 'kubelet.pod');
-  const { initContainerStatuses = [], containerStatuses = [], phase = 'Pending' } = pod.status;
-  const waiting = [...initContainerStatuses, ...containerStatuses].find(({ state }) => state?.waiting);
+  const { phase = 'Pending' } = pod.status;
+  const waiting = waitingOf(pod);
   const failures = mountFailuresOf(run, pod);
   const volumes = volumesOf(pod, events, failures);
   return {
@@ -49,7 +51,7 @@ export function read(whole: Run, key: string): Facts | undefined {
     node,
     nodeExists: objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node),
     isHeard: heard !== undefined,
-    status: waiting?.state?.waiting?.reason ?? phase,
+    status: waiting?.reason ?? phase,
     volumes,
     ...runtimeOf(pod, events),
     mountError: failures.get(volumes.find(({ state }) => state === 'failed')?.name ?? ''),

@@ -1,6 +1,9 @@
 /** Follows a trace, and knows how far each Pod has come. */
+
 import type { Pod, TraceEvent } from '#engine';
-import { stuckReason } from './stuck-reason.ts';
+import { sandboxOf } from './containers.ts';
+import { stuckReason } from './pod-state.ts';
+import { PODS } from './run.ts';
 
 export interface PodProgress {
   /** `namespace/name`. */
@@ -17,27 +20,21 @@ export interface PodProgress {
   readonly exitCodes: Map<string, number | undefined>;
 }
 
-interface PullRequest {
-  readonly sandboxConfig?: { readonly metadata?: { readonly namespace?: string; readonly name?: string } };
-}
-
-const POD_PREFIX = '/registry/pods/';
-
 /** The Pods that exist after these events, by key. */
 export function podsAfter(events: readonly TraceEvent[]): ReadonlyMap<string, Readonly<PodProgress>> {
   const pods = new Map<string, PodProgress>();
   /** The Pod that each pull is for, by the id of the call. */
   const pulls = new Map<number | undefined, PodProgress | undefined>();
   for (const { kind, data, id, cause } of events) {
-    if (kind === 'etcd.put' && data.key.startsWith(POD_PREFIX)) {
-      const key = data.key.slice(POD_PREFIX.length);
+    if (kind === 'etcd.put' && data.key.startsWith(PODS)) {
+      const key = data.key.slice(PODS.length);
       const pod = pods.get(key) ?? { key, stage: 'stored', exitCodes: new Map() };
       pods.set(key, pod);
       noteWrite(pod, data.value as Partial<Pod> | undefined);
-    } else if (kind === 'etcd.deleted' && data.key.startsWith(POD_PREFIX)) {
-      pods.delete(data.key.slice(POD_PREFIX.length));
+    } else if (kind === 'etcd.deleted' && data.key.startsWith(PODS)) {
+      pods.delete(data.key.slice(PODS.length));
     } else if (kind === 'cri.called' && data.method === 'PullImage') {
-      const metadata = (data.request as PullRequest | undefined)?.sandboxConfig?.metadata;
+      const metadata = sandboxOf(data);
       pulls.set(id, pods.get(`${metadata?.namespace}/${metadata?.name}`));
     } else if (kind === 'cri.answered') {
       const pod = pulls.get(cause);

@@ -1,6 +1,6 @@
 /** What `kubectl get pods` prints for a stored Pod. */
 import type { Micros, Pod } from '#engine';
-import { podTable } from '../../../../../engine/apiserver/resources/pods/pod-table.ts';
+import { podTable } from '../../engine/apiserver/resources/pods/pod-table.ts';
 
 export function columnsOf(pod: Pod, at: Micros): { readonly ready: string; readonly status: string } {
   const [, ready, status] = podTable.cells(pod, at);
