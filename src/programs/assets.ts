@@ -15,6 +15,9 @@ export const FIRST_RUN = 'first-run.json';
  */
 export const ON_DEMAND = 'on-demand.js';
 
+/** The part that tells the title page's story. */
+export const STORY = 'story.js';
+
 export const partsIn = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
 
 /**

@@ -8,11 +8,12 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { type OutputChunk, type Plugin, rolldown, VERSION } from 'rolldown';
-import { FIRST_RUN, ON_DEMAND } from '../../programs/assets.ts';
+import { FIRST_RUN, ON_DEMAND, STORY } from '../../programs/assets.ts';
 import type { EngineNames } from '../../programs/link.ts';
 import { engineTypes } from '../prerender/engine-types.ts';
 import { nameEmitCalls } from './emit-calls.ts';
 import { inlineDescriptions } from './inline-descriptions.ts';
+import { checkOneCopy } from './one-copy.ts';
 import { onlyTypeStripping } from './only-type-stripping.ts';
 
 export interface RuntimeAssetsOptions {
@@ -50,6 +51,14 @@ const nodeScripts = {
   'kubectl.js': 'programs/bridge/kubectl.ts',
 };
 
+/** The bundles that run in one thread. */
+const realms = [
+  ['frame.js', 'parser.js'],
+  ['engine', 'worker', 'past.js'],
+  ['engine', 'thread.js'],
+  ['engine', 'one-pod.js'],
+];
+
 /** Fills `outdir`, which it empties first. */
 export async function buildRuntimeAssets(
   outdir: string,
@@ -59,32 +68,32 @@ export async function buildRuntimeAssets(
   await mkdir(outdir, { recursive: true });
   const { chunks, exported } = await engineChunks(engine, !readable);
   for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
-  const engineFiles = chunks.map(({ fileName }) => fileName);
+  // Only the title page needs the story, so it isn't among the parts that every page fetches.
+  const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => name !== STORY);
 
-  const entry = chunks.find(({ isEntry }) => isEntry);
   const names: EngineNames = { values: exported, types: await engineTypes(engine) };
   const ENGINE_NAMES = JSON.stringify(names);
   const script = (input: string, options: BundleOptions) =>
-    bundled(join(src, input), { minify: !readable, ...options });
+    chunkOf(join(src, input), { minify: !readable, ...options });
   const worker = await script('programs/sandbox/worker.ts', { format: 'iife' });
   const frame = await script('programs/sandbox/frame.ts', {
     format: 'iife',
-    define: { WORKER_SCRIPT: JSON.stringify(worker) },
+    define: { WORKER_SCRIPT: JSON.stringify(worker.code) },
   });
-  await writeFile(join(outdir, 'frame.js'), frame);
-  for (const [name, input] of Object.entries(nodeScripts)) {
-    const text = await script(input, { format: 'esm', platform: 'node', define: { ENGINE_NAMES } });
-    await writeFile(join(outdir, name), text);
+  const scripts: Record<string, OutputChunk> = { 'frame.js': frame };
+  for (const [name, input] of Object.entries({ ...nodeScripts, ...sandboxScripts })) {
+    const platform = name in nodeScripts ? 'node' : 'browser';
+    scripts[name] = await script(input, { format: 'esm', platform, define: { ENGINE_NAMES } });
   }
-  for (const [name, input] of Object.entries(sandboxScripts))
-    await writeFile(join(outdir, name), await script(input, { format: 'esm', define: { ENGINE_NAMES } }));
-  // Only the title page needs it, so it isn't among the parts that every page fetches.
-  await writeFile(join(outdir, 'story.js'), await script('programs/story/show.ts', { format: 'esm' }));
+  const modules = Object.assign({}, ...chunks.map((chunk) => chunk.modules));
+  const bundles = Object.entries({ ...scripts, worker, engine: { modules } });
+  for (const realm of realms) checkOneCopy(bundles.filter(([name]) => realm.includes(name)));
+  for (const [name, { code }] of Object.entries(scripts)) await writeFile(join(outdir, name), code);
   await writeFile(
     join(outdir, 'assets.json'),
     JSON.stringify({ engine: engineFiles, sandbox: Object.keys(sandboxScripts) }),
   );
-  const atFirst = [...staticallyImported(chunks, entry?.fileName ?? '')];
+  const atFirst = [...staticallyImported(chunks, 'engine.js')];
   const later = engineFiles.filter((name) => !atFirst.includes(name));
   await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)], 'onePodParts=');
   // In this order they compress best.
@@ -103,14 +112,16 @@ async function pack(outdir: string, file: string, names: readonly string[], pref
 
 /**
  * The engine as ES modules: `engine.js`, one chunk with all that it needs before it can run, and the parts that load on
- * demand. One chunk, because twenty small ones weigh a tenth more when each is compressed by itself.
+ * demand. One chunk, because twenty small ones weigh a tenth more when each is compressed by itself. The story uses the
+ * engine's inner modules, so it's built with them.
  */
 async function engineChunks(
   entry: string,
   minify: boolean,
 ): Promise<{ readonly chunks: readonly OutputChunk[]; readonly exported: readonly string[] }> {
   const imports = new Map<string, readonly string[]>();
-  const options = { input: { engine: entry }, logLevel: 'warn' as const };
+  const input = { engine: entry, story: join(src, 'programs/story/show.ts') };
+  const options = { input, logLevel: 'warn' as const };
   const numbering = nameEmitCalls(root);
   const reading: Plugin = {
     name: 'imports',
@@ -137,7 +148,7 @@ async function engineChunks(
     codeSplitting: { groups: [{ name: 'at-once', test: (id: string) => atOnce.has(id) }] },
   });
   const chunks = output.filter((file) => file.type === 'chunk');
-  const exported = readable.find((file) => file.type === 'chunk' && file.isEntry);
+  const exported = readable.find((file) => file.fileName === 'engine.js');
   for (const { moduleIds } of chunks) for (const id of moduleIds) bundledModules.add(id);
   return { chunks, exported: exported?.type === 'chunk' ? exported.exports : [] };
 }
@@ -160,10 +171,13 @@ export interface BundleOptions {
 }
 
 /** One script with all that it imports but the engine. */
-export async function bundled(
+export const bundled = async (input: string, options: BundleOptions): Promise<string> =>
+  (await chunkOf(input, options)).code;
+
+async function chunkOf(
   input: string,
   { format, platform = 'browser', define = {}, minify = false }: BundleOptions,
-): Promise<string> {
+): Promise<OutputChunk> {
   const bundle = await rolldown({
     input,
     platform,
@@ -175,7 +189,7 @@ export async function bundled(
   });
   const { output } = await bundle.generate({ format, minify, comments: !minify, codeSplitting: false });
   for (const id of output[0].moduleIds) bundledModules.add(id);
-  return output[0].code;
+  return output[0];
 }
 
 /** The built files in this folder and their sizes, the largest first. */

@@ -4,7 +4,7 @@
  * a worker has no WebRTC and no DOM, and can be ended while it loops.
  */
 import { chunkImports, relinkChunk } from '../built-files.ts';
-import { CellException } from '../errors.ts';
+import type { CellException } from '../errors.ts';
 import { type LinkedModule, originalPosition, relink, withOriginalPosition } from '../linked-module.ts';
 import { type CellError, type CommandRequest, exitCodes, type RunMessage } from '../protocol.ts';
 import type { Activity } from '../run-state.ts';
@@ -119,7 +119,8 @@ async function parser(): Promise<typeof import('./parser.ts')> {
   try {
     return await import(await chunkUrl('parser.js'));
   } catch (error) {
-    throw new CellException({ name: 'BrowserError', message: messageOf(error) });
+    const cellError: CellError = { name: 'BrowserError', message: messageOf(error) };
+    throw Object.assign(new Error(cellError.message), { cellError });
   }
 }
 
@@ -179,7 +180,7 @@ async function startRun(
     });
   } catch (thrown) {
     if (!starting.delete(id)) return;
-    // The parser has a class of that name too.
+    // Only the parser's bundle has the class.
     const cellError = (thrown as Partial<CellException>).cellError;
     if (!cellError && !booted) return; // `broken` tells it, for all runs.
     const error = cellError ?? { name: 'BrowserError', message: messageOf(thrown) };

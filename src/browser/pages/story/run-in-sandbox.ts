@@ -1,4 +1,5 @@
 /** Runs a story that the build hasn't run. This file loads when a reader first asks for one. */
+import { STORY } from '../../../programs/assets.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CellError,
@@ -6,6 +7,7 @@ import {
   type Output,
   type Program,
 } from '../../../programs/protocol.ts';
+import { CHUNK_LOADER } from '../../../programs/sandbox/messages.ts';
 import type { Told } from '../../../programs/story/show.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { type SwitchName, switchNames } from './examples.ts';
@@ -17,8 +19,9 @@ const EXTRA_MS_PER_CHAR = 0.01;
 export async function runInSandbox(element: Element, premise: Premise): Promise<Result> {
   const store = storeOf(element);
   const timeoutMs = BOOK_RUN_TIMEOUT_MS + (premise.input.manifest?.length ?? 0) * EXTRA_MS_PER_CHAR;
+  await Promise.all([store.runtimes.load(STORY), store.runtimes.warmEngine()]);
   const { outputs, exitCode } = await store.start({
-    program: programOf(premise, await store.runtimes.load('story.js')),
+    program: programOf(premise),
     origin: 'other',
     title: 'the story',
     runtime: store.runtimes.sandbox,
@@ -42,21 +45,21 @@ export async function warmUp(element: Element): Promise<void> {
   const { runtimes } = storeOf(element);
   await Promise.all([
     runtimes.sandbox.boot(new AbortController().signal),
-    runtimes.load('story.js'),
+    runtimes.load(STORY),
     runtimes.warmEngine(),
   ]);
 }
 
 /** The input is in the program as JSON, so a manifest stays data. */
-function programOf({ input, programs }: Premise, teller: string): Program {
+function programOf({ input, programs }: Premise): Program {
   const on = switchNames.filter((name) => programs[name] !== undefined);
   const main = [
-    "import { showStory } from './story.js';",
     ...on.map((name) => `import { ${name} } from './${name}.ts';`),
+    `const { showStory } = await ${CHUNK_LOADER}('${STORY}');`,
     `await showStory(${JSON.stringify(input)}, { ${on.join(', ')} });`,
   ];
   const own = Object.fromEntries(on.map((name) => [`${name}.ts`, programs[name] ?? '']));
-  return { entry: 'main.js', files: { 'main.js': main.join('\n'), 'story.js': teller, ...own } };
+  return { entry: 'main.js', files: { 'main.js': main.join('\n'), ...own } };
 }
 
 function toldIn(outputs: readonly Output[]): Told | undefined {
