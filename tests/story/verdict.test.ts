@@ -161,10 +161,10 @@ const cases: Record<string, readonly [StoryInput, string, string, string]> = {
     'not simulated',
     'Remove that probe',
   ],
-  'a hook that fails in any image': [
+  'a stand-in whose hook fails': [
     pasted(standInWith('lifecycle: {postStart: {exec: {command: [sh, -c, "date; exit 2"]}}}')),
     'process',
-    'mistake',
+    'not simulated',
     '`postStart`',
   ],
   'an empty Secret': [

@@ -1,5 +1,6 @@
 /** What a reader should know about a run besides its story: what didn't work, and what we only imitate. */
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
+import { causeWords } from '../why/causes/words.ts';
 import { code, series } from '../why/words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
@@ -49,9 +50,9 @@ async function onSkippedKinds(outcome: Outcome): Promise<string[]> {
   const notes: string[] = [];
   const missing: string[] = [];
   for (const [name, document] of skipped) {
-    const { blame, reason, fix } = await ofUnknownKind(outcome, document);
-    if (blame === 'missing') missing.push(name);
-    else notes.push(`${reason} ${fix}`);
+    const cause = await ofUnknownKind(outcome, document);
+    if (cause.blame === 'missing') missing.push(name);
+    else notes.push(causeWords(cause).join(' '));
   }
   if (missing.length > 0)
     notes.push(

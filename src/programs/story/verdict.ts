@@ -1,21 +1,11 @@
+import type { Blame, Cause } from '../why/causes/cause.ts';
+import type { NodeObstacle } from '../why/causes/stages.ts';
+
 /** Why a story stops early. Its sentences have `code` in backticks. */
 export interface StoryVerdict {
-  readonly obstacle:
-    | 'input'
-    | 'rejection'
-    | 'no pod'
-    | 'no node'
-    | 'no kubelet'
-    | 'volume'
-    | 'sandbox'
-    | 'pull'
-    | 'config'
-    | 'init'
-    | 'crash'
-    | 'probe'
-    | 'service';
-  /** The reader's mistake, something that their own cluster may have and this one doesn't, or a limit of the engine. */
-  readonly blame: 'mistake' | 'missing' | 'not simulated';
+  readonly obstacle: 'input' | 'rejection' | 'no pod' | 'no node' | 'no kubelet' | NodeObstacle | 'service';
+  readonly causes: readonly Cause[];
+  readonly blame: Blame;
   /** A word or two for a label, such as `ErrImagePull`. */
   readonly label: string;
   /** Kubernetes' own message. */

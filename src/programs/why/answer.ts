@@ -1,6 +1,7 @@
 /** The answer for one Pod, which the page and the terminal both show. In its sentences, backquotes mark code. */
 import type { DeepReadonly, KubeObject } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { Cause } from './causes/cause.ts';
 import type { AnswerStep } from './steps.ts';
 
 export interface Answer {
@@ -9,6 +10,8 @@ export interface Answer {
   readonly summary: string;
   /** The step that the Pod is at. */
   readonly step: AnswerStep;
+  /** What the sentences say, as data. */
+  readonly causes?: readonly Cause[];
   readonly notes?: readonly Note[];
   readonly rows?: readonly Row[];
   /** The first sentence of the FailedScheduling event that our scheduler would write. */
@@ -27,6 +30,7 @@ export interface Note {
   /** A message from the reader's cluster. */
   readonly quote?: string | undefined;
   readonly command?: string | undefined;
+  readonly cause?: Cause;
 }
 
 /** Nodes that can't run the Pod for the same reason. */

@@ -3,6 +3,7 @@ import { isFullyBound } from '../../engine/plugin-api/scheduling/persistent-volu
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { claimNameOf, classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
 import type { Note } from './answer.ts';
+import { cause, type Evidence } from './causes/cause.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
 import type { Requirement } from './obstacle.ts';
 import type { Resource } from './read/fields.ts';
@@ -78,10 +79,17 @@ export const claimNotes = (pod: ReadonlyPod, cluster: ClusterExport): Note[] =>
       {
         text: `Its PersistentVolumeClaim ${code(name)} ${problem}.`,
         quote,
+        cause: cause('unusable claim', lackingPart(podClaim)),
         command: claim && !quote ? kubectl('describe pvc', claim) : undefined,
       },
     ];
   });
+
+function lackingPart({ name, claim, storageClass }: PodClaim): Evidence {
+  if (!claim) return { object: 'PersistentVolumeClaim', name };
+  const className = !storageClass && !claim.spec?.volumeName && classOfClaim(claim);
+  return className ? { object: 'StorageClass', name: className } : { value: name };
+}
 
 function problemOf(podClaim: PodClaim, cluster: ClusterExport): string | undefined {
   const { claim, volume, storageClass } = podClaim;
@@ -99,5 +107,5 @@ function problemOf(podClaim: PodClaim, cluster: ClusterExport): string | undefin
     return `has the StorageClass ${code(className)}, which doesn't create volumes`;
   if (storageClass) return `is waiting for ${code(storageClass.provisioner)} to create a volume`;
   const others = series(cluster.list('storageclasses').map(({ metadata }) => code(metadata.name)));
-  return `asks for the StorageClass ${code(className)}, which ${isMissing('storageclasses')}${others && `. Your cluster has ${others}`}`;
+  return `asks for the StorageClass ${code(className)}, which ${isMissing('storageclasses')}${others && `. The cluster has ${others}`}`;
 }

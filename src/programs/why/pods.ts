@@ -17,6 +17,9 @@ export const hasFinished = ({ status }: ReadonlyPod): boolean =>
 export const conditionOf = ({ status }: ReadonlyPod, type: string) =>
   status?.conditions?.find((condition) => condition.type === type);
 
+export const containerOf = ({ spec }: ReadonlyPod, name: string | undefined) =>
+  [...(spec.initContainers ?? []), ...spec.containers].find((each) => each.name === name);
+
 export const controllerOf = ({ metadata }: ReadonlyPod) =>
   metadata.ownerReferences?.find(({ controller }) => controller);
 

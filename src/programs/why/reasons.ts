@@ -3,7 +3,7 @@ import { insufficientResources, resourceName } from './resources.ts';
 import { code, series } from './words.ts';
 
 /** In the order of the Filter plugins: the pattern, what follows "3 nodes", and the summary. */
-const causes = {
+const refusals = {
   excluded: [
     /didn't satisfy plugin/,
     "aren't among the nodes that the Pod asks for by name",
@@ -101,35 +101,35 @@ const causes = {
   other: [/^/, 'are ruled out:', 'No node can run it'],
 } as const;
 
-export type Cause = keyof typeof causes;
+export type Refusal = keyof typeof refusals;
 
-const order = Object.keys(causes) as Cause[];
+const order = Object.keys(refusals) as Refusal[];
 
-export const causeOf = (reason = ''): Cause =>
-  order.find((cause) => causes[cause][0].test(reason)) ?? 'other';
+export const refusalOf = (reason = ''): Refusal =>
+  order.find((refusal) => refusals[refusal][0].test(reason)) ?? 'other';
 
 /** How far a node got through the Filter plugins. */
-export const progressOf = (reasons: readonly string[]): number => order.indexOf(causeOf(reasons[0]));
+export const progressOf = (reasons: readonly string[]): number => order.indexOf(refusalOf(reasons[0]));
 
 const resourcesIn = (reasons: readonly string[]): string =>
   series(insufficientResources(reasons).map(resourceName), 'or');
 
 /** One plugin's reasons, to follow "3 nodes". */
 export function reasonText(reasons: readonly string[]): string {
-  const cause = causeOf(reasons[0]);
-  const [, text] = causes[cause];
+  const refusal = refusalOf(reasons[0]);
+  const [, text] = refusals[refusal];
   const taint = /taint \{(.*?): (.*?)\}/.exec(reasons[0] ?? '');
   if (taint)
     return `have the taint ${code(taint[2] ? `${taint[1]}=${taint[2]}` : taint[1])}, which the Pod doesn't tolerate`;
-  if (cause === 'other') return `${text} ${reasons.join(', ')}`;
-  if (cause === 'podCount' && reasons.length > 1)
+  if (refusal === 'other') return `${text} ${reasons.join(', ')}`;
+  if (refusal === 'podCount' && reasons.length > 1)
     return `have too many Pods and not enough ${resourcesIn(reasons)}`;
-  return cause === 'resources' ? `${text} ${resourcesIn(reasons)}` : text;
+  return refusal === 'resources' ? `${text} ${resourcesIn(reasons)}` : text;
 }
 
 export function reasonSummary(reasons: readonly string[]): string {
-  const cause = causeOf(reasons[0]);
-  return cause === 'resources' ? `${causes[cause][2]} ${resourcesIn(reasons)}` : causes[cause][2];
+  const refusal = refusalOf(reasons[0]);
+  return refusal === 'resources' ? `${refusals[refusal][2]} ${resourcesIn(reasons)}` : refusals[refusal][2];
 }
 
 /** Taints that Kubernetes puts on a node with a problem. Tolerating them wouldn't solve it. */

@@ -4,7 +4,7 @@ import type { Row } from './answer.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { groupBy } from './group-by.ts';
 import { conditionOf } from './pods.ts';
-import { causeOf, progressOf, reasonText } from './reasons.ts';
+import { progressOf, reasonText, refusalOf } from './reasons.ts';
 import { agreeing } from './words.ts';
 
 interface Reported {
@@ -67,7 +67,7 @@ function gist(message: string): string {
   const rows = parseMessage(message)?.rows;
   if (!rows?.length) return message;
   const groups = groupBy(rows, ({ reasons: [reason = ''] }) =>
-    ['resources', 'claim', 'other'].includes(causeOf(reason)) ? reason : causeOf(reason),
+    ['resources', 'claim', 'other'].includes(refusalOf(reason)) ? reason : refusalOf(reason),
   );
   return [...groups]
     .map(([cause, same]) => `${cause} ${same.reduce((sum, row) => sum + row.count, 0)}`)

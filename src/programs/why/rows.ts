@@ -17,13 +17,13 @@ import {
 } from './obstacle.ts';
 import { hardSpreadConstraints, podAffinityTerms } from './pods.ts';
 import {
-  type Cause,
   CORDON_TAINT,
-  causeOf,
   isControlPlaneTaint,
   problemTaints,
   progressOf,
+  type Refusal,
   reasonText,
+  refusalOf,
 } from './reasons.ts';
 import { amountText, missingShare, quantityText, roundedDown, shortagesOf } from './resources.ts';
 import {
@@ -41,10 +41,10 @@ import {
 /** One reason gets at most this many rows, such as one for each taint. If there are more, they share a row. */
 const VARIANTS_MAX = 4;
 
-type ByCause = Partial<Record<Cause, (obstacle: Obstacle) => string | undefined>>;
+type ByRefusal = Partial<Record<Refusal, (obstacle: Obstacle) => string | undefined>>;
 
 /** Wording that names the label, the taint or the rule. */
-const specifics: ByCause = {
+const specifics: ByRefusal = {
   taint(obstacle) {
     const taints = untoleratedTaints(obstacle);
     if (taints.some(isControlPlaneTaint)) return 'are reserved for the control plane';
@@ -109,7 +109,7 @@ const runs = (pods: readonly ReadonlyPod[], { pod }: Obstacle): string | undefin
   pods.length > 0 ? `runs ${podNames(pods, pod)}` : undefined;
 
 /** What follows a node's name. */
-const details: ByCause = {
+const details: ByRefusal = {
   resources({ pod, node, reasons }) {
     const shortages = shortagesOf(pod, node, reasons);
     const freeText = shortages.length > 1 ? amountText : quantityText;
@@ -128,16 +128,16 @@ const details: ByCause = {
 };
 
 const textOf = (obstacle: Obstacle): string =>
-  specifics[causeOf(obstacle.reasons[0])]?.(obstacle) ?? reasonText(obstacle.reasons);
+  specifics[refusalOf(obstacle.reasons[0])]?.(obstacle) ?? reasonText(obstacle.reasons);
 
 /** The problem that the scheduler would report next. A cordoned node's taint isn't a second problem. */
 function nextProblem(obstacle: Obstacle, all: readonly string[]): string | undefined {
-  if (causeOf(obstacle.reasons[0]) === 'excluded') return undefined;
+  if (refusalOf(obstacle.reasons[0]) === 'excluded') return undefined;
   const hasTaint = untoleratedTaints(obstacle).some(({ key }) => key !== CORDON_TAINT);
   const rest = all.filter(
-    (reason) => !obstacle.reasons.includes(reason) && (hasTaint || causeOf(reason) !== 'taint'),
+    (reason) => !obstacle.reasons.includes(reason) && (hasTaint || refusalOf(reason) !== 'taint'),
   );
-  const reasons = rest.filter((reason) => causeOf(reason) === causeOf(rest[0]));
+  const reasons = rest.filter((reason) => refusalOf(reason) === refusalOf(rest[0]));
   return reasons.length > 0 ? textOf({ ...obstacle, reasons }) : undefined;
 }
 
@@ -157,7 +157,7 @@ export function rowsOf(
         name,
         reasons: obstacle.reasons,
         text: textOf(obstacle),
-        detail: details[causeOf(obstacle.reasons[0])]?.(obstacle),
+        detail: details[refusalOf(obstacle.reasons[0])]?.(obstacle),
         next: nextProblem(obstacle, obstacles.get(name) ?? []),
         missing: missingShare(shortagesOf(pod, obstacle.node, obstacle.reasons)),
       };
@@ -196,6 +196,6 @@ export function rowsOf(
 /** Right after the nodes that lack a label, it helps to say that the others have it. */
 function afterLabels(row: Row, index: number, rows: readonly Row[]): Row {
   const label = /^lacks? (the labels?) /.exec(rows[index - 1]?.text ?? '')?.[1];
-  if (!label || causeOf(row.reasons[0]) !== 'resources') return row;
+  if (!label || refusalOf(row.reasons[0]) !== 'resources') return row;
   return { ...row, text: agreeing(row.count, row.text.replace(/^\S+ have/, `have ${label}, but not`)) };
 }

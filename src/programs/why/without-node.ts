@@ -3,6 +3,7 @@ import { objectKey } from '../../engine/api/object.ts';
 import { selectedNode } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Answer, Note } from './answer.ts';
+import { type Cause, cause } from './causes/cause.ts';
 import { type Fix, withSpec } from './changes/fix.ts';
 import { suggest } from './changes/suggest.ts';
 import { claimNotes, claimsOf, distantVolumes } from './claims.ts';
@@ -10,7 +11,7 @@ import type { ClusterExport } from './cluster-export.ts';
 import type { Attempt, DryRun } from './dry-run.ts';
 import { gapsOf, hasUnknownScheduler, lacksVolumes } from './gaps.ts';
 import { conditionOf, controllerOf, DEFAULT_SCHEDULER, isTiedToNode, schedulerNameOf } from './pods.ts';
-import { type Cause, causeOf, reasonSummary } from './reasons.ts';
+import { type Refusal, reasonSummary, refusalOf } from './reasons.ts';
 import { agree, isFromKarpenter, parseMessage, reportedMessage } from './reported.ts';
 import { rowsOf } from './rows.ts';
 import { code, count, kubectl, named, podName, podNames, someNode } from './words.ts';
@@ -39,9 +40,20 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
   });
   return {
     ...answer,
+    causes: causesOf(answer),
     notes: [...(answer.notes ?? []), ...scaling.slice(-1)],
     doubts: [...(answer.doubts ?? []), ...gaps],
   };
+}
+
+/** On another cluster, other nodes or volumes would do for all refusals but these. */
+const onAnyCluster: readonly Refusal[] = ['conflict', 'claimInUse', 'disk'];
+
+function causesOf({ notes = [], rows = [] }: Answer): Cause[] {
+  const noted = notes.flatMap((note) => note.cause ?? []);
+  const refusals = rows.map(({ reasons }) => refusalOf(reasons[0]));
+  const kind = refusals.some((each) => onAnyCluster.includes(each)) ? 'no fit anywhere' : 'no fit';
+  return noted.length > 0 ? noted : refusals.map((value) => cause(kind, { value }));
 }
 
 /** A manifest that hasn't been through admission only has the name of its priority class. */
@@ -118,7 +130,7 @@ const unseen = (pod: ReadonlyPod): Answer => ({
 });
 
 /** Rules that `kubectl describe` leaves out. Advice that ignored them would name nodes that can't run the Pod. */
-const hidden: readonly Cause[] = [
+const hidden: readonly Refusal[] = [
   'excluded',
   'labels',
   'spread',
@@ -131,7 +143,7 @@ const hidden: readonly Cause[] = [
 ];
 
 const hasHiddenRules = (message: string): boolean =>
-  parseMessage(message)?.rows.some(({ reasons }) => hidden.includes(causeOf(reasons[0]))) ?? false;
+  parseMessage(message)?.rows.some(({ reasons }) => hidden.includes(refusalOf(reasons[0]))) ?? false;
 
 /** A DaemonSet's Pod names its node in an affinity, which `kubectl describe` leaves out. */
 function tiedToNode(pod: ReadonlyPod, reported: string | undefined): Answer {
@@ -188,7 +200,7 @@ async function unfit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<A
     );
   // Nodes that the Pod doesn't ask for aren't the news, unless it's all of them.
   const isWanted = (name: string): boolean =>
-    !obstacles.get(name)?.some((reason) => causeOf(reason) === 'labels');
+    !obstacles.get(name)?.some((reason) => refusalOf(reason) === 'labels');
   const closest = rows.findLast(({ nodes }) => nodes.some(({ name }) => isWanted(name))) ?? rows.at(-1);
   return {
     headline: noNodeCanRun(run.nodes.length, code(pod.metadata.name)),
@@ -249,14 +261,14 @@ function fromMessage(name: string, message: string): Answer {
   const remark =
     surplus > 0 ? ', which counts some nodes more than once' : ", which doesn't give a reason for every node";
   const text = `This answer comes from your scheduler's last message${surplus === 0 ? '' : remark}.`;
-  const cause =
-    !parsed && causeOf(message) === 'claim' ? [{ text: "The Pod can't run until it has its volume." }] : [];
+  const claim =
+    !parsed && refusalOf(message) === 'claim' ? [{ text: "The Pod can't run until it has its volume." }] : [];
   return {
     headline: parsed ? noNodeCanRun(nodeCount, name) : `The scheduler couldn't place ${name}.`,
     summary: nodeCount === 0 ? 'No nodes' : reasonSummary(rows.at(-1)?.reasons ?? [message]),
     step: 13,
     rows,
-    notes: [...cause, { text, quote: message }],
+    notes: [...claim, { text, quote: message }],
   };
 }
 
@@ -314,6 +326,7 @@ async function gated(run: DryRun, pod: ReadonlyPod): Promise<Answer> {
     notes: [
       {
         text: "The scheduler ignores a Pod until all of its gates are gone. Usually, the controller that added a gate removes it when it's the Pod's turn.",
+        cause: cause('scheduling gate'),
       },
     ],
     suggestions: await suggestAfter(
@@ -333,6 +346,7 @@ async function otherScheduler(run: DryRun, pod: ReadonlyPod): Promise<Answer> {
     notes: [
       {
         text: "There's no sign that this scheduler has seen the Pod. Check that it's running, and that `schedulerName` is spelled correctly.",
+        cause: cause('other scheduler', { value: schedulerNameOf(pod) }),
       },
     ],
     suggestions: await suggestAfter(run, changed, { kind: 'scheduler', text: 'use the default scheduler' }),

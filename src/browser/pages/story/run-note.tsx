@@ -77,7 +77,7 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
   return (
     <>
       <p>
-        <b>{blameWords[verdict.blame].replace("'", '’')}</b>
+        <b>{blameWords(verdict).replace("'", '’')}</b>
       </p>
       {verdict.message && <pre>{verdict.message}</pre>}
       <p>

@@ -1,179 +1,79 @@
 /** The verdict if there's no Pod: kubectl gave up, the API server said no, or a controller had no reason to act. */
-import { code, series } from '../../why/words.ts';
+import { type Cause, cause } from '../../why/causes/cause.ts';
+import { causeOfRejection } from '../../why/causes/messages.ts';
 import type { Outcome } from '../outcome.ts';
 import { answerTo } from '../read/passage.ts';
 import type { SentDocument } from '../story.ts';
-import type { StoryVerdict } from '../verdict.ts';
 import { templateOf } from '../workloads.ts';
-
-type Explanation = Pick<StoryVerdict, 'blame' | 'reason' | 'fix'>;
+import type { Finding, TimedFinding } from './finding.ts';
 
 export async function beforeThePod(
   outcome: Outcome,
   webhook: string | undefined,
-): Promise<StoryVerdict | undefined> {
+): Promise<TimedFinding | undefined> {
   const { run, followed, family, podSent } = outcome;
   const refused = podSent ?? (followed.outcome === 'rejected' ? followed.sent : undefined);
   const answer = refused && answerTo(run, refused);
   if (answer) {
-    const { message: whole = '', reason = 'Rejected' } = answer.data;
+    const { message: whole = '', reason: label = 'Rejected' } = answer.data;
     const message = whole.replace(/ \(e\.g\. .*?regex used for validation is '.*?'\)/g, ' …');
-    const obstacle = podSent ? 'no pod' : 'rejection';
-    return { obstacle, label: reason, message, ...ofRejection(message, webhook), at: run.since(answer.at) };
+    const causes = [ofRejection(message, webhook)];
+    return { obstacle: podSent ? 'no pod' : 'rejection', label, message, causes, at: run.since(answer.at) };
   }
   const at = run.timeOf(run.ofKind('command.finished')[0]) ?? 0;
-  const { message = '' } = followed;
+  const input = { obstacle: 'input', message: followed.message ?? '', at } as const;
   if (followed.outcome === 'unknown')
-    return {
-      obstacle: 'input',
-      label: 'Unknown kind',
-      message,
-      ...(await ofUnknownKind(outcome, followed)),
-      at,
-    };
-  if (followed.outcome === 'rejected') {
-    const reason = "kubectl found a mistake in the document, and didn't send it.";
-    const fix = 'Every document needs an `apiVersion`, a `kind` and a `metadata.name`.';
-    return { obstacle: 'input', label: 'Not sent', blame: 'mistake', message, reason, fix, at };
-  }
-  return family.owners.length > 0
-    ? { obstacle: 'no pod', label: 'No Pod', ...idleOwner(outcome), at }
-    : undefined;
+    return { ...input, label: 'Unknown kind', causes: [await ofUnknownKind(outcome, followed)] };
+  if (followed.outcome === 'rejected')
+    return { ...input, label: 'Not sent', causes: [cause('invalid document')] };
+  if (family.owners.length === 0) return undefined;
+  return { obstacle: 'no pod', label: 'No Pod', ...idleOwner(outcome), at };
 }
 
-const mistake = (reason: string, fix: string): Explanation => ({ blame: 'mistake', reason, fix });
-
-function ofRejection(message: string, webhook: string | undefined): Explanation {
-  if (webhook && message.includes(`"${webhook}"`))
-    return /denied the request/.test(message)
-      ? mistake(
-          'Your webhook said no, so the Pod was never stored.',
-          'Let it return `allowed: true`, or switch it off.',
-        )
-      : mistake(
-          'Your webhook failed, and by default that rejects the Pod.',
-          'Fix its program, or switch it off.',
-        );
-  const [, lacking, name] =
-    /(serviceaccount|RuntimeClass) "(.+?)" not found/.exec(message) ??
-    /no (PriorityClass) with name (\S+)/.exec(message) ??
-    [];
-  if (lacking)
-    return {
-      blame: 'missing',
-      reason: `The Pod needs the ${lacking.replace('serviceaccount', 'ServiceAccount')} ${code(name)}, and admission checks that it exists.`,
-      fix: 'Your own cluster may have it. Add it to the manifest, before the workload.',
-    };
-  if (/failed calling webhook/.test(message))
-    return {
-      blame: 'not simulated',
-      reason: "The manifest registers a webhook, and the program behind it doesn't really run here.",
-      fix: 'Leave out the webhook configuration to see the rest.',
-    };
-  if (/unknown field ".*\$patch"|spec\.selector: Required.*containers: Required/.test(message))
-    return mistake(
-      "This looks like a patch for Kustomize, which isn't a whole object.",
-      'Paste the output of `kubectl kustomize` instead.',
-    );
-  const [, field] = /unknown field "(.+?)"/.exec(message) ?? [];
-  if (field) return mistake(`There's no field ${code(field)}.`, 'Check its spelling and its indentation.');
-  if (/cannot unmarshal|cannot be handled as/.test(message))
-    return mistake(
-      "A value has the wrong type or format, so the API server can't read the document.",
-      'Correct the field that the message names. Numbers and `true` need quotes where text is expected.',
-    );
-  if (/violates PodSecurity/.test(message))
-    return mistake(
-      "The namespace enforces a Pod Security level that the Pod doesn't meet.",
-      'Set the fields that the message lists.',
-    );
-  if (/quota/.test(message))
-    return mistake(
-      "The namespace's ResourceQuota doesn't allow this.",
-      'Set requests and limits that fit the quota, or raise it.',
-    );
-  if (/already exists$/.test(message)) return mistake('That name is taken.', 'Choose another one.');
-  if (/is forbidden: User/.test(message))
-    return mistake("That user isn't allowed to do this.", 'Run the command without `--as`.');
-  if (/ is invalid/.test(message))
-    return mistake(
-      'Validation found a mistake, so nothing was stored.',
-      'Correct the field that the message names.',
-    );
-  return mistake(
-    'The API server rejected the request, so nothing was stored.',
-    'Change what the message names, and run it again.',
-  );
+/** Only the reader's own webhook really runs. */
+function ofRejection(message: string, webhook?: string): Cause {
+  const found = causeOfRejection(message);
+  const isWebhook = found.kind === 'webhook failed' || found.kind === 'webhook denied';
+  return isWebhook && found.name !== webhook ? cause('no webhook server', { name: found.name }) : found;
 }
 
 export async function ofUnknownKind(
   { cluster, attempts }: Outcome,
-  { kind, apiVersion }: SentDocument,
-): Promise<Explanation> {
+  { kind: name, apiVersion: value }: SentDocument,
+): Promise<Cause> {
   const definesIt = (object: object): boolean =>
-    (object as { spec?: { names?: { kind?: string } } }).spec?.names?.kind === kind;
+    (object as { spec?: { names?: { kind?: string } } }).spec?.names?.kind === name;
   if (attempts.some(({ stored }) => stored && definesIt(stored.last)))
-    return mistake(
-      `The definition of ${code(kind)} is in the same file, but kubectl had looked up the kinds before it was ready.`,
-      'On a real cluster, apply the definition first, or apply the file twice.',
-    );
+    return cause('late definition', { name });
   const rows = (await cluster.kubectl('api-resources --no-headers')).stdout
     .split('\n')
     .map((row) => row.trim().split(/ +/));
-  const [served, , spelled] =
-    rows.find((row) => row.at(-1)?.toLowerCase() === kind.toLowerCase())?.slice(-3) ?? [];
-  const isBuiltInGroup = !apiVersion.includes('.') || apiVersion.split('/')[0] === served?.split('/')[0];
-  if (served && isBuiltInGroup)
-    return mistake(
-      `Kubernetes 1.36 has no ${code(kind)} in ${code(apiVersion)}.`,
-      `Write ${code(`apiVersion: ${served}`)} and ${code(`kind: ${spelled}`)}. Some fields may have changed, too.`,
-    );
-  if (isBuiltInGroup)
-    return mistake(
-      `Kubernetes 1.36 has no ${code(kind)} in ${code(apiVersion)}.`,
-      'Check the spelling. If it’s right, the kind has been removed.',
-    );
-  return {
-    blame: 'missing',
-    reason: `${code(kind)} isn't built in, and this cluster has no CustomResourceDefinition for it.`,
-    fix: "Your own cluster may have one. It would also need the program that acts on this kind, which can't run here.",
-  };
+  const [to, , object] =
+    rows.find((row) => row.at(-1)?.toLowerCase() === name.toLowerCase())?.slice(-3) ?? [];
+  const isBuiltInGroup = !value.includes('.') || value.split('/')[0] === to?.split('/')[0];
+  return isBuiltInGroup
+    ? cause('wrong version', { object, name, field: 'apiVersion', value, to })
+    : cause('custom kind', { name });
 }
 
-function idleOwner({ run, family: { owners } }: Outcome): Explanation & Pick<StoryVerdict, 'message'> {
+/** The fields that ask for no Pod, with the values for none and for one. */
+const switches = { suspend: [true, false], paused: [true, false], replicas: [0, 1], parallelism: [0, 1] };
+
+function idleOwner({ run, family: { owners } }: Outcome): Pick<Finding, 'message' | 'causes'> {
   const owner = owners.at(-1)?.last;
-  const { kind, spec = {} } = owner ?? {};
   const message = 'No resources found';
-  const asked = (line: string, fix: string) => ({
-    message,
-    ...mistake(
-      `The ${owners[0]?.last.kind} says ${code(line)}, so there's no Pod to write. That may be what you want.`,
-      fix,
-    ),
-  });
-  if (spec.suspend) return asked('suspend: true', 'Remove that line to see a Pod.');
-  if (spec.paused) return asked('paused: true', 'Remove that line to see a Pod.');
-  if (spec.replicas === 0) return asked('replicas: 0', 'Ask for at least one to see a Pod.');
-  if (spec.parallelism === 0) return asked('parallelism: 0', 'Ask for at least one to see a Pod.');
+  for (const [key, [off, on]] of Object.entries(switches)) {
+    if (owner?.spec?.[key as keyof typeof switches] !== off) continue;
+    const change = { field: `spec.${key}`, value: String(off), to: String(on) };
+    return { message, causes: [cause('no pod wanted', { object: owners[0]?.last.kind, ...change })] };
+  }
   const warning = run
     .all<{ type?: string; message?: string; involvedObject?: { uid?: string } }>('Event')
     .find(({ last }) => last.type === 'Warning' && last.involvedObject?.uid === owner?.metadata.uid)
     ?.last.message;
-  if (warning) return { message: warning, ...ofRejection(warning, undefined) };
-  if (kind !== 'DaemonSet')
-    return {
-      message,
-      blame: 'not simulated',
-      reason: `No controller here has acted on the ${kind}.`,
-      fix: 'Try it on a real cluster.',
-    };
-  const labels = Object.entries((owner && templateOf(owner)?.spec?.nodeSelector) ?? {}).map((label) =>
-    code(label.join('=')),
-  );
-  return {
-    message,
-    blame: 'missing',
-    reason: `A DaemonSet only makes Pods for the nodes that match it, and none of ours ${labels.length > 0 ? `has ${series(labels)}` : 'does'}.`,
-    fix: 'Your own nodes may match. To see a Pod here, remove the `nodeSelector` or the node affinity.',
-  };
+  if (warning) return { message: warning, causes: [ofRejection(warning)] };
+  if (owner?.kind !== 'DaemonSet')
+    return { message, causes: [cause('unexplained', { object: owner?.kind })] };
+  const labels = Object.entries(templateOf(owner)?.spec?.nodeSelector ?? {}).map((label) => label.join('='));
+  return { message, causes: [cause('no node matches', { value: labels.join() })] };
 }

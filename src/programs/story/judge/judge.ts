@@ -1,4 +1,6 @@
 /** Says why a story stops early. Each stretch of the way has its own file. */
+import { cause } from '../../why/causes/cause.ts';
+import { causeWords } from '../../why/causes/words.ts';
 import type { Outcome } from '../outcome.ts';
 import { hasArrived } from '../read/family.ts';
 import { keepsRestarting } from '../settle.ts';
@@ -8,24 +10,31 @@ import { failedRequest } from './failed-request.ts';
 import { standInsFor } from './stand-ins.ts';
 import { stuckPod } from './stuck-pod.ts';
 
-const inPrograms: readonly StoryVerdict['obstacle'][] = ['init', 'crash', 'probe', 'service'];
-
 /** `webhook` is the name of the reader's. `gaps` says what the Pods' programs used, and the engine doesn't simulate. */
 export async function judge(
   outcome: Outcome,
   webhook: string | undefined,
-  gaps: readonly string[],
+  [gap]: readonly string[],
 ): Promise<StoryVerdict | undefined> {
   const { cluster, run, family } = outcome;
   const [pod] = family.pods;
   const isWell = pod && hasArrived(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
   const stuck = pod && (isWell ? failedRequest(outcome) : await stuckPod(outcome, pod));
-  const verdict = pod ? stuck : await beforeThePod(outcome, webhook);
-  if (!verdict) return undefined;
-  if (verdict.blame === 'mistake')
-    return gaps[0] && inPrograms.includes(verdict.obstacle)
-      ? { ...verdict, blame: 'not simulated', reason: `${verdict.reason} This may be why: ${gaps[0]}` }
-      : verdict;
-  const standIns = standInsFor(outcome, verdict.message + verdict.reason);
-  return standIns ? { ...verdict, standIns } : verdict;
+  const finding = pod ? stuck : await beforeThePod(outcome, webhook);
+  if (!finding) return undefined;
+  const { text, hint, causes: found, ...facts } = finding;
+  const isInProgram = ['init', 'crash', 'probe', 'service'].includes(facts.obstacle);
+  const isGap = gap && isInProgram && (found.at(-1)?.blame ?? 'mistake') === 'mistake';
+  const causes = isGap ? [...found, cause('engine gap', { value: gap })] : found;
+  const blame = causes.at(-1)?.blame ?? 'mistake';
+  const standIns = blame !== 'mistake' && standInsFor(outcome, causes);
+  const words = causes.map(causeWords);
+  return {
+    ...facts,
+    causes,
+    blame,
+    reason: [text, ...words.map(([each]) => each)].filter(Boolean).join(' '),
+    fix: words.findLast(([, fix]) => fix)?.[1] ?? hint ?? '',
+    ...(standIns && { standIns }),
+  };
 }

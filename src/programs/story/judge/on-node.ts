@@ -1,97 +1,70 @@
-/** Whose problem it is if a Pod is stuck on its node. `why` says where it's stuck, and what the message means. */
+/** Whose problem it is if a Pod is stuck on its node. `why` finds the cause, and this cluster may add to it. */
 import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
 import { parseReference } from '../../../engine/api/image-reference.ts';
 import { objectKey } from '../../../engine/api/object.ts';
 import { exists } from '../../../engine/containerd/images/image-names.ts';
 import { isInCatalog } from '../../../engine/containerd/images/registry.ts';
 import { typosOf } from '../../../engine/containerd/images/typos.ts';
+import { type Cause, cause } from '../../why/causes/cause.ts';
+import { diagnose } from '../../why/causes/diagnose.ts';
+import { guessFromLog } from '../../why/causes/messages.ts';
+import { type Diagnosis, stages } from '../../why/causes/stages.ts';
+import { stageWords } from '../../why/causes/words.ts';
 import type { ClusterExport } from '../../why/cluster-export.ts';
-import { stageOnNode } from '../../why/on-node.ts';
-import { code } from '../../why/words.ts';
+import { containerOf } from '../../why/pods.ts';
 import type { Outcome } from '../outcome.ts';
 import { isStandIn } from '../read/pods.ts';
-import type { StoryVerdict } from '../verdict.ts';
 import { templateOf } from '../workloads.ts';
+import type { Finding } from './finding.ts';
 import { emptySourceOf } from './stand-ins.ts';
-
-export type Finding = Omit<StoryVerdict, 'label' | 'at'>;
 
 /** The other volumes need a driver, or a server outside the cluster. */
 const simulatedVolumes = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'hostPath', 'image'];
 
-/** What to try if the message has no known cause. */
-const fixes = {
-  volume: 'Check the volume that the message names.',
-  sandbox: 'Change what the message names.',
-  pull: "Check the image's name and tag.",
-  config: 'Change what the message names.',
-  init: "Check the init container's command.",
-  crash: 'Check its `command`, `args` and `env`.',
-  probe: 'Check what the Pod is waiting for.',
-} as const;
-
-export function onNode(outcome: Outcome, cluster: ClusterExport, whole: Pod): Finding {
-  const { obstacle, container, text, quote, cause } = stageOnNode(
-    cluster,
-    cluster.get('pods', objectKey(whole)) ?? whole,
-  );
-  const found: Finding = {
-    obstacle: obstacle ?? 'no kubelet',
-    blame: cause?.isMissing ? 'missing' : 'mistake',
-    message: (quote ?? statusMessage(whole, container)).trim(),
-    reason: cause ? `${text} ${cause.text}` : text,
-    fix: cause?.fix ?? fixes[obstacle ?? 'sandbox'],
+export async function onNode(outcome: Outcome, cluster: ClusterExport, pod: Pod): Promise<Finding> {
+  const { nodeName: name = '' } = pod.spec;
+  if (!cluster.get('nodes', name))
+    return { obstacle: 'no kubelet', message: '', causes: [cause('no node', { name })] };
+  const found = diagnose(cluster, cluster.get('pods', objectKey(pod)) ?? pod);
+  const { stage, container, isInit, quote } = found;
+  const [, stuckOn = 'no kubelet' as const] = stages[stage];
+  const [, text, hint] = stageWords(found, pod);
+  const causes = onThisCluster(outcome, pod, found);
+  const hasLog =
+    !quote && (stuckOn === 'crash' || stuckOn === 'init') && causes.at(-1)?.blame !== 'not simulated';
+  const log = hasLog ? await lastWords(outcome, pod, found) : undefined;
+  return {
+    obstacle: isInit && stuckOn === 'crash' ? 'init' : stuckOn,
+    message: (log?.message || (quote ?? statusMessage(pod, container))).trim(),
+    causes: log?.guess ? [...causes, log.guess] : causes,
+    text,
+    hint,
     ...(container && { container }),
   };
-  const { nodeName = '' } = whole.spec;
-  if (cluster.get('nodes', nodeName)) return { ...found, ...onThisCluster(outcome, whole, found) };
-  const reason = `This cluster has no node ${code(nodeName)}, so no kubelet watches for this Pod.`;
-  return { ...found, blame: 'missing', reason, fix: 'Remove `nodeName`, or write `node-1`.' };
 }
 
-/** What changes because this cluster has no drivers, no real registry, and stand-ins for most images. */
-function onThisCluster(outcome: Outcome, pod: Pod, found: Finding): Partial<Finding> {
-  const { obstacle, blame, message, reason, container } = found;
-  const { initContainers = [], containers, volumes = [] } = pod.spec;
-  const own = [...initContainers, ...containers].find(({ name }) => name === container);
-  const [, lacking] = /(?:secret|configmap) "(.+?)" not found/.exec(message) ?? [];
-  if (lacking) return withItsMaker(outcome, lacking, reason);
-  const foreign = volumes.find(
-    (volume) => message.includes(`"${volume.name}"`) && !simulatedVolumes.some((type) => type in volume),
-  );
-  if (
-    obstacle === 'volume' &&
-    blame === 'mistake' &&
-    !message.includes('no longer supports') &&
-    (foreign || !message.startsWith('MountVolume'))
-  )
-    return {
-      blame: 'not simulated',
-      reason: `${foreign ? `The volume ${code(foreign.name)}` : 'A volume'} needs a driver or a server that this cluster doesn't have.`,
-      fix: 'Replace it with an `emptyDir` to see the rest.',
-    };
-  if (!own) return {};
-  if (isStandIn(own.image ?? '')) return ofStandIn(outcome, pod, own, found);
-  const hasExited = /exited with code [1-9]/.test(reason) && !/probe|Hook/.test(message);
-  const empty = hasExited && emptySourceOf(outcome, pod, own);
-  if (!empty) return {};
-  return {
-    blame: 'missing',
-    reason: `${reason} It reads the ${empty.kind} ${code(empty.metadata.name)}, which has no values.`,
-    fix: 'Fill in the values that the program needs.',
-  };
+/** This cluster has no drivers, no real registry, and stand-ins for most images. */
+function onThisCluster(outcome: Outcome, pod: Pod, found: Diagnosis): Cause[] {
+  const { stage, cause: first, exit } = found;
+  const known = first ? [first] : [];
+  if (first?.kind === 'no object') return [first, ...makerOf(outcome, first.name ?? '')];
+  const volume = pod.spec.volumes?.find(({ name }) => first?.kind === 'mount failed' && name === first.value);
+  const isForeign = volume ? !simulatedVolumes.some((type) => type in volume) : !first;
+  if (stages[stage][1] === 'volume' && isForeign) return [cause('no driver', { value: volume?.name })];
+  const own = containerOf(pod, found.container) as Container | undefined;
+  if (!own) return known;
+  if (isStandIn(own.image ?? '')) return ofStandIn(outcome, pod, own.image ?? '', found) ?? known;
+  const empty = !first && exit?.exitCode && emptySourceOf(outcome, pod, own);
+  return empty ? [cause('no values', { object: empty.kind, name: empty.metadata.name })] : known;
 }
 
-/** Names the document that would create a missing Secret or ConfigMap on a real cluster. */
-function withItsMaker({ attempts, followed }: Outcome, name: string, reason: string): Partial<Finding> {
+/** The document that would create a missing Secret or ConfigMap on a real cluster. */
+function makerOf({ attempts, followed }: Outcome, name: string): Cause[] {
   const certificate = attempts.find(
     ({ kind, object }) =>
       kind === 'Certificate' && (object as { spec?: { secretName?: string } }).spec?.secretName === name,
   );
-  if (certificate)
-    return {
-      reason: `${reason} cert-manager would create it from the Certificate ${code(certificate.name)}, but doesn't run on this cluster.`,
-    };
+  if (certificate) return [cause('no cert-manager', { object: 'Certificate', name: certificate.name })];
   const isToldTheName = ({ image = '', command = [], args = [], env = [] }: Container): boolean =>
     isStandIn(image) && [...command, ...args, ...env.map(({ value }) => value)].join(' ').includes(name);
   const job = attempts.find(
@@ -101,51 +74,22 @@ function withItsMaker({ attempts, followed }: Outcome, name: string, reason: str
       each.kind === 'Job' &&
       templateOf(each.stored.last)?.spec.containers.some(isToldTheName),
   );
-  if (!job) return {};
-  return {
-    blame: 'not simulated',
-    reason: `${reason} The Job ${code(job.name)} may be meant to create it, but only a stand-in runs in that Job.`,
-  };
+  return job ? [cause('stand-in job', { object: 'Job', name: job.name })] : [];
 }
 
 /** A stand-in doesn't have the real image's user, files or programs, so most of its failures prove nothing. */
-function ofStandIn(
-  { run }: Outcome,
-  pod: Pod,
-  { image = '', lifecycle }: Container,
-  { obstacle, message, reason, container }: Finding,
-): Partial<Finding> {
-  if (obstacle === 'pull' && /not found|denied/.test(message) && !isMistyped(image))
-    return {
-      blame: 'missing',
-      reason: `Our simulated registry has no ${code(image)}. It only accepts names that look like those of published images.`,
-      fix: 'Check the name and the tag. For an image of your own, put its registry or your user name in front.',
-    };
-  if (/runAsNonRoot and image/.test(message))
-    return {
-      blame: 'not simulated',
-      reason: `The Pod forbids root, and leaves the choice of user to the image. We don't know which user the real ${code(image)} has.`,
-      fix: 'Set `runAsUser` to a number other than 0 to see the rest.',
-    };
-  if (message.includes('PostStartHook') && alwaysFails(lifecycle?.postStart?.exec?.command)) return {};
+function ofStandIn({ run }: Outcome, pod: Pod, value: string, found: Diagnosis): Cause[] | undefined {
+  const { stage, container, isInit, cause: first } = found;
+  if ((first?.kind === 'no image' || first?.kind === 'pull denied') && !isMistyped(value))
+    return [cause('own image', { value })];
+  if (first?.kind === 'root image') return [cause('stand-in user', { value })];
   const hasRun = run
     .ofKind('container.state')
     .some(({ data }) => data.pod === objectKey(pod) && data.container === container);
-  if (!hasRun || obstacle === 'config') return {};
-  return {
-    blame: 'not simulated',
-    reason: `${reason} But a stand-in ran in place of ${code(image)}, and the real image may behave differently.`,
-    fix:
-      obstacle === 'init' || /probe/.test(message)
-        ? `Remove that ${obstacle === 'init' ? 'init container' : 'probe'} to see the rest.`
-        : 'Try it on a real cluster.',
-  };
+  if (!hasRun || stage === 'not created') return undefined;
+  const field = first?.field?.endsWith('Probe') ? first.field : isInit && 'spec.initContainers';
+  return [...(first ? [first] : []), cause('stand-in', { value, ...(field && { field }) })];
 }
-
-/** A script without conditions that ends in `exit 1` fails in any image. */
-const alwaysFails = (command: readonly string[] = []): boolean =>
-  /^(?:[^&|]*[;\n])? *exit [1-9]\d*\s*$/.test(command.at(-1) ?? '') &&
-  !/\b(?:then|do|esac)\b/.test(command.join());
 
 /** Whether the image has other tags, or its name is nearly that of a well-known one. */
 function isMistyped(image: string): boolean {
@@ -166,43 +110,18 @@ function statusMessage({ status }: Pod, container: string | undefined): string {
   return state?.waiting?.message ?? state?.terminated?.message ?? exit ?? unmet?.message ?? '';
 }
 
-const LOG_LINES = 2;
-const unreachable =
-  /bad address|resolve|NXDOMAIN|can't find|not known|no such host|refused|timed out|unreachable/i;
-
-/** Adds the end of the log of a container that has failed or hangs. It often shows that the cluster is to blame. */
-export async function withLastWords(
+/** The end of the log of a container that has failed or hangs, and what it suggests. */
+async function lastWords(
   { cluster }: Outcome,
-  pod: Pod,
-  verdict: StoryVerdict,
-): Promise<StoryVerdict> {
-  const { obstacle, container, blame, message, reason } = verdict;
-  if ((obstacle !== 'crash' && obstacle !== 'init') || blame === 'not simulated') return verdict;
-  const { name, namespace } = pod.metadata;
+  { metadata: { name, namespace } }: Pod,
+  { container, stage }: Diagnosis,
+): Promise<{ message: string; guess: Cause | undefined }> {
   const { stdout } = await cluster.kubectl(`logs ${name} -n ${namespace} -c ${container} --tail 8`);
   const log = stdout.split('\n').filter((line) => line.trim() !== '');
-  const isHanging = verdict.reason.includes('still running');
-  const shown = (log.findLast((line) => unreachable.test(line)) ?? log.slice(-LOG_LINES).join('\n')).slice(
-    0,
-    300,
-  );
-  // The kubelet's own message is only worth more if it names a cause.
-  const told = {
-    ...verdict,
-    message: shown && /^back-off|^Reason:|^containers with/.test(message) ? shown : message,
+  const telling = log.findLast(guessFromLog);
+  const waits = stage === 'initializing' ? cause('needs a server', { isGuess: true }) : undefined;
+  return {
+    message: (telling ?? log.slice(-2).join('\n')).slice(0, 300),
+    guess: guessFromLog(telling ?? '') ?? waits,
   };
-  if (/simulate|sysctl:/.test(shown))
-    return {
-      ...told,
-      blame: 'not simulated',
-      reason: `${reason} It needs a part of Linux that our nodes don't have.`,
-      fix: 'Leave that command out to see the rest.',
-    };
-  if (isHanging || (unreachable.test(shown) && told.message === shown))
-    return {
-      ...told,
-      blame: 'missing',
-      fix: "It may need something that this cluster doesn't have, such as a Service or the internet. Add that to the manifest if you can.",
-    };
-  return told;
 }

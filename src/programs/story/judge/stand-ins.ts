@@ -7,14 +7,15 @@ import type {
   PodSpec,
 } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
+import type { Cause } from '../../why/causes/cause.ts';
 import type { Outcome } from '../outcome.ts';
 import { localClass } from '../prepare.ts';
 import { templateOf } from '../workloads.ts';
 
 type StandIn = KubeObject & Record<string, unknown>;
 
-/** All that are missing, as YAML. Undefined unless `complaint` is about one of them. */
-export function standInsFor({ run, followed }: Outcome, complaint: string): string | undefined {
+/** All that are missing, as YAML. Undefined unless one of the causes is about one of them. */
+export function standInsFor({ run, followed }: Outcome, causes: readonly Cause[]): string | undefined {
   const spec = templateOf(followed.stored?.last ?? followed.object)?.spec;
   if (!spec) return undefined;
   const namespace = followed.namespace ?? followed.object.metadata.namespace;
@@ -35,7 +36,7 @@ export function standInsFor({ run, followed }: Outcome, complaint: string): stri
           [undefined, namespace ?? 'default'].includes(each.metadata.namespace),
       ),
   );
-  if (!missing.some(({ metadata }) => complaint.includes(metadata.name ?? ''))) return undefined;
+  if (!missing.some(({ metadata }) => causes.some(({ name }) => name === metadata.name))) return undefined;
   return missing.map((object) => `# An empty stand-in\n${toYaml(object)}---\n`).join('');
 }
 

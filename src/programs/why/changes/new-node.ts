@@ -18,7 +18,7 @@ import {
   podAffinityTerms,
   REQUIRED,
 } from '../pods.ts';
-import { causeOf } from '../reasons.ts';
+import { refusalOf } from '../reasons.ts';
 import { amountText, quantityText } from '../resources.ts';
 import { code, named, series } from '../words.ts';
 
@@ -96,7 +96,7 @@ function* labelChoices(
 function places(run: DryRun, pod: ReadonlyPod, obstacles: ReadonlyMap<string, readonly string[]>): Labels[] {
   // A real node has a zone, so other Pods' anti-affinity would apply to it.
   const isAvoided = [...obstacles.values()].some((reasons) =>
-    reasons.some((reason) => causeOf(reason) === 'avoided'),
+    reasons.some((reason) => refusalOf(reason) === 'avoided'),
   );
   const others = isAvoided
     ? run.nodes.flatMap((node) =>

@@ -7,7 +7,7 @@ import type { Change, Suggestion } from '../answer.ts';
 import type { DryRun } from '../dry-run.ts';
 import { groupBy } from '../group-by.ts';
 import { type Obstacle, untoleratedTaints } from '../obstacle.ts';
-import { type Cause, causeOf } from '../reasons.ts';
+import { type Refusal, refusalOf } from '../reasons.ts';
 import { amountIn, missingShare, shortagesOf } from '../resources.ts';
 import { capitalized, podNames, someNode } from '../words.ts';
 import { type Fix, LARGE, sizes } from './fix.ts';
@@ -26,7 +26,7 @@ const PLANS_MAX = 24;
 /** What's added to the size of a move if the moved Pod has nowhere to go. */
 const STRANDED = 20;
 
-const fixers: Partial<Record<Cause, readonly ((obstacle: Obstacle) => Fix[] | Promise<Fix[]>)[]>> = {
+const fixers: Partial<Record<Refusal, readonly ((obstacle: Obstacle) => Fix[] | Promise<Fix[]>)[]>> = {
   cordoned: [uncordon],
   taint: [fixTaints],
   labels: [fixLabels],
@@ -130,7 +130,7 @@ function extend(run: DryRun, { node, fixes, change, reasons }: Plan): Promise<Pl
   return run.with(change, async () => {
     const obstacle = { run, pod: change.pod, node: run.nodeFor(change.pod, node), reasons };
     const plans: Plan[] = [];
-    for (const fixer of fixers[causeOf(reasons[0])] ?? [])
+    for (const fixer of fixers[refusalOf(reasons[0])] ?? [])
       for (const fix of await fixer(obstacle)) {
         if (fix.kind === 'move' && fixes.some(({ kind }) => kind === 'move')) continue;
         const { pod = change.pod, put = [], remove = [] } = fix;

@@ -6,13 +6,13 @@ import { bindCompleted } from '../../../engine/plugin-api/scheduling/persistent-
 import { classOfClaim } from '../../../engine/plugin-api/scheduling/volume-claims.ts';
 import { claimsOf, type PodClaim, waitsForPod } from '../claims.ts';
 import type { Obstacle } from '../obstacle.ts';
-import { causeOf } from '../reasons.ts';
+import { refusalOf } from '../reasons.ts';
 import { code } from '../words.ts';
 import type { Fix } from './fix.ts';
 
 export function provideVolume(obstacle: Obstacle): Fix[] {
   const { run, pod, reasons } = obstacle;
-  const isAboutNode = causeOf(reasons[0]) !== 'claim';
+  const isAboutNode = refusalOf(reasons[0]) !== 'claim';
   return claimsOf(pod, run.cluster)
     .filter((each) => !each.volume && waitsForPod(each) === isAboutNode)
     .flatMap((each) => [...useExistingClass(obstacle, each), createVolume(obstacle, each)]);

@@ -23,7 +23,10 @@ const tellers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => s
 export const runWords = (story: Story, scene: StoryScene): string => tellers[scene.kind](story, scene);
 
 /** Whose problem it is. */
-export const blameWords: Readonly<Record<StoryVerdict['blame'], string>> = {
+export const blameWords = ({ blame, causes }: StoryVerdict): string =>
+  causes.at(-1)?.isGuess ? 'Your run stops here, and we can only guess why.' : byBlame[blame];
+
+const byBlame: Readonly<Record<StoryVerdict['blame'], string>> = {
   mistake: 'Your run stops here. The cause is in what you wrote.',
   missing: 'Your run stops here. This cluster lacks something.',
   'not simulated': "Your run stops here, at something that we don't simulate.",

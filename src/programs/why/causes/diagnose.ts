@@ -1,0 +1,138 @@
+/** Finds the stage of a Pod that has a node, and what keeps it there, going by its status and its events. */
+import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
+import type { DeepReadonly } from '../../../engine/api/object.ts';
+import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { ClusterExport, Stored } from '../cluster-export.ts';
+import { conditionOf, hasFinished } from '../pods.ts';
+import { type Cause, cause } from './cause.ts';
+import { isVague, stageAfter } from './events.ts';
+import { causeIn } from './messages.ts';
+import { type Diagnosis, type Stage, stepOf } from './stages.ts';
+
+type Events = readonly Stored<'events'>[];
+type Status = DeepReadonly<ContainerStatus>;
+
+export function diagnose(cluster: ClusterExport, pod: ReadonlyPod): Diagnosis {
+  const events = cluster.eventsOf(pod);
+  const found = hasFinished(pod)
+    ? finished(pod, events)
+    : (ofNode(cluster, pod) ?? ofContainers(pod, events));
+  return { ...found, cause: found.cause ?? causeIn(found.quote) ?? causeOfExit(found) };
+}
+
+function causeOfExit({ exit }: Diagnosis): Cause | undefined {
+  if (exit?.reason === 'OOMKilled') return cause('out of memory');
+  if (exit?.exitCode === 127) return cause('no command');
+  return exit?.exitCode === 0 ? cause('program ended') : undefined;
+}
+
+const lastFailure = (events: Events): string | undefined =>
+  events.findLast(
+    (event) => event.type === 'Warning' && /Failed$|^ErrImage/.test(event.reason ?? '') && !isVague(event),
+  )?.message;
+
+const lastMessage = (events: Events, wanted: string): string | undefined =>
+  events.findLast(({ reason }) => reason === wanted)?.message;
+
+function finished({ status = {} }: ReadonlyPod, events: Events): Diagnosis {
+  const { initContainerStatuses = [], containerStatuses = [], phase, reason, message } = status;
+  const failed = [...initContainerStatuses, ...containerStatuses].find(
+    ({ state }) => state?.terminated?.exitCode,
+  );
+  const exit = failed?.state?.terminated;
+  return {
+    // A Pod only has a reason of its own if the kubelet rejected or evicted it.
+    stage: phase === 'Succeeded' ? 'succeeded' : reason ? 'turned away' : 'failed',
+    container: failed?.name,
+    exit,
+    quote: message ?? (exit?.reason === 'StartError' ? lastFailure(events) : undefined),
+  };
+}
+
+function ofNode(cluster: ClusterExport, { status = {}, spec }: ReadonlyPod): Diagnosis | undefined {
+  const node = cluster.get('nodes', spec.nodeName ?? '');
+  const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready');
+  if (ready?.status === 'Unknown') return { stage: 'silent node' };
+  if (status.containerStatuses?.length || status.initContainerStatuses?.length || status.phase === 'Running')
+    return undefined;
+  return { stage: node || cluster.lacks('nodes') ? 'unreported' : 'no node' };
+}
+
+const isStarting = ({ state }: Status): boolean =>
+  ['ContainerCreating', 'PodInitializing'].includes(state?.waiting?.reason ?? '');
+
+function ofContainers(pod: ReadonlyPod, events: Events): Diagnosis {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  const isSidecar = ({ name }: Status): boolean =>
+    pod.spec.initContainers?.find((each) => each.name === name)?.restartPolicy === 'Always';
+  const init = initContainerStatuses.find(
+    (each) => !(isSidecar(each) ? each.started : each.ready || each.state?.terminated?.exitCode === 0),
+  );
+  const unready = [...containerStatuses, ...initContainerStatuses.filter(isSidecar)].filter(
+    ({ ready }) => !ready,
+  );
+  const status = init ?? unready.find((each) => !each.state?.running && !isStarting(each)) ?? unready[0];
+  if (!status) return running(pod, events);
+  if (isStarting(status)) return starting(pod, events);
+  const own = events.filter(
+    ({ involvedObject: { fieldPath } }) => !fieldPath || fieldPath.endsWith(`{${status.name}}`),
+  );
+  const container = { container: status.name, isInit: init !== undefined };
+  if (!status.state?.running) return { ...container, ...notRunning(status, own) };
+  if (init && !isSidecar(init)) return { ...container, stage: 'initializing' };
+  const quote = lastMessage(own, 'Unhealthy');
+  // `kubectl describe` doesn't show `started`.
+  const hasStarted = status.started ?? !quote?.startsWith('Startup');
+  return { ...container, stage: hasStarted ? 'readiness probe' : 'startup probe', quote };
+}
+
+function running(pod: ReadonlyPod, events: Events): Diagnosis {
+  const gate = pod.spec.readinessGates?.find(
+    (each) => conditionOf(pod, each.conditionType)?.status !== 'True',
+  );
+  const ready = conditionOf(pod, 'Ready');
+  if (gate || ready?.status === 'False')
+    return {
+      stage: 'unready',
+      quote: ready?.message,
+      cause: gate && cause('readiness gate', { value: gate.conditionType }),
+    };
+  const status = pod.status?.containerStatuses?.find((each) => each.restartCount > 0);
+  const exit = status?.lastState?.terminated;
+  if (!status || !exit) return { stage: 'ready' };
+  const quote = lastMessage(events, 'Killing');
+  return { stage: 'restarted', container: status.name, restarts: status.restartCount, exit, quote };
+}
+
+function notRunning({ state, lastState }: Status, events: Events): Diagnosis {
+  const { reason = '', message } = state?.waiting ?? {};
+  const quote = lastFailure(events) ?? message;
+  if (reason === 'ErrImageNeverPull') return { stage: 'not pulled', quote, cause: cause('never pulled') };
+  if (reason === 'InvalidImageName') return { stage: 'not pulled', quote, cause: cause('invalid image') };
+  if (/Image|Registry|Signature/.test(reason)) return { stage: 'not pulled', quote };
+  if (/Create/.test(reason)) return { stage: 'not created', quote: message ?? quote };
+  const exit = state?.terminated ?? lastState?.terminated;
+  const hasRun = exit ? exit.reason !== 'StartError' : reason === 'CrashLoopBackOff';
+  if (!hasRun || /^RunContainer|Hook/.test(reason)) return { stage: 'not started', quote };
+  if (state?.terminated) return { stage: 'exited', exit };
+  return { stage: 'backing off', exit, quote: lastMessage(events, 'Killing') };
+}
+
+const onTheWay: readonly (Stage | undefined)[] = [
+  'volume',
+  'sandbox',
+  'network',
+  'pulling',
+  'pulled',
+  'created',
+  'past start',
+];
+
+/** `ContainerCreating` covers steps 16 to 22. Only events tell them apart. */
+function starting(pod: ReadonlyPod, events: Events): Diagnosis {
+  const hasSandbox = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True';
+  const ahead = onTheWay.filter((stage) => !hasSandbox || stepOf(stage) >= 19);
+  const event = events.findLast((each) => ahead.includes(stageAfter(each)));
+  const stage = stageAfter(event) ?? (hasSandbox ? 'before image' : 'before sandbox');
+  return { stage: stage === 'past start' ? 'started' : stage, quote: event?.message };
+}

@@ -1,0 +1,93 @@
+/** Reads causes from Kubernetes' messages, and guesses them from a container's log. A named group is evidence. */
+import { unsimulated } from '../../../engine/userland/unsimulated.ts';
+import { type Cause, type CauseKind, cause } from './cause.ts';
+
+/** The first pattern that matches wins. */
+type Patterns = Partial<Record<CauseKind, RegExp>>;
+
+const onNodes: Patterns = {
+  'no object': /(?<object>configmap|secret)s? "(?<name>.+?)" not found/i,
+  'no key':
+    /couldn't find key (?<value>\S+) in (?<object>\w+) (?:\S+\/)?(?<name>\S+)|non-existent \w+ key: (?<value2>\S+)/,
+  'no host path': /hostPath type check failed: (?<value>\S+)/,
+  'removed volume': /no longer supports (?<value>\w+) volumes/,
+  'hook failed': /PostStartHook/,
+  'attached elsewhere': /Multi-Attach error/,
+  'mount failed': /^MountVolume.* for volume "(?<value>.+?)"/,
+  'root image': /runAsNonRoot and image will run as root/,
+  'root user': /runAsUser breaks non-root/,
+  'named user': /image has non-numeric user/,
+  'no runtime': /no runtime for "(?<value>.+?)" is configured/,
+  'no address': /no IP addresses available|failed to assign an IP/i,
+  'pull limit': /toomanyrequests|429 Too Many/i,
+  'other platform': /no match for platform|exec format error/,
+  'pull denied': /pull.*(?:access denied|401 Unauthorized|403 Forbidden|unauthorized|no basic auth)/is,
+  'untrusted registry': /pull.*x509/is,
+  'unreachable registry': /pull.*(?:no such host|i\/o timeout|connection refused)/is,
+  'no image': /pull.*(?:not found|manifest unknown)/is,
+  'never pulled': /is not present with pull policy of Never/,
+  'invalid image': /invalid reference format|InvalidImageName/,
+  'no program': /exec: \\?"(?<value>.+?)\\?": (?:executable file not found|stat .*no such file)/,
+  'killed by probe': /failed (?<probe>liveness|startup) probe/,
+  'probe refused': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*connection refused/s,
+  'probe status': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*statuscode: (?<value>\d+)/s,
+  'probe failed': /Readiness probe (?:failed|errored)/,
+  'node pressure': /node was low on resource: (?<value>[\w-]+)/,
+  'disk limit': /storage usage exceeds|exceeded its local ephemeral storage|EmptyDir volume .* exceeds/,
+};
+
+const rejections: Patterns = {
+  'not admitted':
+    /(?<object>serviceaccount|RuntimeClass) "(?<name>.+?)" not found|no (?<object2>PriorityClass) with name (?<name2>\S+)/,
+  'webhook denied': /webhook "(?<name>.+?)" denied the request/,
+  'webhook failed': /failed calling webhook "(?<name>.+?)"/,
+  patch: /unknown field ".*\$patch"|spec\.selector: Required.*containers: Required/,
+  'unknown field': /unknown field "(?<field>.+?)"/,
+  'wrong type': /cannot unmarshal|cannot be handled as/,
+  'pod security': /violates PodSecurity/,
+  quota: /quota/,
+  'name taken': /already exists$/,
+  forbidden: /is forbidden: User/,
+  invalid: / is invalid/,
+};
+
+/** A program can print anything, so these are whole messages of well-known tools. */
+const logLines: Patterns = {
+  'needs a server':
+    /bad address '|: NXDOMAIN|resolve host|host not found in|or service not known|no such host|connect to remote host|Failed to connect to \S+ port|dial tcp \S+: /,
+  'needs Linux': new RegExp(`^sysctl: |${unsimulated('')}`),
+};
+
+const spellings: Readonly<Record<string, string>> = {
+  configmap: 'ConfigMap',
+  secret: 'Secret',
+  serviceaccount: 'ServiceAccount',
+};
+
+function match(patterns: Patterns, message: string): Cause | undefined {
+  for (const [kind, pattern] of Object.entries(patterns)) {
+    const found = pattern.exec(message);
+    if (!found) continue;
+    // Older browsers don't allow two groups with one name, so the second has a digit.
+    const groups = Object.entries(found.groups ?? {}).filter(([, text]) => text);
+    const { object, probe, ...rest } = Object.fromEntries(
+      groups.map(([key, text]) => [key.replace(/\d/, ''), text]),
+    );
+    return cause(kind as CauseKind, {
+      ...rest,
+      ...(object && { object: spellings[object.toLowerCase()] ?? object }),
+      ...(probe && { field: `${probe.toLowerCase()}Probe` }),
+    });
+  }
+  return undefined;
+}
+
+/** For the message of an event or a status. */
+export const causeIn = (message = ''): Cause | undefined => match(onNodes, message);
+
+export const causeOfRejection = (message: string): Cause => match(rejections, message) ?? cause('rejected');
+
+export function guessFromLog(line: string): Cause | undefined {
+  const found = match(logLines, line);
+  return found && { ...found, isGuess: true };
+}
