@@ -17,13 +17,16 @@ function hasIdentity(code: string): boolean {
 
 /** Throws if two of the bundles that run in one realm have a module with classes or state. */
 export function checkOneCopy(bundles: readonly (readonly [string, Pick<OutputChunk, 'modules'>])[]): void {
-  const homes = new Map<string, string>();
+  const homes = new Map<string, { name: string; code: string }>();
   const copies: string[] = [];
   for (const [name, { modules }] of bundles)
     for (const [id, { code }] of Object.entries(modules)) {
       if (id.startsWith('\0') || !code) continue;
-      if (homes.has(id) && hasIdentity(code)) copies.push(`${id} is in ${homes.get(id)} and in ${name}.`);
-      homes.set(id, name);
+      const home = homes.get(id);
+      // A bundle may only have taken functions from the module.
+      if (home && hasIdentity(home.code) && hasIdentity(code))
+        copies.push(`${id} is in ${home.name} and in ${name}.`);
+      homes.set(id, { name, code });
     }
   if (copies.length > 0)
     throw new Error(
