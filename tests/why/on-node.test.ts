@@ -76,3 +76,61 @@ test('times come from events, or else from conditions', async () => {
 test("answers link to the book's steps", () => {
   expect(Object.fromEntries(bookSteps().map(({ number, path }) => [number, path]))).toMatchObject(stepPaths);
 });
+
+const warning = (reason: string, seconds: number, message: string) => ({
+  ...event(reason, seconds, message),
+  metadata: { name: `${reason}.${seconds}` },
+  type: 'Warning',
+});
+const kindsIn = async (objects: object[]) => (await explain(objects, web)).causes?.map(({ kind }) => kind);
+const inUse = 'for volume "disk" Volume is already used by pod(s) web-old';
+const timeout = warning(
+  'FailedMount',
+  9,
+  'Unable to attach or mount volumes: timed out waiting for the condition',
+);
+const late = warning('FailedCreatePodSandBox', 9, 'rpc error: desc = context deadline exceeded');
+
+test.for([
+  [warning('FailedAttachVolume', 1, `Multi-Attach error ${inUse}`), timeout, 'attached elsewhere'],
+  [warning('FailedAttachVolume', 1, `Waiting for detach ${inUse}`), timeout, 'attached elsewhere'],
+  [warning('FailedMount', 1, 'secret "tls" not found'), timeout, 'no object'],
+  [warning('FailedCreatePodSandBox', 1, 'no runtime for "kata" is configured'), late, 'no runtime'],
+] as const)("a later, vaguer event doesn't hide cause %#", async ([first, second, kind]) => {
+  expect(await kindsIn([creating, first, second])).toEqual([kind]);
+  expect(await kindsIn([first, second])).toEqual([kind]);
+});
+
+test('a volume that has been attached since then is no cause', async () => {
+  const attached = { ...event('SuccessfulAttachVolume', 5, 'succeeded for volume "disk"'), type: 'Normal' };
+  const failed = warning('FailedAttachVolume', 1, `Multi-Attach error ${inUse}`);
+  expect(await kindsIn([creating, failed, attached, timeout])).toEqual([]);
+});
+
+const nodeThatIs = (status: string) => ({
+  ...node('a'),
+  status: { conditions: [{ type: 'Ready', status }] },
+});
+
+test("a Pod that isn't ready because its node isn't says so", async () => {
+  const marked = withState({ running: {} }, [{ type: 'Ready', status: 'False' }], true);
+  for (const objects of [
+    [marked],
+    [marked, nodeThatIs('False')],
+    [warning('NodeNotReady', 1, 'Node is not ready')],
+  ])
+    expect((await explain(objects, web)).summary).toBe("Not ready, because its node isn't");
+});
+
+test("a Pod that's being deleted says what holds it", async () => {
+  const deleted = (deletionGracePeriodSeconds: number, finalizers: string[] = []) => ({
+    ...web,
+    metadata: { ...web.metadata, deletionTimestamp: at(600), deletionGracePeriodSeconds, finalizers },
+  });
+  expect((await explain([deleted(600)], web)).notes?.[0]?.text).toContain('up to 600 seconds');
+  expect((await explain([deleted(0, ['example.com/keep'])], web)).notes?.[0]?.text).toContain(
+    '`example.com/keep`',
+  );
+  expect(await kindsIn([deleted(30), event('Killing', 900)])).toEqual(['not stopped']);
+  expect(await kindsIn([deleted(30, ['a']), nodeThatIs('Unknown')])).toEqual(['unconfirmed', 'finalizers']);
+});

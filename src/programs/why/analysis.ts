@@ -2,6 +2,7 @@
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Answer } from './answer.ts';
+import { beingDeleted } from './being-deleted.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { DryRun } from './dry-run.ts';
 import { fromEvents, showsNode } from './from-events.ts';
@@ -9,7 +10,6 @@ import { groupBy } from './group-by.ts';
 import { onNode } from './on-node.ts';
 import { conditionOf, controllerOf, hasFinished } from './pods.ts';
 import { withoutNode } from './without-node.ts';
-import { code, kubectl } from './words.ts';
 
 export interface ListedPod {
   readonly name: string;
@@ -67,7 +67,7 @@ export class Analysis {
   async #explain(key: string): Promise<Answer> {
     const pod = this.cluster.get('pods', key);
     if (!pod) throw new Error(`there is no Pod ${key}`);
-    if (pod.metadata.deletionTimestamp) return beingDeleted(pod);
+    if (pod.metadata.deletionTimestamp) return beingDeleted(this.cluster, pod);
     const placed = this.cluster.sources.get(key) === 'message' && fromEvents(this.cluster, pod);
     if (placed) return placed;
     if (pod.spec.nodeName) return onNode(this.cluster, pod);
@@ -118,15 +118,3 @@ function requirementsOf(pod: ReadonlyPod): string {
     status?.nominatedNodeName,
   ]);
 }
-
-const beingDeleted = (pod: ReadonlyPod): Answer => ({
-  headline: `${code(pod.metadata.name)} is being deleted.`,
-  summary: 'Being deleted',
-  step: pod.spec.nodeName ? 16 : 13,
-  notes: [
-    {
-      text: "It won't be started. If it doesn't go away, check whether it has finalizers:",
-      command: `${kubectl('get pod', pod)} -o yaml`,
-    },
-  ],
-});

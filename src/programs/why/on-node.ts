@@ -15,7 +15,8 @@ export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const [step] = stages[stage];
   const [state] = stageWords(found, pod);
   const isGuess = stage === 'before sandbox' || stage === 'before image';
-  const isUp = ['ready', 'restarted', 'silent node'].includes(stage) && pod.status?.phase === 'Running';
+  const isUp =
+    ['ready', 'restarted', 'silent node', 'unready node'].includes(stage) && pod.status?.phase === 'Running';
   const isDone = isUp || stage === 'ready' || hasFinished(pod);
   const node = code(pod.spec.nodeName);
   const where = isDone
@@ -37,7 +38,7 @@ export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
 function commandFor({ stage, container }: Diagnosis, pod: ReadonlyPod): string | undefined {
   const logs = kubectl('logs', pod);
   if (hasFinished(pod)) return pod.status?.message ? undefined : logs;
-  if (['no node', 'silent node', 'unreported'].includes(stage))
+  if (['no node', 'silent node', 'unready node', 'unreported'].includes(stage))
     return `kubectl describe node ${argument(pod.spec.nodeName)}`;
   if (!container || stages[stage][0] < 22) return undefined;
   return `${logs} -c ${argument(container)}${stage === 'backing off' || stage === 'restarted' ? ' --previous' : ''}`;

@@ -1,4 +1,6 @@
 /** Facts about a Pod that several answers need. */
+import type { Node } from '../../engine/api/generated/core-v1.ts';
+import type { DeepReadonly } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 
 export const DEFAULT_SCHEDULER = 'default-scheduler';
@@ -16,6 +18,9 @@ export const hasFinished = ({ status }: ReadonlyPod): boolean =>
 
 export const conditionOf = ({ status }: ReadonlyPod, type: string) =>
   status?.conditions?.find((condition) => condition.type === type);
+
+export const readinessOf = (node: DeepReadonly<Node> | undefined): string | undefined =>
+  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
 export const containerOf = ({ spec }: ReadonlyPod, name: string | undefined) =>
   [...(spec.initContainers ?? []), ...spec.containers].find((each) => each.name === name);

@@ -94,7 +94,7 @@ export function timingsOf(
 }
 
 /** An export doesn't say when it was made, but it can't be older than the latest time in it. */
-function exportTime(cluster: ClusterExport): number {
+export function exportTime(cluster: ClusterExport): number {
   const times = [
     ...cluster.list('events').map(({ lastTimestamp }) => lastTimestamp),
     ...cluster.list('nodes').map(({ status }) => status?.conditions?.at(-1)?.lastHeartbeatTime),

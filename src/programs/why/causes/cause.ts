@@ -39,6 +39,12 @@ const kinds = {
   'readiness gate': ['missing', 'remove', 'spec.readinessGates'],
   'node pressure': ['mistake', 'change', 'resources.requests'],
   'disk limit': ['mistake', 'change', 'resources.limits.ephemeral-storage'],
+  'node not ready': ['missing', 'elsewhere'],
+  // While the Pod is being deleted.
+  'grace period': ['mistake', 'change', 'spec.terminationGracePeriodSeconds'],
+  'not stopped': ['missing', 'elsewhere'],
+  unconfirmed: ['missing', 'elsewhere'],
+  finalizers: ['missing', 'elsewhere', 'metadata.finalizers'],
   // Before the Pod has a node.
   'no fit': ['missing', 'elsewhere'],
   'no fit anywhere': ['mistake', 'change'],

@@ -3,9 +3,9 @@ import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { ClusterExport, Stored } from '../cluster-export.ts';
-import { conditionOf, hasFinished } from '../pods.ts';
+import { conditionOf, hasFinished, readinessOf } from '../pods.ts';
 import { type Cause, cause } from './cause.ts';
-import { isVague, stageAfter } from './events.ts';
+import { mostTelling, openWarning, stageAfter } from './events.ts';
 import { causeIn } from './messages.ts';
 import { type Diagnosis, type Stage, stepOf } from './stages.ts';
 
@@ -26,13 +26,14 @@ function causeOfExit({ exit }: Diagnosis): Cause | undefined {
   return exit?.exitCode === 0 ? cause('program ended') : undefined;
 }
 
-const lastFailure = (events: Events): string | undefined =>
-  events.findLast(
-    (event) => event.type === 'Warning' && /Failed$|^ErrImage/.test(event.reason ?? '') && !isVague(event),
-  )?.message;
+const lastMessage = (events: Events, wanted: RegExp): string | undefined =>
+  mostTelling(events.filter(({ reason = '' }) => wanted.test(reason)))?.message;
 
-const lastMessage = (events: Events, wanted: string): string | undefined =>
-  events.findLast(({ reason }) => reason === wanted)?.message;
+const lastFailure = (events: Events): string | undefined =>
+  lastMessage(
+    events.filter(({ type, message = '' }) => type === 'Warning' && !/^Error: \w+$/.test(message)),
+    /Failed$|^ErrImage/,
+  );
 
 function finished({ status = {} }: ReadonlyPod, events: Events): Diagnosis {
   const { initContainerStatuses = [], containerStatuses = [], phase, reason, message } = status;
@@ -51,10 +52,12 @@ function finished({ status = {} }: ReadonlyPod, events: Events): Diagnosis {
 
 function ofNode(cluster: ClusterExport, { status = {}, spec }: ReadonlyPod): Diagnosis | undefined {
   const node = cluster.get('nodes', spec.nodeName ?? '');
-  const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready?.status === 'Unknown') return { stage: 'silent node' };
+  const isReady = readinessOf(node);
+  if (isReady === 'Unknown' || status.reason === 'NodeLost')
+    return { stage: 'silent node', cause: cause('node not ready') };
   if (status.containerStatuses?.length || status.initContainerStatuses?.length || status.phase === 'Running')
     return undefined;
+  if (isReady === 'False') return { stage: 'unready node', cause: cause('node not ready') };
   return { stage: node || cluster.lacks('nodes') ? 'unreported' : 'no node' };
 }
 
@@ -80,7 +83,7 @@ function ofContainers(pod: ReadonlyPod, events: Events): Diagnosis {
   const container = { container: status.name, isInit: init !== undefined };
   if (!status.state?.running) return { ...container, ...notRunning(status, own) };
   if (init && !isSidecar(init)) return { ...container, stage: 'initializing' };
-  const quote = lastMessage(own, 'Unhealthy');
+  const quote = lastMessage(own, /Unhealthy/);
   // `kubectl describe` doesn't show `started`.
   const hasStarted = status.started ?? !quote?.startsWith('Startup');
   return { ...container, stage: hasStarted ? 'readiness probe' : 'startup probe', quote };
@@ -91,16 +94,24 @@ function running(pod: ReadonlyPod, events: Events): Diagnosis {
     (each) => conditionOf(pod, each.conditionType)?.status !== 'True',
   );
   const ready = conditionOf(pod, 'Ready');
-  if (gate || ready?.status === 'False')
+  if (gate)
     return {
       stage: 'unready',
       quote: ready?.message,
-      cause: gate && cause('readiness gate', { value: gate.conditionType }),
+      cause: cause('readiness gate', { value: gate.conditionType }),
+    };
+  // The kubelet gives a message for a Pod that isn't ready. The node controller doesn't.
+  if (ready?.status === 'False' && ready.message) return { stage: 'unready', quote: ready.message };
+  if (ready?.status === 'False')
+    return {
+      stage: 'unready node',
+      quote: lastMessage(events, /NodeNotReady/),
+      cause: cause('node not ready'),
     };
   const status = pod.status?.containerStatuses?.find((each) => each.restartCount > 0);
   const exit = status?.lastState?.terminated;
   if (!status || !exit) return { stage: 'ready' };
-  const quote = lastMessage(events, 'Killing');
+  const quote = lastMessage(events, /Killing/);
   return { stage: 'restarted', container: status.name, restarts: status.restartCount, exit, quote };
 }
 
@@ -115,7 +126,7 @@ function notRunning({ state, lastState }: Status, events: Events): Diagnosis {
   const hasRun = exit ? exit.reason !== 'StartError' : reason === 'CrashLoopBackOff';
   if (!hasRun || /^RunContainer|Hook/.test(reason)) return { stage: 'not started', quote };
   if (state?.terminated) return { stage: 'exited', exit };
-  return { stage: 'backing off', exit, quote: lastMessage(events, 'Killing') };
+  return { stage: 'backing off', exit, quote: lastMessage(events, /Killing/) };
 }
 
 const onTheWay: readonly (Stage | undefined)[] = [
@@ -132,7 +143,10 @@ const onTheWay: readonly (Stage | undefined)[] = [
 function starting(pod: ReadonlyPod, events: Events): Diagnosis {
   const hasSandbox = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True';
   const ahead = onTheWay.filter((stage) => !hasSandbox || stepOf(stage) >= 19);
-  const event = events.findLast((each) => ahead.includes(stageAfter(each)));
+  const own = events.filter(
+    (each) => ahead.includes(stageAfter(each)) || each.reason === 'SuccessfulAttachVolume',
+  );
+  const event = openWarning(own) ?? own.findLast((each) => stageAfter(each) !== 'scheduled');
   const stage = stageAfter(event) ?? (hasSandbox ? 'before image' : 'before sandbox');
   return { stage: stage === 'past start' ? 'started' : stage, quote: event?.message };
 }

@@ -10,6 +10,7 @@ export interface EventText {
 /** For `reason: message`. The first pattern that matches wins. */
 const patterns: Partial<Record<Stage, RegExp>> = {
   scheduled: /^(?:Scheduled|SuccessfulAttachVolume|SuccessfulMountVolume):/,
+  'unready node': /^NodeNotReady:/,
   volume: /^Failed(?:AttachVolume|Mount|MapVolume):/,
   network: /^NetworkNotReady:|^FailedCreatePodSandBox:.*(?:set ?up .*network|pod network|\bcni\b)/is,
   sandbox: /^FailedCreatePodSandBox:/,
@@ -30,16 +31,33 @@ const patterns: Partial<Record<Stage, RegExp>> = {
 export const stageAfter = ({ reason = '', message = '' }: EventText = {}): Stage | undefined =>
   (Object.keys(patterns) as Stage[]).find((stage) => patterns[stage]?.test(`${reason}: ${message}`));
 
-/** Messages such as "Error: ImagePullBackOff" don't name the cause. */
-export const isVague = ({ message = '' }: EventText): boolean =>
-  /^Error: \w+$|^Back-off pulling/.test(message);
+/** Messages that only say that something is still wrong, or that it took too long. */
+const vague = [
+  /^Error: \w+$|^Back-off |^Stopping container/,
+  /timed out waiting for the condition|timeout expired waiting|context (?:deadline exceeded|canceled)$/,
+  /failed to reserve \w+ name|pull QPS exceeded|probe errored/,
+];
 
-/** The last warning that tells something, unless the Pod has gotten past its step since then. */
+const isVague = ({ message = '' }: EventText): boolean => vague.some((pattern) => pattern.test(message));
+
+/** The last event. If that one is vague, the last that says more, unless it's about a later step. */
+export function mostTelling<E extends EventText>(events: readonly E[]): E | undefined {
+  const last = events.at(-1);
+  const step = stepOf(stageAfter(last)) || Infinity;
+  return events.findLast((event) => !isVague(event) && stepOf(stageAfter(event)) <= step) ?? last;
+}
+
+/** The most telling warning among those that the Pod hasn't gotten past. */
 export function openWarning<E extends EventText>(events: readonly E[]): E | undefined {
-  const isPassed = (warning: E, index: number): boolean =>
-    events
-      .slice(index + 1)
-      .some((later) => later.type === 'Normal' && stepOf(stageAfter(later)) > stepOf(stageAfter(warning)));
-  const open = events.filter((event, index) => event.type === 'Warning' && !isPassed(event, index));
-  return open.findLast((event) => !isVague(event)) ?? open.at(-1);
+  const volumeOf = ({ message = '' }: E) => /for volume "(.+?)"/.exec(message)?.[1];
+  const ends = (warning: E, later: E): boolean =>
+    later.reason === 'SuccessfulAttachVolume'
+      ? warning.reason === 'FailedAttachVolume' && volumeOf(warning) === volumeOf(later)
+      : later.type === 'Normal' && stepOf(stageAfter(later)) > stepOf(stageAfter(warning));
+  return mostTelling(
+    events.filter(
+      (event, index) =>
+        event.type === 'Warning' && !events.slice(index + 1).some((later) => ends(event, later)),
+    ),
+  );
 }

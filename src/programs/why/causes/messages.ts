@@ -12,7 +12,8 @@ const onNodes: Patterns = {
   'no host path': /hostPath type check failed: (?<value>\S+)/,
   'removed volume': /no longer supports (?<value>\w+) volumes/,
   'hook failed': /PostStartHook/,
-  'attached elsewhere': /Multi-Attach error/,
+  'attached elsewhere':
+    /(?:Multi-Attach error|Waiting for detach)(?:.*used by (?<object>pod)\(s\) (?<name>[\w.-]+))?/,
   'mount failed': /^MountVolume.* for volume "(?<value>.+?)"/,
   'root image': /runAsNonRoot and image will run as root/,
   'root user': /runAsUser breaks non-root/,
@@ -32,6 +33,7 @@ const onNodes: Patterns = {
   'probe refused': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*connection refused/s,
   'probe status': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*statuscode: (?<value>\d+)/s,
   'probe failed': /Readiness probe (?:failed|errored)/,
+  'node not ready': /^Node is not ready/,
   'node pressure': /node was low on resource: (?<value>[\w-]+)/,
   'disk limit': /storage usage exceeds|exceeded its local ephemeral storage|EmptyDir volume .* exceeds/,
 };
@@ -60,6 +62,7 @@ const logLines: Patterns = {
 
 const spellings: Readonly<Record<string, string>> = {
   configmap: 'ConfigMap',
+  pod: 'Pod',
   secret: 'Secret',
   serviceaccount: 'ServiceAccount',
 };

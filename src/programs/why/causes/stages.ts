@@ -9,6 +9,7 @@ export type NodeObstacle = 'volume' | 'sandbox' | 'pull' | 'config' | 'init' | '
 export const stages = {
   'no node': [16],
   'silent node': [16],
+  'unready node': [16],
   unreported: [16],
   'turned away': [16, 'sandbox'],
   'before sandbox': [16, 'volume'],

@@ -1,7 +1,7 @@
 /** The sentences about stages and causes. They're made last, and no code reads them. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { containerOf } from '../pods.ts';
-import { code, count } from '../words.ts';
+import { code, count, named } from '../words.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import type { Diagnosis, Stage } from './stages.ts';
 
@@ -23,6 +23,7 @@ export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
       node,
       "The node's kubelet has stopped responding, so the Pod's status may be out of date.",
     ],
+    'unready node': ["not ready, because its node isn't", 'The Pod itself shows no fault.'],
     unreported: [
       node,
       "The node's kubelet hasn't reported on the Pod yet.",
@@ -93,7 +94,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'no key': `${name ? `The ${object} ${name}` : "The volume's source"} has no key ${value}.`,
     'no host path': `The node doesn't have ${value}, or it's another type of file.`,
     'removed volume': `Kubernetes has removed ${value} volumes.`,
-    'attached elsewhere': 'Its volume is still attached to another node.',
+    'attached elsewhere': `Its volume is still attached to another node${name ? `, where the Pod ${name} uses it` : ''}.`,
     'mount failed': `It can't mount ${value}.`,
     'no runtime': `The node has no runtime called ${value}.`,
     'no address': 'The node has run out of addresses for Pods.',
@@ -121,6 +122,11 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'readiness gate': `It's waiting for a controller to set the condition ${value}.`,
     'node pressure': `The kubelet evicted it, because the node was low on ${value}.`,
     'disk limit': 'The kubelet evicted it, because it wrote more to disk than its limit allows.',
+    'node not ready': "While a node isn't ready, its Pods don't count as ready, even if they still run.",
+    'grace period': `The kubelet gives its containers ${raw ? `up to ${count(Number(raw), 'second')}` : 'a grace period'} to exit, and then kills them.`,
+    'not stopped': "Its grace period is over, but the kubelet hasn't finished stopping it.",
+    unconfirmed: `Only the kubelet can confirm that its containers have stopped, and the node ${name} ${raw ? 'has stopped responding' : "isn't in the export"}.`,
+    finalizers: `It's held by ${named('finalizer', raw?.split(',') ?? [])}. A Pod stays until it has none.`,
     // An answer's rows, notes and suggestions describe these.
     'no fit': '',
     'no fit anywhere': '',
@@ -172,7 +178,8 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'no key': 'Add the key, or correct its name in the Pod.',
     'no host path': "Create it on the node, or change the volume's `type`.",
     'removed volume': "Use that storage's CSI driver, with a claim.",
-    'attached elsewhere': 'Stop the other Pod that uses it, or run both on one node.',
+    'attached elsewhere':
+      'Stop the other Pod that uses it. For a Deployment, set `strategy.type` to `Recreate` and run one replica. If the other node is down, its volumes stay attached for six minutes after its Pods are deleted.',
     'mount failed': "Check that volume's source, and its driver on the node.",
     'no runtime': 'Install it, or remove `runtimeClassName`.',
     'no address': 'Run fewer Pods on it, or give it a larger range.',
@@ -199,6 +206,12 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'readiness gate': 'Run that controller, or remove `readinessGates`.',
     'node pressure': `Request as much ${value} as the Pod uses, or free some on the node.`,
     'disk limit': 'Raise the limit, or write less.',
+    'node not ready': 'Check the node and its kubelet.',
+    'not stopped': "Look at the kubelet's log on its node.",
+    unconfirmed: 'Bring the node back. If its machine is off for good, delete the Node.',
+    finalizers: raw?.includes('batch.kubernetes.io/job-tracking')
+      ? 'The Job controller removes its finalizer once it has counted the Pod. Check that kube-controller-manager runs, and that no webhook rejects updates of the Pod.'
+      : `Check the controller that added each one. If it's gone for good, remove its entry from ${field}.`,
     'unusable claim': `Add ${name ? `the ${object} ${name}` : `a volume for ${value}`}, or take the claim out of the Pod's \`volumes\`.`,
     'invalid document': 'Every document needs an `apiVersion`, a `kind` and a `metadata.name`.',
     'wrong version': to

@@ -118,6 +118,9 @@ function addPod(pod: Description, events: readonly EventRow[], cluster: ClusterE
   const [containers, initContainers] = [pod.part('Containers').parts, pod.part('Init Containers').parts];
   const [kind, owner] = pod.text('Controlled By')?.split('/') ?? [];
   const isTerminating = pod.text('Status')?.startsWith('Terminating');
+  // "lasts" counts from the end of the grace period, and is `<invalid>` before it.
+  const isOverdue = /lasts \d/.test(pod.text('Status') ?? '');
+  const grace = /^\d+/.exec(pod.text('Termination Grace Period') ?? '')?.[0];
   cluster.add({
     kind: 'Pod',
     metadata: {
@@ -125,7 +128,8 @@ function addPod(pod: Description, events: readonly EventRow[], cluster: ClusterE
       namespace,
       labels: pod.labels('Labels'),
       ownerReferences: owner && [{ kind, name: owner, controller: true }],
-      deletionTimestamp: isTerminating ? 'unknown' : undefined,
+      deletionTimestamp: isTerminating ? (isOverdue ? new Date(-1_000).toISOString() : 'unknown') : undefined,
+      deletionGracePeriodSeconds: grace && Number(grace),
     },
     spec: {
       nodeName: pod.text('Node')?.split('/')[0] ?? assignmentIn(events).node,

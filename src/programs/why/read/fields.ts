@@ -68,6 +68,7 @@ const podAffinity: Shape = {
 };
 
 const pod: Fields = {
+  metadata: { ...metadata, finalizers: ['text'], deletionGracePeriodSeconds: 'number' },
   spec: {
     ...texts('nodeName', 'schedulerName', 'priorityClassName', 'preemptionPolicy'),
     priority: 'number',

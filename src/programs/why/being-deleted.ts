@@ -1,0 +1,52 @@
+/** The answer for a Pod that's being deleted: what keeps it from going away. */
+import { objectKey } from '../../engine/api/object.ts';
+import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { Answer, Note } from './answer.ts';
+import { type Cause, cause } from './causes/cause.ts';
+import { causeWords } from './causes/words.ts';
+import type { ClusterExport } from './cluster-export.ts';
+import { hasFinished, readinessOf } from './pods.ts';
+import { exportTime } from './timings.ts';
+import { code, kubectl } from './words.ts';
+
+export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
+  const { name, finalizers = [] } = pod.metadata;
+  const causes = [
+    ...onItsNode(cluster, pod),
+    ...(finalizers.length > 0 ? [cause('finalizers', { value: finalizers.join() })] : []),
+  ];
+  const failure = cluster.eventsOf(pod).findLast(({ reason = '' }) => /^Failed(?:Kill|PreStop)/.test(reason));
+  const notes = causes.map(
+    (each, index): Note => ({
+      text: causeWords(each).join(' ').trim(),
+      quote: index === 0 ? failure?.message : undefined,
+    }),
+  );
+  // `kubectl describe` doesn't show finalizers.
+  if (cluster.sources.has(objectKey(pod)) || causes.length === 0)
+    notes.push({
+      text: "If it doesn't go away, check whether it has finalizers:",
+      command: `${kubectl('get pod', pod)} -o jsonpath={.metadata.finalizers}`,
+    });
+  return {
+    headline: `${code(name)} is being deleted.`,
+    summary: 'Being deleted',
+    step: pod.spec.nodeName ? 16 : 13,
+    causes,
+    notes,
+  };
+}
+
+/** The kubelet sets the grace period to 0 once it's done with the Pod. */
+function onItsNode(cluster: ClusterExport, pod: ReadonlyPod): Cause[] {
+  const { deletionGracePeriodSeconds: seconds, deletionTimestamp } = pod.metadata;
+  const { nodeName: name } = pod.spec;
+  if (!name || seconds === 0) return [];
+  const node = cluster.get('nodes', name);
+  const value = readinessOf(node);
+  if (value === 'Unknown' || (!node && !cluster.lacks('nodes')))
+    return [cause('unconfirmed', { object: 'Node', name, value })];
+  // The timestamp is the end of the grace period.
+  if (Date.parse(deletionTimestamp ?? '') / 1000 < exportTime(cluster)) return [cause('not stopped')];
+  return hasFinished(pod) ? [] : [cause('grace period', { value: seconds?.toString() })];
+}
