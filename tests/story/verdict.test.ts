@@ -187,6 +187,42 @@ const cases: Record<string, readonly [StoryInput, string, string, string]> = {
     'missing',
     'Certificate `site`',
   ],
+  'memory in thousandths of a byte': [
+    pasted(nginxWith('resources: {limits: {memory: 256m}}')),
+    'sandbox',
+    'mistake',
+    '`256m` should be `256Mi`',
+  ],
+  'a folder over a file': [
+    pasted(
+      '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {nginx.conf: x}}',
+      nginxWith(
+        'volumeMounts: [{name: c, mountPath: /etc/nginx/nginx.conf}]',
+        'volumes: [{name: c, configMap: {name: c}}]',
+      ),
+    ),
+    'process',
+    'mistake',
+    '`subPath: nginx.conf`',
+  ],
+  'a number in place of text': [
+    pasted(nginxWith('env: [{name: A, value: 1}]')),
+    'check',
+    'mistake',
+    'Put the value in quotes',
+  ],
+  'a value in lowercase': [
+    pasted(nginxWith('', 'restartPolicy: never')),
+    'check',
+    'mistake',
+    'Set `spec.restartPolicy` to one of `"Always", "OnFailure", "Never"`',
+  ],
+  'a readiness gate': [
+    pasted(nginxWith('', 'readinessGates: [{conditionType: example.com/lb}]')),
+    'report',
+    'missing',
+    'the condition `example.com/lb`',
+  ],
   'a wrong selector': [
     pasted(nginxWith(''), service('app: shop', 'port: 80')),
     'request',

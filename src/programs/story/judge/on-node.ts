@@ -48,6 +48,7 @@ function onThisCluster(outcome: Outcome, pod: Pod, found: Diagnosis): Cause[] {
   const { stage, cause: first, exit } = found;
   const known = first ? [first] : [];
   if (first?.kind === 'no object') return [first, ...makerOf(outcome, first.name ?? '')];
+  if (first?.kind === 'memory unit') return known;
   const volume = pod.spec.volumes?.find(({ name }) => first?.kind === 'mount failed' && name === first.value);
   const isForeign = volume ? !simulatedVolumes.some((type) => type in volume) : !first;
   if (stages[stage][1] === 'volume' && isForeign) return [cause('no driver', { value: volume?.name })];

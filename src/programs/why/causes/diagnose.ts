@@ -17,7 +17,23 @@ export function diagnose(cluster: ClusterExport, pod: ReadonlyPod): Diagnosis {
   const found = hasFinished(pod)
     ? finished(pod, events)
     : (ofNode(cluster, pod) ?? ofContainers(pod, events));
-  return { ...found, cause: found.cause ?? causeIn(found.quote) ?? causeOfExit(found) };
+  return {
+    ...found,
+    cause: found.cause ?? memoryUnit(pod, found) ?? causeIn(found.quote) ?? causeOfExit(found),
+  };
+}
+
+/** `256m` is a quarter of a byte, and `256` is 256 bytes. The API server stores `2000m` as `2`. */
+function memoryUnit({ spec }: ReadonlyPod, { stage, container }: Diagnosis): Cause | undefined {
+  if (!['sandbox', 'not created', 'not started', 'exited', 'backing off', 'failed'].includes(stage))
+    return undefined;
+  for (const { name, resources } of [...(spec.initContainers ?? []), ...spec.containers]) {
+    const [value, amount, milli] = /^([1-9]\d{0,4})(m?)$/.exec(String(resources?.limits?.['memory'])) ?? [];
+    const to = `${amount}${milli || Number(amount) > 32 ? 'Mi' : 'Gi'}`;
+    if (value && name === (container ?? name))
+      return cause('memory unit', { object: 'container', name, value, to });
+  }
+  return undefined;
 }
 
 function causeOfExit({ exit }: Diagnosis): Cause | undefined {

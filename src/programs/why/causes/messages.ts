@@ -29,6 +29,10 @@ const onNodes: Patterns = {
   'never pulled': /is not present with pull policy of Never/,
   'invalid image': /invalid reference format|InvalidImageName/,
   'no program': /exec: \\?"(?<value>.+?)\\?": (?:executable file not found|stat .*no such file)/,
+  'folder over file':
+    /error mounting \\?"\S+kubernetes\.io~\S+ to rootfs at \\?"(?<value>[^"\\]+).*not a directory/s,
+  'unsafe sysctl': /forbidden sysctl: "(?<value>.+?)"/,
+  'no room': /Node didn't have enough resource: (?<value>[^,]+)/,
   'killed by probe': /failed (?<probe>liveness|startup) probe/,
   'probe refused': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*connection refused/s,
   'probe status': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*statuscode: (?<value>\d+)/s,
@@ -45,12 +49,16 @@ const rejections: Patterns = {
   'webhook failed': /failed calling webhook "(?<name>.+?)"/,
   patch: /unknown field ".*\$patch"|spec\.selector: Required.*containers: Required/,
   'unknown field': /unknown field "(?<field>.+?)"/,
+  unquoted: /cannot unmarshal (?:number|bool) into Go struct field \w*\.(?<field>\S+) of type string/,
+  quoted: /cannot unmarshal string into Go struct field \w*\.(?<field>\S+) of type (?:int|bool)/,
   'wrong type': /cannot unmarshal|cannot be handled as/,
-  'pod security': /violates PodSecurity/,
+  'pod security': /violates PodSecurity(?:.*?must set (?<value>[^ )]+))?/,
+  'quota needs': /failed quota.*must specify (?<value>[\w.-]+)/,
   quota: /quota/,
   'name taken': /already exists$/,
   forbidden: /is forbidden: User/,
-  invalid: / is invalid/,
+  required: / is invalid: \[?(?<field>\S+): Required value/,
+  invalid: / is invalid(?:: \[?(?<field>\S+): )?(?:.*?supported values: (?<value>"[^"]*"(?:, "[^"]*")*))?/,
 };
 
 /** A program can print anything, so these are whole messages of well-known tools. */

@@ -111,6 +111,10 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'root user': root,
     'named user': "The image names its user, so the kubelet can't tell whether that's root.",
     'no program': `The image has no program ${value}.`,
+    'folder over file': `The volume is a folder, and it's mounted over the file ${value}.`,
+    'memory unit': `The memory limit of ${name} is ${value}, which means ${raw?.replace('m', ' thousandths of a')} byte${raw?.endsWith('m') ? '' : 's'}.`,
+    'unsafe sysctl': `The node's kubelet doesn't allow the sysctl ${value}.`,
+    'no room': `The node doesn't have enough ${value} left.`,
     'hook failed': 'The kubelet stopped it, because its `postStart` hook failed.',
     'out of memory': 'The kernel stops a container that uses more than its limit.',
     'no command': 'A shell exits with 127 if a command is missing.',
@@ -147,6 +151,10 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     quota: "The namespace's ResourceQuota doesn't allow this.",
     'name taken': 'That name is taken.',
     forbidden: "That user isn't allowed to do this.",
+    unquoted: `${field} has to be text, and YAML reads its value as a number or as true or false.`,
+    quoted: `${field} can't be text.`,
+    'quota needs': `The namespace's ResourceQuota counts ${value}, so every container has to have it.`,
+    required: `Validation requires ${field}, so nothing was stored.`,
     invalid: 'Validation found a mistake, so nothing was stored.',
     rejected: 'The API server rejected the request, so nothing was stored.',
     'no pod wanted': `The ${object} says ${code(`${cause.field?.split('.').at(-1)}: ${raw}`)}, so there's no Pod to write. That may be what you want.`,
@@ -173,7 +181,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'engine gap': `This may be why: ${raw}`,
     unexplained: object ? `No controller here has acted on the ${object}.` : 'The request got no answer.',
   };
-  const fixes: Partial<Record<CauseKind, string>> = {
+  const fixes: Partial<Record<CauseKind, string | undefined>> = {
     'no object': 'Create it, and the kubelet will go on by itself.',
     'no key': 'Add the key, or correct its name in the Pod.',
     'no host path': "Create it on the node, or change the volume's `type`.",
@@ -194,7 +202,14 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'root image': 'Set `runAsUser` to another ID, or use an image that has its own user.',
     'root user': 'Set `runAsUser` to a number other than 0.',
     'named user': 'Set `runAsUser` to its number.',
-    'no program': 'Correct `command`. Its first item is the program alone, without arguments.',
+    'no program': raw?.includes(' ')
+      ? `Write ${code(`command: [sh, -c, ${JSON.stringify(raw)}]`)}, or one word in each item.`
+      : 'Correct the first item of `command`, or use an image that has that program.',
+    'folder over file': `Add ${code(`subPath: ${raw?.split('/').at(-1)}`)} to that mount, if that's the file's name in the volume.`,
+    'memory unit': `${value} should be ${to}.`,
+    'unsafe sysctl': `Remove it from ${field}, or add it to the kubelet's \`allowedUnsafeSysctls\`.`,
+    'no room':
+      'Request less. If the Pod has a `nodeName` of its own, remove it, so that the scheduler picks a node.',
     'hook failed': "Check the hook's command.",
     'out of memory': 'Raise `limits.memory`, or make the program use less.',
     'no command': 'Check the commands in the script.',
@@ -225,11 +240,18 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'not admitted': 'Your own cluster may have it. Add it to the manifest, before the workload.',
     patch: 'Paste the output of `kubectl kustomize` instead.',
     'unknown field': 'Check its spelling and its indentation.',
-    'wrong type': 'Numbers and `true` need quotes where text is expected.',
-    'pod security': 'Set the fields that the message lists.',
+    'wrong type': 'Check the units of quantities, such as `256Mi`, and which fields are lists.',
+    'pod security': value
+      ? `Set ${value}, and whatever else the message lists.`
+      : 'Remove the settings that the message lists.',
     quota: 'Set requests and limits that fit the quota, or raise it.',
     'name taken': 'Choose another one.',
     forbidden: 'Run the command without `--as`.',
+    unquoted: 'Put the value in quotes.',
+    quoted: 'Write its value without quotes.',
+    'quota needs': `Add ${code(`resources.${raw?.includes('.') ? '' : 'requests.'}${raw}`)} to each container.`,
+    required: `Add ${field}.`,
+    invalid: field && (value ? `Set ${field} to one of ${value}.` : `Correct ${field}.`),
     'no pod wanted': `Change it to ${to} to see a Pod.`,
     'no node matches':
       'Your own nodes may match. To see a Pod here, remove the `nodeSelector` or the node affinity.',
