@@ -98,6 +98,18 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   await expect(scene(friend, 'store')).toContainText('pod/shop created');
 });
 
+test('a Pod that fits no node gets the scheduler’s reasons from the engine’s own copy', async ({ page }) => {
+  await page.goto('');
+  await button(page, 'Paste your own YAML').click();
+  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
+  await page
+    .getByRole('dialog')
+    .getByRole('textbox')
+    .fill(`apiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}`);
+  await button(page, 'Run it').click();
+  await expect(scene(page, 'schedule')).toContainText(/3 nodes don.t have enough CPU/);
+});
+
 test('on a phone, Run is on the first screen, and each scene’s heading is below the picture', async ({
   page,
 }) => {
