@@ -33,6 +33,7 @@ export interface BuiltAsset {
 
 const root = resolve(import.meta.dirname, '../../..');
 const src = join(root, 'src');
+const ENGINE = join(src, 'engine/index.ts');
 
 /** All modules that this process has put into runtime files, for the notices of third parties. */
 export const bundledModules = new Set<string>();
@@ -62,7 +63,7 @@ const realms = [
 /** Fills `outdir`, which it empties first. */
 export async function buildRuntimeAssets(
   outdir: string,
-  { engine = join(root, 'src/engine/index.ts'), readable = false }: RuntimeAssetsOptions = {},
+  { engine = ENGINE, readable = false }: RuntimeAssetsOptions = {},
 ): Promise<void> {
   await rm(outdir, { recursive: true, force: true });
   await mkdir(outdir, { recursive: true });
@@ -120,7 +121,7 @@ async function engineChunks(
   minify: boolean,
 ): Promise<{ readonly chunks: readonly OutputChunk[]; readonly exported: readonly string[] }> {
   const imports = new Map<string, readonly string[]>();
-  const input = { engine: entry, story: join(src, 'programs/story/show.ts') };
+  const input = { engine: entry, ...(entry === ENGINE && { story: join(src, 'programs/story/show.ts') }) };
   const options = { input, logLevel: 'warn' as const };
   const numbering = nameEmitCalls(root);
   const reading: Plugin = {
