@@ -44,6 +44,10 @@ const group = listOf(string);
 
 const methods = {
   kubectl: ["'get pods'", { command: string, options: optional(commandOptions) }],
+  run: [
+    "'web', { image: 'nginx' }",
+    { name: string, container: having({ image: string }), spec: object, flags: string },
+  ],
   request: ["{ method: 'GET', path: '/api/v1/pods' }", { request, client: object }],
   watch: ["'/api/v1/pods'", { path: string, query: object }],
   until: ["{ pod: 'nginx', phase: 'Running' }", { state: object, options: options({ deadline: duration }) }],

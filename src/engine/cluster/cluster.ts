@@ -8,7 +8,7 @@
 
 import type { ApiRequest, ApiResponse, ClientCertificate, Transport } from '../api/client/client.ts';
 import { apiServerAddress } from '../api/client/client.ts';
-import type { Node, Pod } from '../api/generated/core-v1.ts';
+import type { Container, Node, Pod, PodSpec } from '../api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import type { AuditEvent } from '../api/types/audit-v1.ts';
 import { type AdmissionRecord, admissionRecordOf } from '../apiserver/admission/record.ts';
@@ -115,6 +115,33 @@ export class Cluster implements Displayable {
       Object.assign(this.#env, result.env);
       return result;
     });
+  }
+
+  /**
+   * Runs `kubectl run` for a Pod with one container, without making you write `--overrides`:
+   * `await cluster.run('web', { image: 'nginx', args: ['-v'] }, { nodeName: 'node-2' })`. `spec` has the rest of the Pod's
+   * spec, and `flags` is added to the command, such as `--as jane`.
+   */
+  run(
+    name: string,
+    container: Partial<Container>,
+    spec: Partial<PodSpec> = {},
+    flags = '',
+  ): Promise<CommandResult> {
+    checkArguments('run', name, container, spec, flags);
+    const quoted = (word: string): string =>
+      /^[\w./:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+    const overrides = JSON.stringify({ spec: { containers: [{ name, ...container }], ...spec } });
+    const isPlain =
+      overrides === JSON.stringify({ spec: { containers: [{ name, image: container.image }] } });
+    const words = [
+      'run',
+      name,
+      '--image',
+      container.image ?? '',
+      ...(isPlain ? [] : ['--overrides', overrides]),
+    ];
+    return this.kubectl(`${words.map(quoted).join(' ')} ${flags}`);
   }
 
   /** Handles a command or a tab completion from the textbook's kubectl prompt. */

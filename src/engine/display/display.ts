@@ -76,7 +76,7 @@ export interface Displayable {
   view(): View;
 }
 
-/** Shows values on the page, or prints them in Node.js. */
+/** Shows values on the page, or prints them in Node.js. For a command's result, it shows what the command printed. */
 export function display(...values: readonly unknown[]): void {
   for (const value of values) {
     const view = viewOf(value);
@@ -90,9 +90,17 @@ function viewOf(value: unknown): View {
     throw new TypeError('display got a promise. Write `display(await …)` to show its result.');
   }
   if (value instanceof Error) return { kind: 'text', text: `${value.name}: ${value.message}` };
+  if (isCommandResult(value)) return { kind: 'text', text: (value.stdout + value.stderr).trimEnd() };
   if (typeof value === 'object' && value !== null) return { kind: 'object', value };
   return { kind: 'text', text: String(value) };
 }
+
+const isCommandResult = (value: unknown): value is { stdout: string; stderr: string } =>
+  typeof value === 'object' &&
+  value !== null &&
+  'stdout' in value &&
+  'stderr' in value &&
+  'exitCode' in value;
 
 function isDisplayable(value: unknown): value is Displayable {
   return typeof value === 'object' && value !== null && 'view' in value && typeof value.view === 'function';

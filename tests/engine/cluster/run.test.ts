@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { Cluster, display, host } from '#engine';
+
+test('cluster.run sends kubectl run with the container and the spec, whatever characters they have', async () => {
+  const cluster = new Cluster();
+  const command = ['sh', '-c', `echo 'a b' "$HOME" | cat`];
+  const result = await cluster.run(
+    'app',
+    { image: 'busybox', command },
+    { nodeName: 'node-2' },
+    '--labels a=b',
+  );
+  expect(result.stdout).toBe('pod/app created\n');
+  expect(cluster.pod('app')).toMatchObject({
+    metadata: { labels: { a: 'b' } },
+    spec: { nodeName: 'node-2', containers: [{ name: 'app', image: 'busybox', command }] },
+  });
+});
+
+test('with only an image, it’s the plain command', async () => {
+  const cluster = new Cluster();
+  await cluster.run('nginx', { image: 'nginx' });
+  expect(cluster.trace.ofKind('command.started')[0]?.data.line).toBe('kubectl run nginx --image nginx');
+});
+
+test('display shows what a command printed', async () => {
+  const shown: string[] = [];
+  host.output = (_view, text) => void shown.push(text);
+  display(await new Cluster().kubectl('get pod nope'));
+  expect(shown).toEqual(['Error from server (NotFound): pods "nope" not found']);
+});
