@@ -1,0 +1,171 @@
+/** The calls of a reader's functions, each with what went in and what came out. */
+import type { KubeObject, TraceEvent } from '#engine';
+import { toYaml } from '../object-text.ts';
+import { nameOf, ofKind, type Run } from './run.ts';
+
+export interface Call {
+  /** Its position among the run's calls. */
+  readonly id: number;
+  readonly kind: 'score' | 'filter' | 'webhook' | 'policy' | 'reconcile';
+  /** The name of the plugin, webhook, policy or controller. */
+  readonly callee: string;
+  /** The name of the Pod or other object that the call is about. */
+  readonly object: string;
+  /** A node for a scheduler plugin, and otherwise the object. */
+  readonly input: string;
+  /** A word or a number, such as `100`, `patch` or `rejected`. */
+  readonly result: string;
+  readonly isRefusal?: boolean;
+  /** The patch, the reason or the writes in full. */
+  readonly detail?: string;
+  /** The id of the event that shows the call. */
+  readonly event: number;
+}
+
+type Found = Omit<Call, 'id'>;
+type Answer = Pick<Call, 'result' | 'isRefusal' | 'detail'>;
+
+/** A plugin is called for each node of each Pod, so a big run is cut off here. */
+export const CALLS_MAX = 200;
+
+export function callsOf(run: Run): Call[] {
+  return [...pluginCalls(run), ...admissionCalls(run), ...reconciles(run)]
+    .sort((a, b) => a.event - b.event)
+    .slice(0, CALLS_MAX)
+    .map((call, id) => ({ id, ...call }));
+}
+
+function pluginCalls({ events }: Run): Found[] {
+  let own: readonly string[] = [];
+  return ofKind(events, 'cycle.started', 'nodes.filtered', 'nodes.scored').flatMap((event): Found[] => {
+    if (event.kind === 'nodes.filtered') return own.flatMap((plugin) => filterCalls(event, plugin));
+    if (event.kind === 'nodes.scored') return own.flatMap((plugin) => scoreCalls(event, plugin));
+    own = event.data.custom ?? [];
+    return [];
+  });
+}
+
+const byInput = (a: Found, b: Found): number => a.input.localeCompare(b.input, 'en', { numeric: true });
+
+function scoreCalls({ id, data }: TraceEvent<'nodes.scored'>, callee: string): Found[] {
+  const { raw = [] } = data.plugins.find(({ plugin }) => plugin === callee) ?? {};
+  const common = { kind: 'score', callee, object: nameOf(data.pod), event: id } as const;
+  return raw
+    .slice(0, CALLS_MAX)
+    .map((points, index) => ({ ...common, input: data.nodes[index] ?? '', result: `${points}` }))
+    .sort(byInput);
+}
+
+/** A node that an earlier plugin has refused never gets to this one. */
+function filterCalls({ id, data }: TraceEvent<'nodes.filtered'>, callee: string): Found[] {
+  const position = data.plugins.indexOf(callee);
+  if (position < 0 || data.skipped.includes(callee)) return [];
+  const common = { kind: 'filter', callee, object: nameOf(data.pod), event: id } as const;
+  const refusedLater = data.refused.filter(({ plugin }) => data.plugins.indexOf(plugin) > position);
+  const passed = [...data.feasible, ...refusedLater.map(({ node }) => node)];
+  const refused = data.refused.filter(({ plugin }) => plugin === callee);
+  return [
+    ...passed.map((input) => ({ ...common, input, result: 'passes' })),
+    ...refused.map(({ node, reasons }) => ({ ...common, input: node, ...refusal('no', reasons.join(', ')) })),
+  ].sort(byInput);
+}
+
+const refusal = (result: string, detail: string | undefined): Answer => ({
+  result,
+  isRefusal: true,
+  ...(detail && { detail }),
+});
+
+/** A webhook's call has an event of its own, and its answer may have one. A policy only has the answer. */
+function admissionCalls({ events }: Run): Found[] {
+  const calls: Found[] = [];
+  const names = new Map<number, string>();
+  const lastCalls = new Map<string, Found>();
+  const kinds = ['hook.called', 'admission.mutated', 'admission.validated', 'admission.failed'] as const;
+  for (const event of ofKind(events, 'object.decoded', ...kinds)) {
+    if (event.kind === 'object.decoded') {
+      const { name, generateName } = (event.data.object as Partial<KubeObject> | null)?.metadata ?? {};
+      names.set(event.data.request, name ?? `${generateName ?? ''}…`);
+      continue;
+    }
+    const { request, hook } = event.data;
+    if (hook === undefined) continue;
+    const object = names.get(request) ?? (event.kind === 'hook.called' ? reviewedName(event) : 'request');
+    const call = { callee: hook, object, input: object, event: event.id, result: 'allowed' };
+    const key = `${request} ${hook}`;
+    if (event.kind === 'hook.called') {
+      const called: Found = { ...call, kind: 'webhook' };
+      lastCalls.set(key, called);
+      calls.push(called);
+      continue;
+    }
+    const called = lastCalls.get(key);
+    if (called) Object.assign(called, answerIn(event));
+    else calls.push({ ...call, kind: 'policy', ...answerIn(event) });
+  }
+  return calls;
+}
+
+const reviewedName = ({ data }: TraceEvent<'hook.called'>): string => (data.review as { name: string }).name;
+
+function answerIn({
+  kind,
+  data,
+}: TraceEvent<'admission.mutated' | 'admission.validated' | 'admission.failed'>): Answer {
+  if (kind === 'admission.failed') return refusal('error', data.message);
+  if (kind === 'admission.validated')
+    return data.allowed ? { result: 'allowed' } : refusal('rejected', data.message);
+  const operations = data.patch.map((operation) => {
+    const value = 'value' in operation ? toYaml(operation.value).trimEnd() : '';
+    const start = `${operation.op} ${operation.path}`;
+    return value === '' ? start : `${start}\n${value.replace(/^/gm, '  ')}`;
+  });
+  return { result: 'patch', detail: operations.join('\n') };
+}
+
+const verbs: Readonly<Record<string, string>> = {
+  POST: 'create',
+  PUT: 'update',
+  PATCH: 'patch',
+  DELETE: 'delete',
+};
+
+/** What a reconcile "returns" is what it writes. */
+function reconciles({ events }: Run): Found[] {
+  const calls: Found[] = [];
+  const writes = new Map<string, { verb: string; path: string }[]>();
+  for (const event of ofKind(
+    events,
+    'reconcile.started',
+    'request.sent',
+    'reconcile.finished',
+    'reconcile.failed',
+  )) {
+    if (event.kind === 'reconcile.started') writes.set(event.actor, []);
+    else if (event.kind === 'request.sent') {
+      const verb = verbs[event.data.method];
+      if (verb) writes.get(event.actor)?.push({ verb, path: event.data.path });
+    } else {
+      const object = nameOf(event.data.key);
+      const written = writes.get(event.actor) ?? [];
+      const answer =
+        event.kind === 'reconcile.failed'
+          ? refusal('error', event.data.error)
+          : {
+              result: [...new Set(written.map(({ verb }) => verb))].join(', ') || 'no writes',
+              ...(written.length > 0 && {
+                detail: written.map(({ verb, path }) => `${verb} ${path}`).join('\n'),
+              }),
+            };
+      calls.push({
+        kind: 'reconcile',
+        callee: event.data.controller,
+        object,
+        input: object,
+        event: event.id,
+        ...answer,
+      });
+    }
+  }
+  return calls;
+}
