@@ -107,7 +107,7 @@ const entries = [
   // Each stands on the source page of the built-in that it swaps in.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
   // A step's close-up and its styles are found by the step's name.
-  /^src\/browser\/pictures\/close-ups\/steps\/[\w-]+(?:\.tsx|\/style\.css)$/,
+  /^src\/browser\/pictures\/close-ups\/(?:steps|version-1)\/[\w-]+(?:\.tsx|\/style\.css)$/,
   /\.d\.ts$/,
 ];
 /** A file in an exercise's folder. It's used if the exercise is. */

@@ -11,6 +11,7 @@ export const smallBookPages: readonly string[] = [
   '3-handoff/',
   '3-handoff/bind/',
   'embed/bind/',
+  'embed/bind/v2/',
   'glossary/',
   'lab/',
   'mysteries/',

@@ -18,7 +18,7 @@ export const bench: Bench = {
     const { url } = await surroundings.site();
     const steps = [];
     for (const { name, number, path } of bookSteps()) {
-      const [setting = ''] = Object.keys(solutions[name] ?? {});
+      const [setting = ''] = Object.keys(solutions[name]?.[0] ?? {});
       const times = await timesOf(
         await surroundings.browser(),
         new URL(path, url).href,

@@ -24,7 +24,7 @@ beforeEach(async () => {
   wanted = new AbortController();
   start = async (imported) => {
     const store = new PageStore(new Runtimes(async () => '{ "engine": [] }'));
-    cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store);
+    cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
     cell.running.value = wanted;
     return (await prepareNode(cell, wanted.signal, () => runs++)) !== undefined;
   };

@@ -9,17 +9,17 @@ import {
 const page = 'https://example.org/embed/score/';
 const original = "const weight = 3;\nconst image = 'nginx';\nconst flags = ['-a'];\nconst probe = false;\n";
 const read = (settings: unknown) =>
-  settingsOfFragment(`#v=1&settings=${encodeURIComponent(JSON.stringify(settings))}`, original);
+  settingsOfFragment(`#v=1&settings=${encodeURIComponent(JSON.stringify(settings))}`, original, 1);
 
 test('an address has the changed settings, and gives them back', () => {
   expect(embedAddress(page, original, original)).toBe(page);
   const changed = { weight: 0.5, image: "a'b\\&#ü", flags: [], probe: true };
   const address = embedAddress(page, original, `${withSettings(original, changed)}const other = 1;`);
-  expect(settingsOfFragment(new URL(address).hash, original)).toEqual(changed);
+  expect(settingsOfFragment(new URL(address).hash, original, 2)).toEqual(changed);
 });
 
 test('version 1 still opens', () => {
-  expect(settingsOfFragment('#v=1&settings=%7B%22weight%22%3A1%7D', original)).toEqual({ weight: 1 });
+  expect(settingsOfFragment('#v=1&settings=%7B%22weight%22%3A1%7D', original, 1)).toEqual({ weight: 1 });
 });
 
 test('a fragment can only give values of the types that the book has', () => {
@@ -27,7 +27,7 @@ test('a fragment can only give values of the types that the book has', () => {
   expect(read({ weight: 1e21, image: 'a\nb', flags: ['x'.repeat(500)] })).toEqual({});
   for (const json of [null, 1, 'text', []]) expect(read(json)).toEqual({});
   for (const fragment of ['', '#v=1&settings={', '#v=2&settings={"weight":1}', '#%'])
-    expect(settingsOfFragment(fragment, original)).toEqual({});
+    expect(settingsOfFragment(fragment, original, 1)).toEqual({});
   const image = "'; loop(); '$&";
   expect(settingsIn(withSettings(original, read({ image })))).toEqual({ ...settingsIn(original), image });
 });

@@ -3,13 +3,14 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { type Setting, settingsIn } from '../../src/browser/pictures/close-ups/settings.ts';
-import { cellsIn } from '../../src/build/book/placed-cells.ts';
+import { cellsIn, withEdits } from '../../src/build/book/placed-cells.ts';
 import { partOneSteps } from '../../src/build/book/steps.ts';
 import type { Run } from '../../src/programs/questions/run.ts';
 import { cells, runCell } from '../content/run-cell.ts';
-import { type Drawn, draw, play, programOf, runText, runWith, wordsIn } from './play.ts';
+import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };
 import { solutions } from './solutions.ts';
+import { version1Solutions } from './version-1-solutions.ts';
 
 const start = "import { Cluster } from '#engine';\n";
 const otherRuns: Readonly<Record<string, () => Promise<Run>>> = {
@@ -32,30 +33,71 @@ beforeAll(async () => {
   for (const [name, run] of Object.entries(otherRuns)) runs.set(name, await run());
 });
 
+const MOST_LINES = 14;
+/** Including the goal, the controls and the bar, but not the code in the drawing. */
+const MOST_WORDS = 70;
+
 const unfinished = /undefined|NaN|Infinity|\[object Object\]/;
 
-describe.each(Object.entries(solutions))('%s', async (step, solution) => {
+describe.each(Object.entries(solutions))('%s', async (step, solved) => {
   const { closeUp } = (await import(`../../src/browser/pictures/close-ups/steps/${step}.tsx`)) as {
     closeUp: CloseUp;
   };
 
-  test('is in its step, with its program, and the cues name its stops in order', async () => {
-    const text = readFileSync(`content/steps/${step}.mdx`, 'utf8');
+  const text = readFileSync(`content/steps/${step}.mdx`, 'utf8');
+
+  test('its program is the only one in the main text, and the constants in view are its controls', async () => {
+    const main = text.split(/^## More/m)[0] ?? '';
+    const programs = cellsIn(main).filter(({ exercise }) => exercise === undefined);
+    expect(programs.map(({ file }) => file)).toEqual([`steps/${step}.ts`]);
+    expect(closeUp.program).toBe(`steps/${step}.ts`);
+    const [, first = 0, last = 0] =
+      /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
+    const inView = programOf(closeUp)
+      .split('\n')
+      .slice(first - 1, last);
+    expect(inView.length, 'lines in view').toBeGreaterThanOrEqual(5);
+    expect(inView.length, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
+    const controls = [...(await play(closeUp)).html.matchAll(/data-setting="(\w+)"/g)].map(
+      ([, name]) => name,
+    );
+    expect(new Set(Object.keys(settingsIn(inView.join('\n'))))).toEqual(new Set(controls));
+  });
+
+  test('the suggested change shows in the picture', async () => {
+    const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};
+    const changed = draw(closeUp, await runText(withEdits(step, programOf(closeUp), edits)));
+    expect(changed.facts).toBeDefined();
+    expect(changed.facts).not.toEqual((await play(closeUp)).facts);
+  });
+
+  test('it draws each program that names a subject', async () => {
+    for (const [, file, subject] of text.matchAll(/<(?:Cell|Exercise) file="([^"]+)" subject="([^"]+)"/g)) {
+      const { facts } = draw({ ...closeUp, subject: subject ?? '' }, await runCell(`${cells}/${file}`));
+      expect(facts, `${subject} in ${file}`).toBeDefined();
+    }
+  });
+
+  test('is in its step, and the cues name its stops in order', async () => {
     expect(text).toContain(`<CloseUp of="${step}" />`);
-    expect(cellsIn(text).map(({ file }) => file)).toContain(closeUp.program);
     const cues = [...text.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
     const { stops } = await play(closeUp);
     expect(cues.length).toBeGreaterThan(1);
     expect(cues).toEqual(stops.filter((stop) => cues.includes(stop)));
   });
 
-  test('its goal takes more than the book’s run, and can be reached', async () => {
-    expect(await play(closeUp)).toMatchObject({ isGoalMet: false, hint: undefined });
-    expect((await play(closeUp, solution)).isGoalMet).toBe(true);
+  test.each([0, 1])('goal %i takes more than the book’s run, and can be reached', async (goal) => {
+    expect(await play(closeUp, {}, goal)).toMatchObject({ isGoalMet: false, hint: undefined });
+    expect((await play(closeUp, solved[goal], goal)).isGoalMet).toBe(true);
+  });
+
+  test('the first goal’s solution doesn’t reach the second', async () => {
+    expect((await play(closeUp, solved[0], 1)).isGoalMet).toBe(false);
   });
 
   test('it has three to eight stops with few words, and something moves between each two', async () => {
-    for (const drawn of [await play(closeUp), await play(closeUp, solution)]) {
+    for (const settings of [{}, ...solved]) {
+      const drawn = await play(closeUp, settings);
       expect(drawn.stops.length).toBeGreaterThanOrEqual(3);
       expect(drawn.stops.length).toBeLessThanOrEqual(8);
       expectFewWords(drawn);
@@ -69,11 +111,21 @@ describe.each(Object.entries(solutions))('%s', async (step, solution) => {
     }
   });
 
-  test('the settings of released embeds and saved programs are still there', () => {
+  test.runIf(step in released)('its version 1 embed has its program, its controls and its goal', async () => {
+    const { closeUp: version1 } = (await import(
+      `../../src/browser/pictures/close-ups/version-1/${step}.tsx`
+    )) as { closeUp: CloseUp };
     const { program, types } = released[step as keyof typeof released];
-    const settings = Object.entries(settingsIn(programOf(closeUp)));
-    expect(closeUp.program).toBe(program);
+    const settings = Object.entries(settingsIn(programOf(version1)));
+    expect(version1.program).toBe(program);
     expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
+    expect(
+      cellsIn(text).map(({ file }) => file),
+      'links and saved work need its card',
+    ).toContain(program);
+    const [opening, reached] = [await play(version1), await play(version1, version1Solutions[step])];
+    expect([opening.facts !== undefined, opening.isGoalMet, reached.isGoalMet]).toEqual([true, false, true]);
+    for (const { text } of [opening, reached]) expect(text).not.toMatch(unfinished);
   });
 
   test('each value of each control runs with few words, and a near miss gets a hint', {
@@ -89,7 +141,7 @@ describe.each(Object.entries(solutions))('%s', async (step, solution) => {
       const drawn = await play(closeUp, { [name]: value });
       expect(drawn.facts, `${name} = ${value} reaches the step`).toBeDefined();
       expectFewWords(drawn);
-      hints.push(drawn.hint);
+      hints.push(drawn.hint, (await play(closeUp, { [name]: value }, 1)).hint);
     }
     expect(hints.filter(Boolean)).not.toEqual([]);
   });
@@ -114,10 +166,10 @@ describe.each(Object.entries(solutions))('%s', async (step, solution) => {
 function expectFewWords(drawn: Drawn<unknown>): void {
   expect(new Set(drawn.stops).size, 'each stop has its own name').toBe(drawn.stops.length);
   for (const stop of drawn.stops) {
-    const { text, caption } = drawn.at(stop);
+    const { text, words, caption } = drawn.at(stop);
     expect(text).not.toMatch(unfinished);
     expect(caption).toMatch(/^.{15,90}$/);
-    expect(wordsIn(text), text).toBeLessThanOrEqual(60);
+    expect(words, text).toBeLessThanOrEqual(MOST_WORDS);
   }
 }
 

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Facts } from '../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
 import { draw, play, runWith } from './play.ts';
 
 const stationsOf = ({ mutators }: Facts): string[] =>
   mutators.map(({ name, outcome, written }) => `${name} ${outcome} ${written}`);
 
 test('a sidecar gets its token in the second round', async () => {
-  const { facts, at } = await play(closeUp, { hook: 'sidecar' });
+  const { facts, at } = await play(version1, { hook: 'sidecar' });
   expect(stationsOf(facts)).toEqual([
     'ServiceAccount changed 25,4',
     'Priority changed 2,0',
@@ -15,23 +16,26 @@ test('a sidecar gets its token in the second round', async () => {
     'hook.example.com changed 3,0',
   ]);
   expect(facts.containers.map(({ hasToken }) => hasToken)).toEqual([true, true]);
-  expect(at('Round 2').caption).toBe('The plugins run again, and ServiceAccount writes 4 lines.');
+  expect(at('Round 2').caption).toBe(
+    'The Pod changed, so the plugins run again. ServiceAccount writes 4 lines.',
+  );
+  expect(at('Done').text).toMatch(/- name: nginx .*mountPath.* - name: log /);
 });
 
 test('each stop shows the Pod as it was then', async () => {
-  const { at, stops, hint } = await play(closeUp, { also: ['unmount'] });
-  expect(stops.map((stop) => /Pod (\d+) lines/.exec(at(stop).text)?.[1])).toEqual([
+  const { at, stops, hint } = await play(closeUp, { unmount: true });
+  expect(stops.map((stop) => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1])).toEqual([
     '14',
     '22',
     '47',
     '49',
     '58',
-    '35',
-    '58',
-    '58',
+    '55',
+    '59',
+    '59',
   ]);
-  expect(at('Priority').text).toContain('+ priority: 0');
-  expect(at('Done').text).toContain('again: +23');
+  expect(at('Priority').text).toContain('priority: 0');
+  expect(at('Done').text).toContain('round 2: +4');
   expect(hint).toMatch(/^It came back/);
 });
 
@@ -54,7 +58,7 @@ test.each([
     'two hooks, in their order',
     `mutating: [${hook('b.io', patch("pod.spec.hostname = 'x'"))}, ${hook('a.io', patch("pod.spec.containers[0].image = 'redis'"))}]`,
     ['b.io changed 1,0', 'a.io changed 1,0'],
-    /b\.io writes 1 line\. a\.io writes 1 line\. The plugins run again, and add nothing/,
+    /b\.io writes 1 line\. a\.io writes 1 line\. The Pod changed, so the plugins run again\. They add nothing/,
   ],
   [
     'a hook that throws',
@@ -66,7 +70,7 @@ test.each([
     'a hook that may fail',
     `mutating: [${hook('a.io', throws, 'Ignore')}]`,
     ['a.io ignored 0,0'],
-    /Your webhook fails, and is ignored\. The Pod grew/,
+    /Your webhook fails, and is ignored\. ServiceAccount added/,
   ],
   [
     'a hook that rejects',

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../src/browser/pictures/close-ups/close-up-state.ts';
 import { sceneOf } from '../../src/browser/pictures/close-ups/scene.ts';
-import { settingsIn } from '../../src/browser/pictures/close-ups/settings.ts';
+import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as authorization } from '../../src/browser/pictures/close-ups/steps/authorization.tsx';
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
@@ -29,12 +29,17 @@ async function stepWith(closeUp: CloseUp) {
     change: async (change) => void (text = change(text)),
     run: () => store.start(request(text)),
   });
-  return { store, state, bookScene, edit: (code: string) => store.start(request(code)) };
+  return {
+    store,
+    state,
+    bookScene,
+    edit: (code: string, more: Partial<RunRequest> = {}) => store.start({ ...request(code), ...more }),
+  };
 }
 
 test('while the controls are ahead of the picture, it’s pending, and the goal isn’t judged', async () => {
   const { state } = await stepWith(score as CloseUp);
-  await state.set(solutions['score'] ?? {});
+  await state.set(solutions['score']?.[0] ?? {});
   expect([state.isPending.value, state.isGoalMet.value]).toEqual([false, true]);
   const solved = state.scene.value;
   const running = state.set({ taintWeight: 9 });
@@ -56,7 +61,7 @@ test.each([
     await kubectl('get pods -o wide');
     expect([state.scene.value.facts, state.label.value]).toEqual([bookScene.facts, undefined]);
 
-    await state.set(solutions[name] ?? {});
+    await state.set(solutions[name]?.[0] ?? {});
     const { facts } = state.scene.value;
     await kubectl('get pods');
     expect([state.scene.value.facts, state.isGoalMet.value]).toEqual([facts, true]);
@@ -72,19 +77,61 @@ test.each([
   },
 );
 
-test('after a syntax error, the label names the run that’s still on the screen', async () => {
+const stillShown = 'Your program has an error. This is the last run that worked.';
+
+test('after a syntax error, the label says that the picture is from the run before', async () => {
   const { state, bookScene, edit } = await stepWith(score as CloseUp);
-  const broken = `${state.original.replace(/const taintWeight = \d+/, 'const taintWeight = 9')}\nconst = ;`;
+  const broken = `${withSettings(state.original, { taintWeight: 9 })}\nconst = ;`;
   await edit(broken);
-  expect(state.label.value?.words).toBe(
-    'Your program stopped with an error. This is still the run from the text.',
-  );
+  expect(state.label.value?.words).toBe(stillShown);
   expect([state.scene.value, state.program.value]).toEqual([bookScene, state.original]);
 
   await edit(`${state.original}\n// A note.`);
-  expect(state.label.value?.words).toBe('Showing your edited a.ts.');
-  await edit(broken);
-  expect(state.label.value?.words).toBe(
-    'Your program stopped with an error. This is still the last run that worked.',
-  );
+  expect(state.label.value).toBeUndefined();
+});
+
+test('a half-typed plugin keeps the last good picture and its cluster, until the reader presses Run', async () => {
+  const { store, state, edit } = await stepWith(score as CloseUp);
+  await state.set({ favorite: 'node-2' });
+  const good = state.scene.value;
+  const halfTyped = state.original.replace('return 0;', 'return nod;');
+  await edit(halfTyped, { isTentative: true });
+  expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
+  expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
+  await edit(halfTyped);
+  expect(state.scene.value.facts).toMatchObject({ failure: { plugin: 'Yours' } });
+});
+
+const twoPods = `import { Cluster } from '#engine';
+const cluster = new Cluster();
+for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);
+await cluster.sleep('1s');`;
+
+test('another program only takes the picture if it names a subject, and the controls keep their values', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  await state.set({ favorite: 'node-2' });
+  const [scene, program] = [state.scene.value, state.program.value];
+  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods } });
+  expect([state.scene.value, state.label.value]).toEqual([scene, undefined]);
+
+  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject: 'web-a' } });
+  expect([state.scene.value.subject, state.label.value?.isElsewhere]).toEqual(['default/web-a', true]);
+  expect(state.program.value).toBe(program);
+});
+
+test('if several subjects match, or none does, the reader picks', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  for (const subject of ['web-*', 'nginx']) {
+    await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject } });
+    expect(state.scene.value).toEqual({ subjects: ['default/web-a', 'default/web-b'], calls: [] });
+  }
+  state.pick('default/web-a');
+  expect(state.scene.value.facts).toMatchObject({ pod: 'web-a' });
+});
+
+test('one write among commands that only read changes the picture', async () => {
+  const { store, state } = await stepWith(score as CloseUp);
+  for (const line of ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx', 'get pods'])
+    await store.command({ kind: 'kubectl', line });
+  expect(state.scene.value.facts).toMatchObject({ winner: 'node-2' });
 });

@@ -46,6 +46,8 @@ export interface Drawn<Facts> {
   readonly html: string;
   /** What a reader sees, apart from the hint. */
   readonly text: string;
+  /** How many words that has, apart from the code in the drawing. */
+  readonly words: number;
   readonly isGoalMet: boolean;
   /** The same run at a time, or at the stop with this name. */
   at(time: number | string): Drawn<Facts>;
@@ -60,11 +62,18 @@ const textOf = (html: string): string =>
 
 const unseen = /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>/gs;
 
+const seenText = (html: string): string =>
+  textOf(html.replace(unseen, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
+
 /** The close-up at the end of a run. */
 export function draw<Facts>(
   closeUp: CloseUp<Facts>,
   run: Run,
-  { subject, program = programOf(closeUp) }: { subject?: string | undefined; program?: string } = {},
+  {
+    subject,
+    program = programOf(closeUp),
+    goal = 0,
+  }: { subject?: string | undefined; program?: string; goal?: number } = {},
 ): Drawn<Facts> {
   const any = closeUp as CloseUp;
   // The build sends the scene to the page as JSON.
@@ -76,7 +85,7 @@ export function draw<Facts>(
     const clock = createClock(stops);
     clock.load(stops, index);
     const html = renderToString(
-      h(Frame, { closeUp: any, scene, clock, original: programOf(closeUp), program }),
+      h(Frame, { closeUp: any, scene, clock, original: programOf(closeUp), program, firstGoal: goal }),
     );
     const hint = /<small>(.*?)<\/small>/s.exec(html)?.[1];
     return {
@@ -86,10 +95,8 @@ export function draw<Facts>(
       caption: textOf(/class="close-up-caption"[^>]*>(.*?)<\/p>/s.exec(html)?.[1] ?? ''),
       hint: hint && textOf(hint),
       html,
-      text: textOf(html.replace(unseen, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(
-        /\s+/g,
-        ' ',
-      ),
+      text: seenText(html),
+      words: wordsIn(seenText(html.replace(/<text[^>]*var\(--mono\).*?<\/text>/g, ''))),
       isGoalMet: html.includes('data-met'),
       at,
     };
@@ -100,12 +107,16 @@ export function draw<Facts>(
 /** The words in a text. A number by itself isn't one. */
 export const wordsIn = (text: string): number => text.split(' ').filter((word) => /\p{L}/u.test(word)).length;
 
-/** The close-up after its controls have been set. */
-export async function play<Facts>(closeUp: CloseUp<Facts>, settings: Settings = {}): Promise<Drawn<Facts>> {
+/** The close-up after its controls have been set, with one of its goals, counted from 0. */
+export async function play<Facts>(
+  closeUp: CloseUp<Facts>,
+  settings: Settings = {},
+  goal = 0,
+): Promise<Drawn<Facts>> {
   const program = withSettings(programOf(closeUp), settings);
   const run = await runText(program);
   if (run.error) throw run.error;
-  return draw(closeUp, run, { program });
+  return draw(closeUp, run, { program, goal });
 }
 
 /** Runs `kubectl run nginx` on a cluster with these options, given as source text, and waits for five seconds. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Display } from '../../src/browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { createPlayback } from '../../src/browser/pictures/close-ups/playback.ts';
-import { closeUp } from '../../src/browser/pictures/close-ups/steps/runc.tsx';
+import { closeUp } from '../../src/browser/pictures/close-ups/version-1/runc.tsx';
 import { play } from './play.ts';
 
 async function playbackOf({ reducesMotion = false } = {}) {
@@ -39,11 +39,14 @@ test.each([
   expect(playback.hasEnded.value, 'going back keeps the verdict').toBe(true);
 });
 
-test('the same run again leaves the clock where it is', async () => {
-  const { scene, playback, stop } = await playbackOf();
+test('it opens at its start, and the same run again plays on from where the clock is', async () => {
+  const { scene, playback, stop, wait } = await playbackOf();
+  expect(playback.clock.time.value).toBe(0);
   playback.clock.seek(1);
   scene.value = (await play(closeUp)).scene;
   expect(stop()).toBe('cgroup');
+  wait(2_000);
+  expect(stop()).toBe('Start');
 });
 
 test('with reduced motion, it cuts to the result', async () => {

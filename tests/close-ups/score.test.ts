@@ -9,8 +9,9 @@ test('the book’s run', async () => {
     ['node-2', 394, '1', false],
     ['node-3', 96, '2', true],
   ]);
-  expect(at('Taint').text).toMatch(/node-2 1 CPU 100 100 100 300 node-3 soft taint 0 /);
-  expect(caption).toBe('node-1 beats node-2 by 3 points.');
+  expect(at('Taint').text).toMatch(/node-2 1 CPU (Taint 100 ){3}300 node-3 soft taint 0 /);
+  expect(at('Room').text).toMatch(/2 CPUs, 95% free .* 1 CPU, 90% free/);
+  expect(caption).toBe('node-1 beats node-2 by 3 points, thanks to its Room score.');
 });
 
 test('a tie names each of its nodes', async () => {
@@ -20,8 +21,23 @@ test('a tie names each of its nodes', async () => {
 });
 
 test('the favorite’s weight alone doesn’t reach the goal', async () => {
-  expect((await play(closeUp, { favoriteWeight: 2 })).hint).toMatch(/^It’s 101 behind/);
-  expect((await play(closeUp, { favoriteWeight: 2, taintWeight: 2 })).facts.winner).toBe('node-1');
+  expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2 })).hint).toMatch(
+    /^It’s 101 points behind/,
+  );
+  expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2, taintWeight: 2 })).facts.winner).toBe(
+    'node-1',
+  );
+});
+
+test('the plugin’s calls play one after the other, under a caption that starts with them', async () => {
+  const { at, stops } = await play(closeUp, { favorite: 'node-3', yourWeight: 4 });
+  const frames = [0.9, 0.5, 0].map((back) => at(stops.indexOf('Yours') - back));
+  expect(frames.map(({ text }) => /node-\d → \d+/.exec(text)?.[0])).toEqual([
+    'node-1 → 0',
+    'node-2 → 0',
+    'node-3 → 100',
+  ]);
+  expect(frames[0]?.caption).toBe('Your plugin gives node-3 100 points, which count 4 times.');
 });
 
 const withPlugin = async (plugin: string, weight = 1, more = '') =>
@@ -36,7 +52,7 @@ const bricksOf = (html: string): number => (html.split('data-plugin="Mine"').len
 
 test('a reader’s plugin becomes a brick for each unit of its weight', async () => {
   const { caption, html } = await withPlugin("score: (pod, node) => (node.name === 'node-2' ? 40 : 0)", 3);
-  expect(caption).toBe('node-2 beats node-1 by 117 points.');
+  expect(caption).toBe('node-2 beats node-1 by 117 points, thanks to its Mine score.');
   expect(bricksOf(html)).toBe(3);
 });
 

@@ -17,7 +17,7 @@ test.use({ reducedMotion: 'reduce' });
 const everyKindOfControl = ['command-line', 'filter', 'score'];
 
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)) {
-  const solution = Object.entries(solutions[name] ?? {});
+  const solution = Object.entries(solutions[name]?.[0] ?? {});
 
   test(`${name}: a control changes the picture, which fits a desktop and a phone`, async ({ page }) => {
     await page.goto(path);

@@ -7,30 +7,41 @@ import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { runAtBuild } from '../prerender/prerender.ts';
 
-const STEPS = '../../browser/pictures/close-ups/steps';
-const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/steps/*.tsx', {
+const FOLDER = '../../browser/pictures/close-ups';
+const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{steps,version-1}/*.tsx', {
   import: 'closeUp',
 });
 
 export interface StillCloseUp {
-  readonly html: string;
+  /** As HTML: the whole frame at its first stop, and the drawing and caption of its last. */
+  readonly start: string;
+  readonly ending: string;
   readonly scene: Scene;
   /** The picture's program: its file below content/cells, and its text. */
   readonly file: string;
   readonly program: string;
 }
 
-export async function stillCloseUp(step: string): Promise<StillCloseUp> {
-  const closeUp = await closeUps[`${STEPS}/${step}.tsx`]?.();
+/** Steps that were added later have no version 1 embed. */
+export const hasVersion1 = (step: string): boolean => `${FOLDER}/version-1/${step}.tsx` in closeUps;
+
+export async function stillCloseUp(step: string, isVersion1 = false): Promise<StillCloseUp> {
+  const closeUp = await closeUps[`${FOLDER}/${isVersion1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
   const file = join('content/cells', closeUp.program);
   const program = (await readFile(file, 'utf8')).trimEnd();
   const { trace, untraced } = await runAtBuild(file);
   const scene = sceneOf(closeUp, { events: trace, untraced });
-  if (scene.facts === undefined) throw new Error(`${file} doesn't reach its step. ${scene.stopped}`);
+  if (scene.facts === undefined)
+    throw new Error(
+      `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,
+    );
   const clock = createClock(stopsOf(closeUp, scene));
-  const html = renderToString(h(Frame, { closeUp, scene, clock, original: program, program }));
-  return { html, scene, file: closeUp.program, program };
+  const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
+  clock.load(clock.stops.value, 0);
+  const start = renderToString(h(Frame, { closeUp, scene, clock, original: program, program }));
+  return { start, ending, scene, file: closeUp.program, program };
 }

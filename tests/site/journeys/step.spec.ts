@@ -11,7 +11,7 @@ test('a reader reaches a step’s goal, solves its exercise, and finds it in the
   await chooseEditor(page, 'codemirror');
   await page.goto('3-handoff/bind/');
   const closeUp = await closeUpOf(page);
-  for (const [name, value] of Object.entries(solutions['bind'] ?? {}))
+  for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
     await setControl(closeUp, name, value, 'mouse');
   await expect(closeUp).toContainText('Done');
   const [exercise] = exercisesOf({ steps: bookSteps().filter(({ name }) => name === 'bind') });
@@ -21,9 +21,9 @@ test('a reader reaches a step’s goal, solves its exercise, and finds it in the
 });
 
 test('an embedded close-up reaches its goal', async ({ page }) => {
-  await page.goto('embed/bind/');
+  await page.goto('embed/bind/v2/');
   const closeUp = page.locator('figure[data-ready]');
-  for (const [name, value] of Object.entries(solutions['bind'] ?? {}))
+  for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
     await setControl(closeUp, name, value, 'keyboard');
   await expect(closeUp).toContainText('Done');
 });

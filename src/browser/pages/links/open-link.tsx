@@ -35,11 +35,12 @@ async function show(cell: Cell, link: Link): Promise<void> {
   const own = (await cell.keep())?.text;
   if (link.seed !== undefined) cell.seed.value = link.seed;
   if (link.code !== undefined && link.code !== cell.text.value) {
-    cell.isForeign.value = true;
+    cell.cancelRerun();
+    cell.isForeign.value = cell.waitsForRun = true;
     cell.text.value = link.code;
   }
   const giveBack = (): void => {
-    cell.isForeign.value = false;
+    cell.isForeign.value = cell.waitsForRun = false;
     cell.text.value = own ?? cell.source.original;
   };
   cell.notices.show('link', {

@@ -7,7 +7,7 @@ import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import { REST_SECONDS } from '../../pictures/close-ups/playback.ts';
 import { stopsOf } from '../../pictures/close-ups/scene.ts';
-import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
+import { type StageProps, StillPicture } from '../../pictures/close-ups/stage.tsx';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { failedScene, showingFault } from './failed-scene.ts';
 import { runUntilSymptom } from './mystery-run.ts';
@@ -43,14 +43,7 @@ export function FailedStep({ store, name, variant, index }: Props): ComponentChi
   if (!drawing) return null;
   return (
     <figure class="close-up" data-close-up={name} aria-label="Close-up">
-      <div class="close-up-picture">
-        <Stage {...drawing} />
-      </div>
-      <p class="close-up-caption">
-        <span>
-          <Caption {...drawing} />
-        </span>
-      </p>
+      <StillPicture {...drawing} />
       <div class="close-up-clock">
         <ClockBar clock={drawing.clock} />
       </div>

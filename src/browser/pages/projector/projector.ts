@@ -4,7 +4,6 @@
  */
 import { reveal } from '../../base/dom/reveal.ts';
 import { type CellElement, cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { runCell } from '../../widgets/cell/run-cell.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import styles from './projector.css?inline';
 
@@ -79,8 +78,8 @@ function open(cells: readonly CellElement[], first: number): () => void {
       PageUp: () => show(at - 1),
       Home: () => show(0),
       End: () => show(last),
-      Enter: () => void (cell && runCell(cell)),
-      r: () => void (cell && runCell(cell)),
+      Enter: () => void cell?.run(),
+      r: () => void cell?.run(),
       e: () => void cell?.edit(),
       t: () => document.querySelector<HTMLElement>('button.theme')?.click(),
       Escape: end,

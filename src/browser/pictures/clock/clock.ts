@@ -131,7 +131,9 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
           { to, seconds: rest },
         ]);
         isPlaying.value = true;
-        travel([{ to: time.peek(), seconds: cuts ? CUT_SECONDS / 2 : 0 }, ...legs.slice(0, -1)]);
+        // The first caption has no move during which it could be read.
+        const pause = cuts ? CUT_SECONDS / 2 : time.peek() === 0 ? rest : 0;
+        travel([{ to: time.peek(), seconds: pause }, ...legs.slice(0, -1)]);
       }),
     pause: () => standAt(time.peek()),
     goTo: (stop) =>

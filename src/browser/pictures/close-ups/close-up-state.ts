@@ -9,7 +9,7 @@ import type { PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
 import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
-import { differsOnlyInSettings, type Settings, settingsIn, withSettings } from './settings.ts';
+import { type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {
@@ -24,7 +24,7 @@ export interface StepProgram {
 /** A sentence about the run on the screen. */
 export interface Label {
   readonly words: string;
-  /** The picture shows something else than a run of the step's program, so the controls and the goal don't apply. */
+  /** The picture shows something else than a run of the step's program, so the goal isn't judged. */
   readonly isElsewhere?: boolean;
 }
 
@@ -44,6 +44,10 @@ export class CloseUpState {
   /** The text that the controls have asked for. */
   readonly #wanted = signal('');
   readonly #picked = signal<string | undefined>(undefined);
+  /** The last run that the picture may draw. Other programs only print. */
+  readonly #run = signal<PageRun | undefined>(undefined);
+  /** The last text of the step's program that has run. */
+  readonly #ran = signal('');
 
   constructor(closeUp: CloseUp, bookScene: Scene, store: PageStore, program: StepProgram) {
     this.closeUp = closeUp;
@@ -51,29 +55,46 @@ export class CloseUpState {
     this.#bookScene = bookScene;
     this.#store = store;
     this.#program = program;
+    this.#ran.value = program.original;
+    store.run.subscribe((run) => batch(() => run && this.#take(run)));
+  }
+
+  #isDrawable({ cell }: Partial<PageRun> = {}): boolean {
+    return cell?.key === this.closeUp.program || cell?.subject !== undefined;
+  }
+
+  #take(run: PageRun): void {
+    if (!this.#isDrawable(run)) return;
+    if (run.cell?.key !== this.drawnProgram.peek()) this.#picked.value = undefined;
+    if (run.cell?.key === this.closeUp.program) this.#ran.value = run.cell.code;
+    this.#run.value = run;
   }
 
   readonly #without = computed(() =>
-    this.#store.side.value === 'without' ? this.#store.without.value : undefined,
+    this.#store.side.value === 'without' && this.#store.run.value === this.#run.value
+      ? this.#store.without.value
+      : undefined,
   );
 
   /** Changes with the run, and with each command, but not while only time passes in a cluster that nobody changed. */
   readonly #version = computed(() => {
-    const run = this.#store.run.value;
+    const run = this.#run.value;
     const commands = run?.typed.filter(({ kind }) => kind !== 'sleep').length;
     return run && `${run.id} ${commands} ${hasChangedCluster(run) && run.events.length}`;
   });
 
   readonly #drawn = computed((): Drawn => {
     const [without, picked] = [this.#without.value, this.#picked.value];
-    const run = this.#version.value === undefined ? undefined : this.#store.run.peek();
+    const run = this.#version.value === undefined ? undefined : this.#run.peek();
     if (without) return { scene: this.#sceneOf(without, picked) };
     if (!run) return { scene: this.#bookScene };
     const scene = this.#sceneOf({ ...run, events: run.events.slice(0, run.programEvents) }, picked);
     if (run.typed.length === 0 && run.stretches.length === 0) return { scene };
     // A command that only reads leaves the picture alone, but the reader can pick it as the subject.
     const after = this.#sceneOf(run, picked);
-    const isWanted = hasChangedCluster(run) || (after.subject === picked && scene.subject !== picked);
+    const isWanted =
+      hasChangedCluster(run) ||
+      (picked !== undefined && after.subject === picked && scene.subject !== picked);
     const differs = after.facts !== undefined && JSON.stringify(after.facts) !== JSON.stringify(scene.facts);
     if (isWanted && differs) return { scene: after, hasCommands: true };
     return { scene: { ...scene, subjects: [...new Set([...scene.subjects, ...after.subjects])] } };
@@ -83,49 +104,48 @@ export class CloseUpState {
 
   /** The picture is about to change, so it mustn't be read as the answer to the controls. */
   readonly isPending: ReadonlySignal<boolean> = computed(
-    () => this.#runs.isBusy.value || this.#store.isPending.value,
+    () =>
+      this.#runs.isBusy.value || (this.#store.isPending.value && this.#isDrawable(this.#store.latest.value)),
+  );
+
+  /** The file of the program whose run is drawn. */
+  readonly drawnProgram: ReadonlySignal<string> = computed(
+    () => this.#run.value?.cell?.key ?? this.closeUp.program,
   );
 
   /** The text whose settings the controls show. */
   readonly program: ReadonlySignal<string> = computed(() => {
     if (this.#runs.isBusy.value) return this.#wanted.value;
-    const cell = this.#without.value ? undefined : this.#store.run.value?.cell;
-    return cell?.key === this.closeUp.program ? cell.code : this.original;
+    return this.#without.value && this.drawnProgram.value === this.closeUp.program
+      ? this.original
+      : this.#ran.value;
   });
 
   readonly label: ReadonlySignal<Label | undefined> = computed(() => {
-    const [run, latest] = [this.#store.run.value, this.#store.latest.value];
-    const isOwn = !run || run.cell?.key === this.closeUp.program;
-    const isElsewhere = !isOwn || this.#drawn.value.hasCommands === true;
-    if (latest?.status === 'failed' && latest.id !== run?.id) {
-      const still = run ? 'the last run that worked' : 'the run from the text';
-      return { words: `Your program stopped with an error. This is still ${still}.`, isElsewhere };
-    }
-    const title = run && this.#title(run, isOwn);
-    if (!title) return undefined;
-    const own = settingsIn(this.program.value);
-    const lacksSettings = Object.keys(settingsIn(this.original)).some((name) => !Object.hasOwn(own, name));
-    return {
-      words: `Showing ${title}.${lacksSettings ? ' Reset it to use all controls.' : ''}`,
-      isElsewhere,
-    };
+    const [run, latest] = [this.#run.value, this.#store.latest.value];
+    const isOwn = this.drawnProgram.value === this.closeUp.program;
+    const { hasCommands = false } = this.#drawn.value;
+    const isElsewhere = !isOwn || hasCommands;
+    const isSetAside =
+      latest?.id !== run?.id && this.#isDrawable(latest) && /done|failed/.test(latest?.status ?? '');
+    if (isSetAside)
+      return { words: 'Your program has an error. This is the last run that worked.', isElsewhere };
+    if (this.#without.value) return { words: 'Showing the run without your change.', isElsewhere };
+    if (hasCommands) return { words: 'Showing the cluster after your commands.', isElsewhere };
+    return isOwn ? undefined : { words: `Showing ${run?.title}.`, isElsewhere };
   });
 
+  /** Either goal counts. */
   readonly isGoalMet: ReadonlySignal<boolean> = computed(
     () =>
-      !this.isPending.value && !this.label.value?.isElsewhere && meetsGoal(this.closeUp, this.scene.value),
+      !this.isPending.value &&
+      !this.label.value?.isElsewhere &&
+      this.closeUp.goals.some((goal) => meetsGoal(goal, this.scene.value)),
   );
-
-  /** Undefined if the controls say all there is to say. */
-  #title(run: PageRun, isOwn: boolean): string | undefined {
-    if (this.#without.value) return 'the run without your change';
-    if (this.#drawn.value.hasCommands) return 'the cluster after your commands';
-    return isOwn && differsOnlyInSettings(run.cell?.code ?? '', this.original) ? undefined : run.title;
-  }
 
   #sceneOf(run: Run, picked: string | undefined): Scene {
     try {
-      const scene = sceneOf(this.closeUp, run, picked);
+      const scene = sceneOf(this.closeUp, run, picked, this.#run.peek()?.cell?.subject);
       stopsOf(this.closeUp, scene);
       return scene;
     } catch (error) {
@@ -152,7 +172,7 @@ export class CloseUpState {
   pick(subject: string): void {
     this.#picked.value = subject;
     // The build only drew one subject.
-    if (!this.#store.run.peek()) void this.#store.open();
+    if (!this.#run.peek()) void this.run();
   }
 
   #change(change: (text: string) => string, reason: 'typed' | 'reset'): Promise<void> {

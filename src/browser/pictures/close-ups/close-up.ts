@@ -1,5 +1,6 @@
 /** What a step's close-up consists of. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
+import type { Call } from '../../../programs/questions/calls.ts';
 import type { Run } from '../../../programs/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
@@ -12,7 +13,9 @@ export const WIDE = 540;
 export interface CloseUp<Facts = unknown> {
   /** The picture's program, below content/cells. The controls change its settings. */
   readonly program: string;
-  /** The Pods or commands that the reader can pick from. The last one is shown first. By default, the run's Pods. */
+  /** What the picture is about: a Pod's name or a command, in which `*` stands for any text. */
+  readonly subject?: string;
+  /** The Pods or commands that it could draw. By default, the run's Pods. */
   subjects?(run: Run): readonly string[];
   /** What the trace says about the step, as plain JSON. Undefined if the subject never got there. */
   read(run: Run, subject: string): Facts | undefined;
@@ -25,15 +28,18 @@ export interface CloseUp<Facts = unknown> {
   Controls(): ComponentChildren;
   /** The content of an SVG element. It depends on nothing but its props. */
   Drawing(props: DrawingProps<Facts>): ComponentChildren;
-  readonly goal: Goal<Facts>;
+  /** The title's question, and then a trickier one. */
+  readonly goals: readonly Goal<Facts>[];
 }
 
 /** A `<Cue>` in the step's text refers to a stop by its name. */
 export interface Stop extends ClockStop {
-  /** One short sentence about what has just happened. */
+  /** What happens on the way to this stop. The last one answers the step's title. */
   readonly caption: ComponentChildren;
   /** The facts that first appear at this stop. A new run replays from the first stop where they differ. */
   readonly shows?: unknown;
+  /** Picks the calls of the reader's function that play on the way to this stop, one after the other. */
+  plays?(call: Call): boolean;
 }
 
 export interface DrawingProps<Facts> {
@@ -43,6 +49,8 @@ export interface DrawingProps<Facts> {
   /** How far the move to the stop with this name has come, from 0 to 1. It's 0 if the run has no such stop. */
   progress(stop: string): number;
   readonly width: number;
+  /** The call of the reader's function that's playing. Draw it as a `CallPill`. */
+  readonly call?: Call | undefined;
 }
 
 export interface Goal<Facts> {
@@ -51,5 +59,5 @@ export interface Goal<Facts> {
   /** What the reader has found out. It takes the goal's place when the goal is met. */
   readonly finding: string;
   /** A nudge after a near miss. Undefined for the book's own run, and for runs that are far off. */
-  hint(facts: Facts): string | undefined;
+  hint?(facts: Facts): string | undefined;
 }

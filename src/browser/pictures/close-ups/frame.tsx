@@ -1,15 +1,14 @@
 /** The five rows that all close-ups have: the goal, the controls, the drawing, its caption, and its clock. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { nameOf } from '../../../programs/questions/run.ts';
 import { ClockBar } from '../clock/clock-bar.tsx';
 import type { Label } from './close-up-state.ts';
-import { Goal } from './goal.tsx';
+import { GoalRow } from './goal.tsx';
 import { ControlsContext } from './kit/controls.tsx';
 import { Menu, type MenuItem } from './menu.tsx';
-import { isSameSetting, type Setting, settingLines, settingsIn } from './settings.ts';
+import { type Setting, settingLines, settingsIn } from './settings.ts';
 import { copyEmbed, type SharedStep, saveAsImage } from './share/share-step.ts';
-import { Caption, Stage, type StageProps } from './stage.tsx';
+import { Caption, Stage, type StageProps, subjectWords } from './stage.tsx';
 
 /** `CloseUpState` explains most of these. */
 export interface FrameProps extends StageProps {
@@ -21,6 +20,8 @@ export interface FrameProps extends StageProps {
   readonly isReplaying?: boolean;
   /** The reader is working with the picture, so a screen reader should read its captions. */
   readonly hasFocus?: boolean;
+  /** Which of the goals is shown at first, counted from 0. */
+  readonly firstGoal?: number;
   /** Undefined in a still picture. */
   readonly actions?: Actions;
   /** With it, the menu offers Embed and Save as image. */
@@ -33,45 +34,57 @@ export interface Actions {
   /** Runs the picture's program as it is. */
   run(): void;
   reset(): void;
-  /** An embed has no editor and no map. */
-  edit?(line: number): void;
+  /** An embed has no program's card and no map. */
+  showProgram?(): void;
   openMap?(): void;
 }
 
 export function Frame(props: FrameProps): ComponentChildren {
-  const { closeUp, scene, clock, original, program, label, isPending, isReplaying, hasFocus, actions } =
-    props;
+  const { closeUp, scene, clock, program, label, isPending, isReplaying, hasFocus, actions } = props;
+  const [goal, setGoal] = useState(props.firstGoal ?? 0);
   const [showsCode, setShowsCode] = useState(false);
-  const controls = { settings: settingsIn(program), original: settingsIn(original), set: actions?.set };
-  const toggleCode = {
-    label: showsCode ? 'Hide the code' : 'Show as code',
-    press: () => setShowsCode(!showsCode),
-  };
+  const controls = { settings: settingsIn(program), set: actions?.set };
+  const hasNext = goal + 1 < closeUp.goals.length;
+  const ownItems: MenuItem[] = [
+    {
+      label: showsCode ? 'Hide the code' : 'Show as code',
+      press: actions?.showProgram ?? (() => setShowsCode(!showsCode)),
+    },
+  ];
+  if (closeUp.goals.length > 1)
+    ownItems.push({
+      label: hasNext ? 'Next goal' : 'First goal',
+      press: () => setGoal(hasNext ? goal + 1 : 0),
+    });
   return (
     <ControlsContext.Provider value={controls}>
       <div class="close-up-top">
-        <Goal
-          closeUp={closeUp}
+        <GoalRow
+          goal={closeUp.goals[goal]}
           scene={scene}
           label={label}
           isJudged={!isPending && !isReplaying}
           run={actions?.run}
+          next={hasNext ? () => setGoal(goal + 1) : undefined}
         />
-        <Menu items={actions ? [toggleCode, ...menuItems(props, actions)] : []}>
+        <Menu items={actions ? [...ownItems, ...menuItems(props, actions)] : []}>
           <Subjects {...props} />
         </Menu>
       </div>
-      {/* The controls belong to the picture's program, so they say nothing about any other run. */}
-      {!label?.isElsewhere && (
-        <div class="close-up-controls">
-          <closeUp.Controls />
-        </div>
-      )}
+      <div class="close-up-controls" data-elsewhere={label?.isElsewhere || undefined}>
+        <closeUp.Controls />
+      </div>
       <div class="close-up-picture">
-        <Stage closeUp={closeUp} scene={scene} clock={clock} />
+        <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
         {isPending && <b class="close-up-busy">Running…</b>}
       </div>
-      {showsCode && <Code {...props} />}
+      {showsCode && (
+        <pre class="close-up-code">
+          {settingLines(program)
+            .map(({ text }) => text)
+            .join('\n')}
+        </pre>
+      )}
       <p class="close-up-caption" aria-live={hasFocus ? 'polite' : 'off'}>
         <span>
           <Caption closeUp={closeUp} scene={scene} clock={clock} />
@@ -103,35 +116,10 @@ function Subjects({ scene: { subjects, subject }, actions }: FrameProps): Compon
       <select value={subject} onChange={({ currentTarget }) => actions?.pick(currentTarget.value)}>
         {subjects.map((each) => (
           <option key={each} value={each}>
-            {each.startsWith('default/') ? `Pod ${nameOf(each)}` : each}
+            {subjectWords(each)}
           </option>
         ))}
       </select>
     </label>
-  );
-}
-
-function Code({ program, original, actions }: FrameProps): ComponentChildren {
-  const [now, before] = [settingsIn(program), settingsIn(original)];
-  const lines = settingLines(program);
-  return (
-    <div class="close-up-code">
-      <pre>
-        {lines.map(({ name, number, text }) => (
-          <span
-            key={name}
-            data-line={number}
-            data-tone={isSameSetting(now[name], before[name]) ? undefined : 'reader'}
-          >
-            {text}
-          </span>
-        ))}
-      </pre>
-      {actions?.edit && (
-        <button type="button" class="tool" onClick={() => actions.edit?.(lines[0]?.number ?? 1)}>
-          Edit the program
-        </button>
-      )}
-    </div>
   );
 }

@@ -8,7 +8,7 @@ import { createPlayback, type Playback } from './playback.ts';
 import type { SharedStep } from './share/share-step.ts';
 
 /** What only a step's page offers, and an embed doesn't. */
-export type PageActions = Pick<Actions, 'edit' | 'openMap'> & { readonly step?: SharedStep };
+export type PageActions = Pick<Actions, 'showProgram' | 'openMap'> & { readonly step?: SharedStep };
 
 export function showLive(figure: HTMLElement, state: CloseUpState, page: PageActions = {}): Playback {
   const { step, ...more } = page;

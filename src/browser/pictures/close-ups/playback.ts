@@ -1,4 +1,4 @@
-/** Keeps a close-up's clock in step with its scene. A new scene replays from where it differs from the one before. */
+/** Keeps a close-up's clock in step with its scene. It opens at the start, and a new scene replays from where it differs from the one before. */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import { type Clock, createClock, type Display } from '../clock/clock.ts';
 import type { CloseUp, Stop } from './close-up.ts';
@@ -23,12 +23,14 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
     restSeconds: REST_SECONDS,
     ...(display && { display }),
   });
+  clock.seek(0);
   const hasEnded = signal(true);
 
   const load = (next: Scene): void => {
     const before = scene.peek();
     scene.value = next;
-    if (isSame(before.facts, next.facts)) return;
+    if (next === before) return;
+    if (isSame(before.facts, next.facts)) return clock.goTo(clock.end.peek());
     const stops = stopsOf(closeUp, next);
     hasEnded.value = false;
     clock.load(stops, forkOf(stopsOf(closeUp, before), stops) - 1);

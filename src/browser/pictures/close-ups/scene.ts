@@ -1,33 +1,60 @@
 /** What a close-up has read from a run. It's plain JSON, so the build can put the book's run into the page. */
 
+import { type Call, callsOf } from '../../../programs/questions/calls.ts';
 import { podsOf } from '../../../programs/questions/requests.ts';
-import type { Run } from '../../../programs/questions/run.ts';
-import type { CloseUp, Stop } from './close-up.ts';
+import { nameOf, type Run } from '../../../programs/questions/run.ts';
+import type { CloseUp, Goal, Stop } from './close-up.ts';
 import { whereItStopped } from './where-it-stopped.ts';
 
 export interface Scene {
   readonly subjects: readonly string[];
-  readonly subject: string;
+  /** Undefined if there are several that it could be, so the reader has to pick. */
+  readonly subject?: string;
   /** Undefined if the subject never reached the step. */
   readonly facts?: unknown;
   /** What happened instead. */
   readonly stopped?: string;
+  readonly calls?: readonly Call[];
 }
 
-/** @param wanted the subject that the reader picked, which this run may not have */
-export function sceneOf(closeUp: CloseUp, run: Run, wanted?: string): Scene {
+/**
+ * @param picked the subject that the reader picked, which this run may not have
+ * @param named the subject that the step or the exercise names
+ */
+export function sceneOf(closeUp: CloseUp, run: Run, picked?: string, named = closeUp.subject): Scene {
   const subjects = (closeUp.subjects ?? podsOf)(run);
-  const subject = wanted !== undefined && subjects.includes(wanted) ? wanted : (subjects.at(-1) ?? '');
+  const subject = subjects.find((each) => each === picked) ?? onlyMatch(subjects, named);
+  const calls = callsOf(run);
+  if (subject === undefined) return { subjects, calls };
   const facts = closeUp.read(run, subject);
   return {
     subjects,
     subject,
+    calls,
     ...(facts === undefined ? { stopped: whereItStopped(run, subject) } : { facts }),
   };
 }
 
-export const meetsGoal = (closeUp: CloseUp, { facts }: Scene): boolean =>
-  facts !== undefined && closeUp.goal.isMet(facts);
+/** A run with one subject needs no name, and a run with none has the empty one. */
+function onlyMatch(subjects: readonly string[], named: string | undefined): string | undefined {
+  if (subjects.length <= 1 || named === undefined) return subjects.at(-1) ?? '';
+  const pattern = new RegExp(`^${named.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
+  const matches = subjects.filter((each) => pattern.test(each) || pattern.test(nameOf(each)));
+  return matches.length === 1 ? matches[0] : undefined;
+}
+
+export const meetsGoal = (goal: Goal<unknown> | undefined, { facts }: Scene): boolean =>
+  facts !== undefined && (goal?.isMet(facts) ?? false);
 
 export const stopsOf = (closeUp: CloseUp, { facts }: Scene): readonly Stop[] =>
   facts === undefined ? [] : closeUp.stops(facts);
+
+/** The stop that the picture is moving to, or rests at. */
+export const stopAt = (time: number): number => Math.ceil(time - 0.001);
+
+/** A stop's calls share the time of its move. The last one stays while the picture rests there. */
+export function callAt(stops: readonly Stop[], { calls = [] }: Scene, time: number): Call | undefined {
+  const index = stopAt(time);
+  const played = calls.filter((call) => stops[index]?.plays?.(call));
+  return played[Math.min(played.length - 1, Math.floor((time - index + 1) * played.length))];
+}

@@ -32,14 +32,21 @@ export interface SettingLine {
   /** Counted from 1. */
   readonly number: number;
   readonly text: string;
+  /** Where its value starts and ends in the line. */
+  readonly value: readonly [from: number, to: number];
 }
 
 export const settingLines = (program: string): SettingLine[] =>
-  program
-    .split('\n')
-    .flatMap((text, index) =>
-      Object.keys(settingsIn(text)).map((name) => ({ name, number: index + 1, text })),
-    );
+  program.split('\n').flatMap((text, index) =>
+    [...text.matchAll(declarations)].map(
+      ([whole, start = '', name = '']): SettingLine => ({
+        name,
+        number: index + 1,
+        text,
+        value: [start.length, whole.length],
+      }),
+    ),
+  );
 
 function parseLiteral(source: string): Setting {
   if (source.startsWith("'")) return unquote(source);

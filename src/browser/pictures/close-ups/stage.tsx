@@ -1,16 +1,15 @@
 /** A close-up's drawing and its caption, at the clock's time. */
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useRef } from 'preact/hooks';
+import { useErrorBoundary, useMemo, useRef } from 'preact/hooks';
+import { nameOf } from '../../../programs/questions/run.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
 import { type CloseUp, HEIGHT, NARROW, WIDE } from './close-up.ts';
-import { type Scene, stopsOf } from './scene.ts';
+import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
 /** In a narrower box, in px, the wide drawing's text would be too small. */
 const WIDE_FROM = 500;
-/** A stop's caption appears this long before the clock gets there, when most of the move has happened. */
-const CAPTION_LEAD = 0.12;
 
 export interface StageProps {
   readonly closeUp: CloseUp;
@@ -18,7 +17,12 @@ export interface StageProps {
   readonly clock: Clock;
 }
 
-export function Stage({ closeUp, scene, clock }: StageProps): ComponentChildren {
+interface Props extends StageProps {
+  /** Undefined in a still picture. */
+  readonly pick?: ((subject: string) => void) | undefined;
+}
+
+export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   // The build can't measure, so it draws both, and frame.css shows one.
@@ -26,13 +30,30 @@ export function Stage({ closeUp, scene, clock }: StageProps): ComponentChildren 
   return (
     <div ref={box} class="close-up-stage" data-tone={closeUp.ground}>
       {scene.facts === undefined ? (
-        <p>{scene.stopped ?? CANNOT_DRAW}</p>
+        <NoDrawing scene={scene} pick={pick} />
       ) : (
         widths.map((width) => (
           <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
         ))
       )}
     </div>
+  );
+}
+
+export const subjectWords = (subject: string): string =>
+  subject.startsWith('default/') ? `Pod ${nameOf(subject)}` : subject;
+
+/** Says why there's nothing to draw, or asks which subject to draw. */
+export function NoDrawing({ scene, pick }: Pick<Props, 'scene' | 'pick'>): ComponentChildren {
+  if (scene.subject !== undefined) return <p>{scene.stopped ?? CANNOT_DRAW}</p>;
+  return (
+    <fieldset class="close-up-pick" aria-label="What the picture shows">
+      {scene.subjects.map((subject) => (
+        <button key={subject} type="button" class="tool" onClick={() => pick?.(subject)}>
+          {subjectWords(subject)}
+        </button>
+      ))}
+    </fieldset>
   );
 }
 
@@ -44,21 +65,44 @@ export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: 
   useErrorBoundary(() => {
     failed.current = scene;
   });
+  const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (failed.current === scene) return <p>{CANNOT_DRAW}</p>;
-  const [time, stops] = [clock.time.value, clock.stops.value];
+  const time = clock.time.value;
   const progress = (name: string): number => {
     const index = stops.findIndex((stop) => stop.name === name);
     return index < 0 || stops[index]?.isMissed ? 0 : arrival(time, index);
   };
   return (
     <svg viewBox={`0 0 ${width} ${HEIGHT}`} role="img" aria-label={closeUp.description}>
-      <closeUp.Drawing facts={scene.facts} time={time} progress={progress} width={width} />
+      <closeUp.Drawing
+        facts={scene.facts}
+        time={time}
+        progress={progress}
+        width={width}
+        call={callAt(stops, scene, time)}
+      />
     </svg>
   );
 }
 
+/** A caption appears when its move starts. */
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
+  const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
+  if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';
   if (scene.facts === undefined) return 'This run never got to this step.';
-  const reached = stopsOf(closeUp, scene).slice(0, Math.floor(clock.time.value + CAPTION_LEAD) + 1);
-  return reached.findLast(({ isMissed }) => !isMissed)?.caption;
+  return stops.slice(0, stopAt(clock.time.value) + 1).findLast(({ isMissed }) => !isMissed)?.caption;
 }
+
+/** The drawing and its caption, without controls. */
+export const StillPicture = (props: StageProps): ComponentChildren => (
+  <>
+    <div class="close-up-picture">
+      <Stage {...props} />
+    </div>
+    <p class="close-up-caption">
+      <span>
+        <Caption {...props} />
+      </span>
+    </p>
+  </>
+);

@@ -6,7 +6,7 @@ import type { RunningCell } from './run.ts';
 export interface LeftCluster {
   readonly program: Program;
   readonly title: string;
-  readonly cell?: Pick<RunningCell, 'key' | 'code'> | undefined;
+  readonly cell?: Pick<RunningCell, 'key' | 'code' | 'subject'> | undefined;
   readonly timeoutMs?: number | undefined;
   /** Which of the program's clusters it is. */
   readonly clusters: number;

@@ -87,10 +87,14 @@ export class PageStore {
     const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
     const runtime = isReplay ? this.runtimes.sandbox : (request.runtime ?? this.runtimes.current);
     // The old cluster stays alive until there's a new one, because the program may never get that far.
-    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, () => before?.kill());
+    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, () => {
+      if (!request.isTentative) before?.kill();
+    });
     // Subscribing shows the run in the same update in which it stops being pending.
-    const unsubscribe = live.state.subscribe(({ status, clusters }) => {
+    const unsubscribe = live.state.subscribe(({ status, clusters, outputs }) => {
       if (status === 'pending' || clusters === 0 || this.#latest.peek() !== live) return;
+      if (request.isTentative && (status !== 'done' || outputs.some(({ kind }) => kind === 'error'))) return;
+      before?.kill();
       this.#shown.value = live;
       this.#without.value = undefined;
       this.side.value = 'yours';
@@ -112,6 +116,11 @@ export class PageStore {
   end(): void {
     this.#latest.peek()?.kill();
     this.#shown.peek()?.kill();
+  }
+
+  /** The terminal had a cluster before the page was reloaded, and `open` would bring it back. */
+  get hasLeftCluster(): boolean {
+    return this.#shelf?.read() !== undefined;
   }
 
   /** Makes sure that there's a cluster: the current one, the one from before a reload, or that of `firstRun`. */
@@ -192,7 +201,7 @@ export class PageStore {
       this.#shelf?.write({
         program,
         title,
-        cell: cell && { key: cell.key, code: cell.code },
+        cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
         timeoutMs,
         clusters,
         programEvents,
@@ -211,7 +220,7 @@ export class PageStore {
       program,
       origin: 'prompt',
       title: `${title.replace(/, changed at .+$/, '')}, changed at ${time}`,
-      cell: cell && { key: cell.key, code: cell.code },
+      cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
       timeoutMs,
       runtime,
     };

@@ -19,6 +19,8 @@ export interface RunningCell {
   readonly key: string;
   /** The text that ran. */
   readonly code: string;
+  /** What the step's picture draws of this run. Without one, only the step's own program is drawn. */
+  readonly subject?: string | undefined;
   /** The program as the book has it, if the reader's run can be compared with it. */
   readonly original?: Program | undefined;
   /** Runs the book's program up to an event, and the reader's from there. */
@@ -36,6 +38,8 @@ export interface RunRequest {
   readonly timeoutMs?: number | undefined;
   /** For a program that can't run where the others do. Its cluster doesn't survive a reload. */
   readonly runtime?: CellRuntime | undefined;
+  /** The reader is still typing. If the run has an error, the page keeps the one before it. */
+  readonly isTentative?: boolean | undefined;
   /** See `RunOptions`. */
   readonly reusesWorker?: boolean | undefined;
 }

@@ -3,11 +3,11 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Cell } from './cell.ts';
-import { CodeLines, type Colors } from './code-lines.tsx';
+import type { Colors } from './code-lines.tsx';
 import { EditorPane } from './editor-pane.tsx';
 import { NoticeList } from './notices.tsx';
-import { runCell } from './run-cell.ts';
-import { fileNameOf } from './source.ts';
+import { PrintedCode } from './printed-code.tsx';
+import { fileNameOf, isStepProgram, linesInView } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -15,6 +15,7 @@ interface Props {
 }
 
 export const loadResultView = () => import('./result.tsx');
+const loadCalls = () => import('./calls.tsx');
 const loadTools = () => import('./tools.tsx');
 
 export function Card({ cell, colors }: Props): VNode {
@@ -23,11 +24,17 @@ export function Card({ cell, colors }: Props): VNode {
   const [result, createEditor, status] = [cell.result.value, cell.createEditor.value, cell.status.value];
   const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
   const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
+  const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
   const { isVeiled, check } = cell.source;
-  const code = <Code cell={cell} colors={colors} />;
+  const code = <PrintedCode cell={cell} colors={colors} />;
   return (
     <>
       <NoticeList notices={cell.notices} />
+      {isStepProgram(cell.source) && (
+        <div class="small-picture" aria-hidden="true">
+          {cell.smallPicture.value}
+        </div>
+      )}
       <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`}>
         {!isVeiled && <div class="file">{fileNameOf(cell.file)}</div>}
         {createEditor ? (
@@ -40,7 +47,9 @@ export function Card({ cell, colors }: Props): VNode {
         ) : (
           code
         )}
+        <Fold cell={cell} />
       </div>
+      {calls && <calls.Calls cell={cell} />}
       <div class="go">
         <button
           ref={runButton}
@@ -49,15 +58,10 @@ export function Card({ cell, colors }: Props): VNode {
           data-action="run"
           title="Ctrl+Enter or ⌘↵"
           aria-keyshortcuts="Control+Enter Meta+Enter Shift+Enter"
-          onClick={() => void runCell(cell)}
+          onClick={() => void cell.run()}
         >
           Run
         </button>
-        {!isVeiled && (
-          <button type="button" data-action="edit" onClick={() => void cell.edit()}>
-            Edit
-          </button>
-        )}
         <Reset cell={cell} />
         <button
           type="button"
@@ -106,40 +110,21 @@ function usePart<Part>(
   return part;
 }
 
-function Code({ cell, colors }: Props): VNode {
-  const isUnfolded = useSignal(false);
-  const { original, lines: first, rest } = cell.source;
-  const lines = cell.text.value.split('\n');
-  const folded = first === undefined ? [] : original.split('\n').slice(first);
-  const wrong = cell.errors.map(({ line }) => line);
-  // The reader's edits and errors are never folded away.
-  const isFolded =
-    !isUnfolded.value &&
-    folded.length > 0 &&
-    cell.text.value.endsWith(`\n${folded.join('\n')}`) &&
-    wrong.every((line) => line <= lines.length - folded.length);
-  const editAt = ({ target, currentTarget }: MouseEvent): void => {
-    if (getSelection()?.isCollapsed === false) return;
-    const all = [...(currentTarget as Element).querySelectorAll('.line')];
-    void cell.edit(Math.max(0, all.indexOf((target as Element).closest('.line') as Element)) + 1);
-  };
+function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
+  const { source, text, isUnfolded } = cell;
+  const [first, last] = linesInView(source, text.value);
+  const folded = text.value.split('\n').length - (last - first + 1);
+  if (folded === 0) return null;
   return (
-    <>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: the keyboard has the Edit button */}
-      <div class="code" data-part="code" onClick={editAt}>
-        <CodeLines
-          lines={lines}
-          colors={colors}
-          wrong={wrong}
-          shown={lines.length - (isFolded ? folded.length : 0)}
-        />
-      </div>
-      {isFolded && (
-        <button type="button" class="fold" onClick={() => (isUnfolded.value = true)}>
-          {folded.length} more lines{rest && `: ${rest}`}
-        </button>
-      )}
-    </>
+    <button
+      type="button"
+      class="fold"
+      aria-expanded={isUnfolded.value}
+      onClick={() => (isUnfolded.value = !isUnfolded.value)}
+    >
+      {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
+      {source.rest && `: ${source.rest}`}
+    </button>
   );
 }
 

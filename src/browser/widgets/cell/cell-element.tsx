@@ -31,18 +31,18 @@ export class CellElement extends HTMLElement {
 
   start(source: CellSource, colors: Colors): void {
     const step = Number(this.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
-    const cell = (this.cell = new Cell(source, storeOf(this), step));
+    const cell = (this.cell = new Cell(source, storeOf(this), runCell, step));
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
     render(<Card cell={cell} colors={colors} />, card);
 
-    this.#onPress('change', () => cell.write(suggestedText(source), 'typed').then(() => runCell(cell)));
-    this.#onPress('solution', () => cell.edit().then(() => cell.write(source.solution ?? '', 'solution')));
+    this.#onPress('change', () => cell.write(suggestedText(source), 'typed').then(() => cell.run()));
+    this.#onPress('solution', () => cell.write(source.solution ?? '', 'solution'));
     this.addEventListener('keydown', (event) => {
       const { key, shiftKey, ctrlKey, metaKey, defaultPrevented } = event;
       if (key !== 'Enter' || !(shiftKey || ctrlKey || metaKey) || defaultPrevented) return;
       event.preventDefault();
-      void runCell(cell);
+      void cell.run();
     });
     effect(() => {
       const bookOutput = this.querySelector(':scope > .output');

@@ -1,18 +1,21 @@
 /**
- * The state of one program on the page: its text, its status and its last result. `card.tsx` draws it, and
- * `run-cell.ts` runs it. Saving and the editor load when they're first needed.
+ * The state of one program on the page: its text, its status and its last result. `card.tsx` draws it. It runs again
+ * when the reader stops typing. Saving and the editor load when they're first needed.
  */
-import { signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../programs/checks.ts';
+import { needsNode } from '../../../programs/needs-node.ts';
 import type { CellError, Output, Program } from '../../../programs/protocol.ts';
+import type { Call } from '../../../programs/questions/calls.ts';
+import { settingLines } from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
-import type { Editor, EditorModule } from '../editor/editor.ts';
+import type { Editor, EditorModule, LineRange, Span } from '../editor/editor.ts';
 import { Notices } from './notices.tsx';
 import type { SavedText } from './saved-text.ts';
-import { type CellSource, fileNameOf, programWith, yamlOf } from './source.ts';
+import { type CellSource, fileNameOf, isStepProgram, linesInView, programWith, yamlOf } from './source.ts';
 
 export interface Status {
   readonly words: string;
@@ -25,7 +28,7 @@ export interface Result {
   readonly outputs: readonly Output[];
   /** The run's ID in the store. Undefined for a result from an earlier visit. */
   readonly run?: number;
-  /** The reader pressed Run, as opposed to using a control in the picture. */
+  /** The reader pressed Run, as opposed to typing or using a control in the picture. */
   readonly wasAskedFor?: boolean;
   /** The bold sentence, and the one for the run without the reader's change. */
   readonly sentence?: readonly Part[] | undefined;
@@ -33,6 +36,20 @@ export interface Result {
   /** What else the reader should know, below the output. */
   readonly note?: string | undefined;
 }
+
+export interface RunOptions {
+  /** What started the run, if the reader didn't ask for it. */
+  readonly trigger?: 'control' | 'typing';
+  /** The event of the book's run after which the reader's program takes over. */
+  readonly from?: number;
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Runs a cell's text, and resolves when its card shows the result. */
+export type Runner = (cell: Cell, options: RunOptions) => Promise<void>;
+
+/** A pause this long means that the reader has finished a word. */
+const PAUSE_MS = 250;
 
 export class Cell {
   readonly source: CellSource;
@@ -42,6 +59,9 @@ export class Cell {
   readonly text = signal('');
   /** The text came from a link, and the reader hasn't changed it yet. It isn't saved. */
   readonly isForeign = signal(false);
+  /** The text began as a link's, and the reader hasn't pressed Run since. Until then, it doesn't run by itself. */
+  waitsForRun = false;
+  readonly isUnfolded = signal(false);
   /** Undefined is the book's seed. */
   readonly seed = signal<number | undefined>(undefined);
   readonly status = signal<Status | undefined>(undefined);
@@ -51,6 +71,14 @@ export class Cell {
   readonly result = signal<Result | undefined>(undefined);
   /** The program can't run here, so the card shows what it printed during the build. */
   readonly showsBookOutput = signal(false);
+  /** The calls of the reader's functions in the last run that worked, and the text that made them. */
+  readonly calls = signal<readonly Call[]>([]);
+  readonly callsOf = signal('');
+  /** The id of the call that the picture is playing. */
+  readonly playingCall = signal<number | undefined>(undefined);
+  /** For a step's program: its picture for a narrow screen, and the picture's last caption once it has got there. */
+  readonly smallPicture = signal<ComponentChildren>(undefined);
+  readonly ending = signal<ComponentChildren>(undefined);
   readonly checks = signal<readonly CheckResult[]>([]);
   readonly isSolved = signal(false);
   /** Something that's open below the buttons, such as a shell. */
@@ -61,9 +89,32 @@ export class Cell {
   readonly editor = signal<Editor | undefined>(undefined);
   /** The same for the last run, even after it has ended. The next run aborts it, to stop what still listens. */
   lastRun: AbortController | undefined;
+  /** Where the editor puts its cursor when it opens, as an offset in the text. */
+  cursor: number | undefined;
+  readonly #runner: Runner;
   #saving: Promise<SavedText | undefined> | undefined;
+  #pause: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(source: CellSource, store: PageStore, step = 0) {
+  readonly inView: ReadonlySignal<LineRange> = computed(() =>
+    this.isUnfolded.value
+      ? [1, this.text.value.split('\n').length]
+      : linesInView(this.source, this.text.value),
+  );
+
+  /** The values that are controls in the step's picture. */
+  readonly settings: ReadonlySignal<readonly Span[]> = computed(() => {
+    if (!isStepProgram(this.source)) return [];
+    const [first, last] = linesInView(this.source, this.source.original);
+    const controls = settingLines(this.source.original).filter(
+      ({ number }) => number >= first && number <= last,
+    );
+    return settingLines(this.text.value)
+      .filter(({ name }) => controls.some((control) => control.name === name))
+      .map(({ number, value: [from, to] }) => ({ line: number, from, to }));
+  });
+
+  constructor(source: CellSource, store: PageStore, runner: Runner, step = 0) {
+    this.#runner = runner;
     this.source = source;
     this.store = store;
     this.step = step;
@@ -94,6 +145,23 @@ export class Cell {
     });
   }
 
+  run(options: RunOptions = {}): Promise<void> {
+    this.cancelRerun();
+    if (!options.trigger) this.waitsForRun = false;
+    return this.#runner(this, options);
+  }
+
+  cancelRerun(): void {
+    clearTimeout(this.#pause);
+  }
+
+  #rerunAfterPause(): void {
+    this.cancelRerun();
+    if (this.text.peek() === this.source.original) this.waitsForRun = false;
+    if (this.waitsForRun || needsNode(this.program.files)) return;
+    this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), PAUSE_MS);
+  }
+
   say(words: string, tone: Status['tone']): void {
     this.status.value = { words, tone };
   }
@@ -121,18 +189,25 @@ export class Cell {
     return this.saved.value;
   }
 
-  /** Replaces the text, and saves it. */
+  /** Takes the text of a field at once, even if saving hasn't loaded yet. */
+  type(text: string): void {
+    if (!this.saved.peek()) this.text.value = text;
+    void this.write(text, 'typed');
+  }
+
+  /** Replaces the text, saves it, and runs it after a pause. */
   async write(text: string, reason: Reason): Promise<void> {
     const saved = this.saved.peek() ?? (await this.keep());
     if (saved) saved.write(text, reason);
     else this.text.value = text;
+    this.#rerunAfterPause();
   }
 
   /** Brings back the book's text, or undoes the last replacement. */
   async reset(): Promise<void> {
     const saved = await this.keep();
     if (saved?.undoable) {
-      saved.write(saved.history.value.at(-2)?.text ?? this.source.original, 'undone');
+      await this.write(saved.history.value.at(-2)?.text ?? this.source.original, 'undone');
       this.say('Your program is back', 'done');
     } else {
       await this.write(this.source.original, 'reset');
@@ -142,6 +217,8 @@ export class Cell {
 
   /** Opens the editor, at a line if there is one. Undefined if it couldn't be loaded. */
   async edit(line?: number, column = 1): Promise<Editor | undefined> {
+    const [first, last] = this.inView.peek();
+    if (line !== undefined && (line < first || line > last)) this.isUnfolded.value = true;
     if (!this.editor.peek()) await this.loadEditor();
     const editor = this.editor.peek();
     editor?.focus();
@@ -149,16 +226,22 @@ export class Cell {
     return editor;
   }
 
+  /** Fetches the editor and the parser. If that fails, the click that needs them says so. */
+  warmEditor(): void {
+    void Promise.allSettled([this.#editorModule(), this.store.runtimes.warmParser()]);
+  }
+
+  async #editorModule(): Promise<EditorModule> {
+    const { editorKind, loadEditor } = await import('../editor/load-editor.ts');
+    return loadEditor(editorKind(this.source));
+  }
+
   /** Loads the editor that the reader has chosen, and waits until the card has drawn it. */
   async loadEditor(): Promise<void> {
     this.say('Loading the editor…', 'running');
     const keeping = this.keep();
     // Without a network both fail. The editor fails last, so the card names what the reader asked for.
-    const module = await this.load('the editor', () =>
-      import('../editor/load-editor.ts')
-        .then(({ editorKind, loadEditor }) => loadEditor(editorKind(this.source)))
-        .finally(() => keeping),
-    );
+    const module = await this.load('the editor', () => this.#editorModule().finally(() => keeping));
     if (!module) return;
     this.createEditor.value = module.createEditor;
     this.status.value = undefined;

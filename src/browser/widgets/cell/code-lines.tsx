@@ -1,8 +1,10 @@
-/** A program's text while no editor is open. The book's lines have their colors, and the reader's are plain and marked. */
+/** A program's text while no editor is open. The book's lines have their colors, and the reader's are marked. */
 import { Fragment, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { CodeText, type Token } from '../../base/code/code-text.tsx';
 import { lineClasses } from '../../base/code/indentation.ts';
+import type { LineRange, Span } from '../editor/editor.ts';
+import { smallestEdit } from '../editor/smallest-edit.ts';
 
 /** The tokens of each known line, by its text. */
 export type Colors = ReadonlyMap<string, readonly Token[]>;
@@ -20,25 +22,41 @@ export function colorsIn(code: Element): Colors {
 
 interface Props {
   readonly lines: readonly string[];
+  readonly original: string;
   readonly colors: Colors;
   /** The numbers of the lines that have errors, counted from 1. */
   readonly wrong: readonly number[];
-  /** Later lines are only printed. */
-  readonly shown: number;
+  readonly settings: readonly Span[];
+  /** The other lines are only printed. */
+  readonly inView: LineRange;
 }
 
-export function CodeLines({ lines, colors, wrong, shown }: Props): VNode {
+export function CodeLines({ lines, original, colors, wrong, settings, inView: [first, last] }: Props): VNode {
+  const bookLines = original.split('\n');
   const drawn = lines.map((text, index) => (
     <Fragment key={index}>
-      {index > 0 && '\n'}
-      <Line text={text} tokens={colors.get(text)} isWrong={wrong.includes(index + 1)} />
+      {index >= first && '\n'}
+      <Line
+        text={text}
+        colors={colors}
+        was={bookLines[index] ?? ''}
+        setting={settings.find(({ line }) => line === index + 1)}
+        isWrong={wrong.includes(index + 1)}
+      />
+      {index < first - 1 && '\n'}
     </Fragment>
   ));
   return (
-    <pre class="astro-code" data-language="ts">
+    <pre
+      class="astro-code"
+      data-language="ts"
+      translate={false}
+      style={{ counterReset: `line ${first - 1}` }}
+    >
       <code>
-        {drawn.slice(0, shown)}
-        {shown < lines.length && <span class="rest">{drawn.slice(shown)}</span>}
+        {first > 1 && <span class="rest">{drawn.slice(0, first - 1)}</span>}
+        {drawn.slice(first - 1, last)}
+        {last < lines.length && <span class="rest">{drawn.slice(last)}</span>}
       </code>
     </pre>
   );
@@ -46,18 +64,43 @@ export function CodeLines({ lines, colors, wrong, shown }: Props): VNode {
 
 interface LineProps {
   readonly text: string;
-  readonly tokens: readonly Token[] | undefined;
+  readonly colors: Colors;
+  /** The book's line in this place. */
+  readonly was: string;
+  readonly setting: Span | undefined;
   readonly isWrong: boolean;
 }
 
 /** A slider changes one line many times a second, so the others aren't drawn again. */
-function Line({ text, tokens, isWrong }: LineProps): VNode {
-  return useMemo(
-    () => (
-      <span class={[lineClasses(text), !tokens && 'own', isWrong && 'wrong'].filter(Boolean).join(' ')}>
-        <CodeText line={tokens ?? text} />
+function Line({ text, colors, was, setting, isWrong }: LineProps): VNode {
+  return useMemo(() => {
+    let tokens = colors.get(text);
+    const classes = [lineClasses(text), !tokens && 'own', isWrong && 'wrong'];
+    if (!tokens) {
+      const { from, to, insert } = smallestEdit(was, text);
+      tokens = spliced(colors.get(was) ?? [{ text: was }], from, to, { text: insert });
+    }
+    if (setting) {
+      const { from, to } = setting;
+      tokens = spliced(tokens, from, to, { text: text.slice(from, to), class: 'setting' });
+    }
+    return (
+      <span class={classes.filter(Boolean).join(' ')}>
+        <CodeText line={tokens} />
       </span>
-    ),
-    [text, tokens, isWrong],
-  );
+    );
+  }, [text, was, setting?.to, isWrong]);
+}
+
+/** A line's tokens, with one token in the place of the text between two offsets. */
+function spliced(tokens: readonly Token[], from: number, to: number, middle: Token): Token[] {
+  const part = (start: number, end: number): Token[] => {
+    let offset = 0;
+    return tokens.map((token) => {
+      const text = token.text.slice(Math.max(0, start - offset), Math.max(0, end - offset));
+      offset += token.text.length;
+      return { ...token, text };
+    });
+  };
+  return [...part(0, from), middle, ...part(to, Number.POSITIVE_INFINITY)].filter(({ text }) => text !== '');
 }

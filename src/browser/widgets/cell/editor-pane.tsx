@@ -4,7 +4,6 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { EditorModule } from '../editor/editor.ts';
 import type { Cell } from './cell.ts';
-import { runCell } from './run-cell.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -17,28 +16,38 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
   const parent = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     let isShowing = false;
+    const { scrollX, scrollY } = window;
     const editor = createEditor({
       parent: parent.current as HTMLElement,
       file: cell.file,
       value: cell.text.peek(),
       label: `Editor for ${cell.file}`,
-      onChange: (text) => isShowing || void cell.write(text, 'typed'),
-      onRun: () => void runCell(cell),
+      // An editor can't be changed while it reports a change, and a new text may fold or color it.
+      onChange: () => isShowing || queueMicrotask(() => cell.type(editor.value)),
+      onRun: () => void cell.run(),
       onLeave,
     });
     cell.editor.value = editor;
-    // At once, so that no key gets lost.
-    editor.focus();
     const stops = [
       cell.text.subscribe((text) => {
         isShowing = true;
         if (editor.value !== text) editor.setValue(text);
         isShowing = false;
       }),
+      // After the text, because these count its lines.
+      effect(() => editor.showOnly(cell.inView.value)),
+      effect(() => editor.highlight(cell.settings.value)),
       effect(() =>
         editor.mark(cell.errors.map(({ line, column = 1, message }) => ({ line, column, message }))),
       ),
     ];
+    // At once, so that no key gets lost.
+    const before = cell.text
+      .peek()
+      .slice(0, cell.cursor ?? 0)
+      .split('\n');
+    editor.reveal(Math.max(cell.inView.peek()[0], before.length), (before.at(-1)?.length ?? 0) + 1);
+    scrollTo(scrollX, scrollY);
     void cell.store.runtimes.warmParser().catch(console.warn);
     return () => {
       for (const stop of stops) stop();

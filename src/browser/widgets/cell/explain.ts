@@ -1,6 +1,7 @@
 /** What a card says about a run: its bold sentence, an exercise's checks, and the comparison with the book's run. */
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../programs/checks.ts';
+import { callsOf } from '../../../programs/questions/calls.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
@@ -26,20 +27,20 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && run.cell?.original !== undefined;
   const before = shown ? 'your last run that worked' : 'the run from the text';
+  const hasError = outputs.some(({ kind }) => kind === 'error');
+  if (hasCluster || !hasError) [cell.calls.value, cell.callsOf.value] = [callsOf(run), code];
   cell.result.value = {
     code,
-    outputs,
+    // One error is enough for a line that's half typed.
+    outputs:
+      run.isTentative && hasError ? outputs.filter(({ kind }) => kind === 'error').slice(0, 1) : outputs,
     run: id,
     wasAskedFor,
     // The real sentence takes this line's place, so nothing below it moves.
     sentence: writtenSentence(cell, run) ?? (isCompared ? COMPARING : undefined),
-    note:
-      run.status === 'failed' && !hasCluster
-        ? `The picture and kubectl still show ${before}.`
-        : swappedWords(swapped),
+    note: hasError && !hasCluster ? `The picture and kubectl still show ${before}.` : swappedWords(swapped),
   };
-  const isWorthSaving =
-    wasAskedFor && run.origin === 'edit' && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
+  const isWorthSaving = run.origin === 'edit' && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving)
     void cell.saved
       .peek()

@@ -1,10 +1,10 @@
 /** A program's result, right under its Run button: the bold sentence, then the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { needsNode } from '../../../programs/needs-node.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
-import { runCell } from './run-cell.ts';
 import { fileNameOf } from './source.ts';
 
 const sides: readonly (readonly [Side, string])[] = [
@@ -21,6 +21,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const outputs = isWithout ? without.outputs : result.outputs;
   const sentence = (isWithout ? result.sentenceWithout : result.sentence) ?? [];
   const isOld = cell.text.value !== result.code;
+  const waits = cell.waitsForRun || needsNode(cell.program.files);
+  const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
 
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current);
@@ -35,7 +37,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       <Output
         outputs={outputs}
         onLine={(line, column) => void cell.edit(line, column)}
-        onLonger={(timeoutMs) => void runCell(cell, { timeoutMs })}
+        onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
     ),
     [outputs],
@@ -48,12 +50,13 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       aria-label={`Output of ${fileNameOf(cell.file)}`}
     >
       <p class="stale" role="status">
-        {isOld && !cell.running.value && 'From before your last change. Run it again.'}
+        {isOld && waits && !cell.running.value && 'From before your last change. Run it again.'}
         {!isOld && result.run === undefined && 'From your last visit. Run it again to see it in the picture.'}
       </p>
       {/* After a control's run, the picture's caption tells a screen reader what happened. */}
       <p class="sentence" aria-live={result.wasAskedFor ? 'polite' : 'off'}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
+        {ending}
       </p>
       {without && (
         <fieldset class="sides" aria-label="Which run">

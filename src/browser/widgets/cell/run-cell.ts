@@ -4,17 +4,10 @@ import { needsNode } from '../../../programs/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../programs/protocol.ts';
 import { withSeed } from '../../../programs/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
+import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
 import type { Origin, PageRun, RunRequest } from '../../state/run/run.ts';
-import type { Cell } from './cell.ts';
-import { fileNameOf, programWith, suggestedText, yamlOf } from './source.ts';
-
-export interface RunOptions {
-  /** The event of the book's run after which the reader's program takes over. */
-  readonly from?: number;
-  readonly timeoutMs?: number | undefined;
-  /** A control in the picture started the run. */
-  readonly control?: { readonly reusesWorker: boolean };
-}
+import type { Cell, RunOptions } from './cell.ts';
+import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
 const explanations = () => import('./explain.ts');
 const nodeRuntime = () => import('./node/node-runtime.tsx');
@@ -34,7 +27,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     return cell.say(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
   }
   if (run && explain) {
-    const wasAskedFor = !options.control;
+    const wasAskedFor = !options.trigger;
     batch(() => {
       cell.say(...statusOf(run, running.signal.aborted));
       explain.showResult(cell, run, wasAskedFor);
@@ -54,8 +47,10 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   const inSandbox =
     !needsNode(request.program.files) && (options.from || store.runtimes.kind.peek() === 'sandbox');
   const node = inSandbox ? undefined : await cell.load('Node.js', nodeRuntime);
-  const place = inSandbox ? {} : await node?.prepareNode(cell, wanted, () => void runCell(cell));
+  const place = inSandbox ? {} : await node?.prepareNode(cell, wanted, () => void cell.run());
   if (!place) return undefined;
+  // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.
+  if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
   const ended = store.start({ ...request, ...place });
   const { id } = store.latest.peek() ?? {};
   wanted.addEventListener(
@@ -67,7 +62,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   return run;
 }
 
-function requestOf(cell: Cell, { from, timeoutMs, control }: RunOptions): RunRequest {
+function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunRequest {
   const { source } = cell;
   const code = cell.text.peek();
   const seed = cell.seed.peek();
@@ -77,24 +72,33 @@ function requestOf(cell: Cell, { from, timeoutMs, control }: RunOptions): RunReq
   const isEdited = code !== source.original;
   // The book's programs are known to end, so they get more time.
   const isBooks =
-    control?.reusesWorker ||
+    hasOnlyOtherSettings(cell) ||
     yamlOf(source, code) ||
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
     program,
-    origin: control ? 'control' : originOf(cell),
+    origin: trigger === 'control' ? 'control' : originOf(cell),
     title: `${isEdited ? 'your edited ' : ''}${fileNameOf(cell.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
     cell: {
       key: source.key,
       code,
+      subject: source.subject,
       original: isEdited ? seeded(source.original) : undefined,
       runFrom: needsNode(program.files) ? undefined : (position) => void runCell(cell, { from: position }),
     },
     from,
     timeoutMs: timeoutMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
-    reusesWorker: control?.reusesWorker,
+    isTentative: trigger === 'typing',
+    reusesWorker:
+      trigger !== undefined && isStepProgram(source) && importsOf(code) === importsOf(source.original),
   };
 }
+
+const hasOnlyOtherSettings = ({ source, text }: Cell): boolean =>
+  isStepProgram(source) && differsOnlyInSettings(text.peek(), source.original);
+
+/** A program that imports more could change a built-in plugin, and the next run in its worker would see that. */
+const importsOf = (code: string): string => code.match(/\bimport\b[^;]*/g)?.join() ?? '';
 
 function originOf({ isForeign, text, source }: Cell): Origin {
   if (isForeign.peek()) return 'link';

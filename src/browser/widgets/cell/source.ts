@@ -1,6 +1,7 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
 import type { Program } from '../../../programs/protocol.ts';
 import type { Outcome } from '../../state/change/written-sentence.ts';
+import type { LineRange } from '../editor/editor.ts';
 
 export interface CellSource {
   /** The program's file, below content/cells. The reader's work is saved under this name. */
@@ -18,9 +19,11 @@ export interface CellSource {
   /** The suggested change: texts of the program, and what takes their place. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
   readonly outcome?: Outcome | undefined;
-  /** How many lines are shown at first, and what the others do. */
-  readonly lines?: number | undefined;
+  /** The lines that are in view at first, and what the others do. */
+  readonly lines?: LineRange | undefined;
   readonly rest?: string | undefined;
+  /** What the step's picture draws of this program's run. Without one, the program only prints. */
+  readonly subject?: string | undefined;
   /** An exercise's check, below content/cells, and the text of its solution. */
   readonly check?: string | undefined;
   readonly solution?: string | undefined;
@@ -55,6 +58,18 @@ export function programWith(source: CellSource, text: string): Program {
   const yaml = yamlOf(source, text);
   const code = yaml ? yaml.before + JSON.stringify(`${text}\n`) + yaml.after : text;
   return { files: { ...source.beside, [path]: code }, entry };
+}
+
+/** Each step has one such program. Its picture draws the run, and has a control for each of its settings. */
+export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean => key.startsWith('steps/');
+
+/** The lines of a text that stay in view. Lines that the reader has changed are never folded away. */
+export function linesInView({ original, lines }: CellSource, text: string): LineRange {
+  const [book, count] = [original.split('\n'), text.split('\n').length];
+  const [first, last] = lines ?? [1, book.length];
+  const head = text.startsWith(`${book.slice(0, first - 1).join('\n')}\n`) ? first - 1 : 0;
+  const tail = text.endsWith(`\n${book.slice(last).join('\n')}`) ? book.length - last : 0;
+  return head + tail < count ? [head + 1, count - tail] : [1, count];
 }
 
 export const suggestedText = ({ original, edits = [] }: CellSource): string =>

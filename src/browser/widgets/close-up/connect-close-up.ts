@@ -1,14 +1,16 @@
 /** Connects a close-up to its step's page: to its program's card, to the text that it follows, and to the header. */
-import { reveal } from '../../base/dom/reveal.ts';
+import { needsNode } from '../../../programs/needs-node.ts';
 import { CloseUpState, type StepProgram } from '../../pictures/close-ups/close-up-state.ts';
 import { showLive } from '../../pictures/close-ups/live-close-up.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
 import type { SharedStep } from '../../pictures/close-ups/share/share-step.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../cell/cell.ts';
-import { runCell } from '../cell/run-cell.ts';
 import { followText } from './follow-text.ts';
+import { shareWithCards } from './share-with-cards.tsx';
+import { warmProgram } from './warm-program.ts';
 
 export async function connectCloseUp(
   figure: HTMLElement,
@@ -19,21 +21,18 @@ export async function connectCloseUp(
   const closeUp = await loadCloseUp(figure.dataset['closeUp']);
   if (!closeUp) return;
   const { store } = cell;
-  const state = new CloseUpState(closeUp, scene, store, programOf(cell));
+  const state = new CloseUpState(closeUp, scene, store, programOf(cell, warmProgram(cell)));
   const playback = showLive(figure, state, {
     step,
-    edit: (line) => {
-      const card = document.getElementById(cell.source.key);
-      reveal(card);
-      card?.scrollIntoView({ block: 'center' });
-      void cell.edit(line);
-    },
+    showProgram: () => document.getElementById(cell.source.key)?.scrollIntoView({ block: 'center' }),
     openMap: () => {
       store.isMapOpen.value = true;
     },
   });
 
   followText(playback.show);
+  shareWithCards(cell, state, playback);
+  void showSavedWork(cell);
   state.isGoalMet.subscribe(
     (isMet) => isMet && document.querySelector('.bar [rel="next"]')?.classList.add('earned'),
   );
@@ -42,18 +41,35 @@ export async function connectCloseUp(
   for (const sign of ['pointerover', 'focusin']) figure.addEventListener(sign, prepareEdits, { once: true });
 }
 
-function programOf(cell: Cell): StepProgram {
+/** The picture shows what the card's text does, also if that text is from an earlier visit. */
+async function showSavedWork(cell: Cell): Promise<void> {
+  if (!readMarker().texts.includes(cell.source.key)) return;
+  await cell.keep();
+  const { store, text, source } = cell;
+  if (
+    text.peek() === source.original ||
+    cell.waitsForRun ||
+    needsNode(cell.program.files) ||
+    store.latest.peek()
+  )
+    return;
+  await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
+}
+
+/** @param warm resolves when a run no longer has to compete with the one that warms the engine */
+function programOf(cell: Cell, warm: Promise<void>): StepProgram {
   const { original } = cell.source;
   return {
     original,
     async change(change, reason, shown) {
       await cell.keep();
       // Code from a link only runs when the reader presses Run, so until then a control starts from the picture's program.
-      const isUnseen = cell.isForeign.peek() && !differsOnlyInSettings(cell.text.peek(), shown);
+      const isUnseen = cell.waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown);
       const text = change(isUnseen ? shown : cell.text.peek());
+      cell.waitsForRun = false;
       if (text !== cell.text.peek()) await cell.write(text, reason);
+      cell.cancelRerun();
     },
-    run: () =>
-      runCell(cell, { control: { reusesWorker: differsOnlyInSettings(cell.text.peek(), original) } }),
+    run: () => warm.then(() => cell.run({ trigger: 'control' })),
   };
 }

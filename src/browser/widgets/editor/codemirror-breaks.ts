@@ -29,7 +29,7 @@ export const lineWrapping: Extension = [
   indents,
   // CodeMirror's own padding would replace the one in code.css.
   EditorView.theme({
-    '.cm-line': { paddingLeft: 'calc(6px + var(--hang))' },
+    '.cm-line': { paddingLeft: 'calc(6px + var(--hang))', paddingRight: '6px' },
     '.cm-line *': { textIndent: '0' },
   }),
   // A space without width, which isn't part of the program.

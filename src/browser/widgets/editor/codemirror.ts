@@ -14,19 +14,16 @@ import {
 } from '@codemirror/commands';
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
 import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from '@codemirror/search';
-import { EditorState, StateEffect } from '@codemirror/state';
+import { EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { lineWrapping } from './codemirror-breaks.ts';
 import { editorGround } from './codemirror-ground.ts';
-import { problemsBelowLines } from './codemirror-problems.ts';
 import { codeColors } from './codemirror-theme.ts';
-import type { Editor, EditorOptions, Problem } from './editor.ts';
+import { cardView, inView, settings, wrongLines } from './codemirror-view.ts';
+import type { Editor, EditorOptions } from './editor.ts';
 import { typescript } from './highlight.ts';
+import { smallestEdit } from './smallest-edit.ts';
 import { manifestSupport } from './yaml.ts';
-
-const setProblems = StateEffect.define<readonly Problem[]>();
-
-const problems = problemsBelowLines(({ effects }) => effects.find((effect) => effect.is(setProblems))?.value);
 
 const press = (act: () => void) => (): boolean => {
   act();
@@ -56,7 +53,7 @@ export function createEditor(options: EditorOptions): Editor {
         options.file.endsWith('.yaml')
           ? [manifestSupport(), editorGround, keymap.of([indentWithTab])]
           : [typescript, codeColors],
-        problems,
+        cardView,
         // An open search takes Escape first. Except in YAML, Tab moves on, as everywhere in the page.
         keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
         keymap.of([{ key: 'Escape', run: press(options.onLeave) }]),
@@ -76,7 +73,7 @@ export function createEditor(options: EditorOptions): Editor {
   /** Undone by itself, without what was typed just before. */
   const replace = (text: string): void =>
     view.dispatch({
-      changes: { from: 0, to: view.state.doc.length, insert: text },
+      changes: smallestEdit(view.state.doc.toString(), text),
       annotations: isolateHistory.of('full'),
     });
 
@@ -91,11 +88,13 @@ export function createEditor(options: EditorOptions): Editor {
       const anchor = Math.min(from + column - 1, to);
       view.dispatch({
         selection: { anchor },
-        effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
+        effects: EditorView.scrollIntoView(anchor, { y: 'nearest' }),
       });
       view.focus();
     },
-    mark: (list) => view.dispatch({ effects: setProblems.of(list) }),
+    mark: (list) => view.dispatch({ effects: wrongLines.effect.of(list) }),
+    showOnly: (lines) => view.dispatch({ effects: inView.effect.of(lines) }),
+    highlight: (spans) => view.dispatch({ effects: settings.effect.of(spans) }),
     async format() {
       const { anchor } = view.state.selection.main;
       selectAll(view);

@@ -9,13 +9,27 @@ export interface Editor {
   focus(): void;
   /** Puts the cursor on a line and column, both from 1, and shows it. */
   reveal(line: number, column: number): void;
-  /** Shows each problem below its line. An empty list clears them. */
+  /** Marks the lines that have problems, without moving any. An empty list clears them. */
   mark(problems: readonly Problem[]): void;
+  /** Hides the other lines, and keeps the cursor out of them. */
+  showOnly(lines: LineRange): void;
+  /** Colors the values that are also controls in the picture. */
+  highlight(spans: readonly Span[]): void;
   /** Formats the text. Undo takes it back. */
   format(): Promise<void>;
   /** Opens the editor's search. */
   find(): void;
   dispose(): void;
+}
+
+/** Both count from 1, and both are included. */
+export type LineRange = readonly [first: number, last: number];
+
+/** A part of a line. The line counts from 1, and the offsets from 0. */
+export interface Span {
+  readonly line: number;
+  readonly from: number;
+  readonly to: number;
 }
 
 export interface Problem {

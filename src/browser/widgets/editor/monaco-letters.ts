@@ -12,5 +12,7 @@ export function lettersOf(parent: HTMLElement): monaco.editor.IEditorOptions {
     lineHeight: Number.parseFloat(lineHeight),
     padding: { top: PADDING, bottom: PADDING },
     lineNumbersMinChars: 3,
+    // With the numbers, it's as wide as in cell.css.
+    lineDecorationsWidth: '2ch',
   };
 }

@@ -8,9 +8,10 @@ import * as monaco from 'monaco-editor/editor.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
 import type { Editor, EditorOptions } from './editor.ts';
 import { lettersOf } from './monaco-letters.ts';
-import { showProblems } from './monaco-problems.ts';
 import { defineThemes, followTheme } from './monaco-themes.ts';
+import { foldable } from './monaco-view.ts';
 import { programGlobals } from './program-globals.ts';
+import { smallestEdit } from './smallest-edit.ts';
 
 /** Made by the site's build, and by the dev server: src/build/integrations/programs.ts. */
 const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
@@ -51,6 +52,7 @@ export function createEditor(options: EditorOptions): Editor {
     scrollBeyondLastLine: false,
     wordWrap: 'on',
     wrappingIndent: 'indent',
+    folding: false,
     ...lettersOf(options.parent),
     tabSize: 2,
     detectIndentation: false,
@@ -60,13 +62,17 @@ export function createEditor(options: EditorOptions): Editor {
     showUnused: false, // It fades what is unused until it cannot be read.
     stickyScroll: { enabled: false },
     overviewRulerLanes: 0,
-    scrollbar: { alwaysConsumeMouseWheel: false, ignoreHorizontalScrollbarInContentHeight: true },
+    scrollbar: {
+      verticalScrollbarSize: 6,
+      alwaysConsumeMouseWheel: false,
+      ignoreHorizontalScrollbarInContentHeight: true,
+    },
     fixedOverflowWidgets: true,
   });
-  const unfollowProblems = showProblems(editor, model);
+  const settings = editor.createDecorationsCollection();
 
   const fit = (): void => {
-    options.parent.style.blockSize = `${Math.max(80, editor.getContentHeight())}px`;
+    options.parent.style.blockSize = `${editor.getContentHeight()}px`;
   };
   editor.onDidContentSizeChange(fit);
   fit();
@@ -94,14 +100,15 @@ export function createEditor(options: EditorOptions): Editor {
       return model.getValue();
     },
     setValue(text) {
+      const { from, to, insert } = smallestEdit(model.getValue(), text);
+      const range = monaco.Range.fromPositions(model.getPositionAt(from), model.getPositionAt(to));
       editor.pushUndoStop();
-      editor.executeEdits('one-pod', [{ range: model.getFullModelRange(), text }]);
+      editor.executeEdits('one-pod', [{ range, text: insert }]);
       editor.pushUndoStop();
     },
     focus: () => editor.focus(),
     reveal(line, column) {
       editor.setPosition({ lineNumber: line, column });
-      editor.revealLineInCenter(line);
       editor.focus();
     },
     mark(problems) {
@@ -115,13 +122,20 @@ export function createEditor(options: EditorOptions): Editor {
       }));
       monaco.editor.setModelMarkers(model, 'one-pod', markers);
     },
+    showOnly: foldable(editor, model),
+    highlight: (spans) =>
+      void settings.set(
+        spans.map(({ line, from, to }) => ({
+          range: new monaco.Range(line, from + 1, line, to + 1),
+          options: { inlineClassName: 'setting' },
+        })),
+      ),
     async format() {
       await editor.getAction('editor.action.formatDocument')?.run();
     },
     find: () => editor.trigger('one-pod', 'actions.find', undefined),
     dispose() {
       unfollowTheme();
-      unfollowProblems();
       editor.dispose();
       model.dispose();
     },

@@ -5,25 +5,22 @@ import { isSameSetting, type Setting, type Settings } from '../settings.ts';
 
 export interface Controls {
   readonly settings: Settings;
-  /** The settings as the book has them. */
-  readonly original: Settings;
   /** Undefined while the controls can't be used, such as without JavaScript. */
   readonly set?: ((name: string, value: Setting) => void) | undefined;
 }
 
-export const ControlsContext = createContext<Controls>({ settings: {}, original: {} });
+export const ControlsContext = createContext<Controls>({ settings: {} });
 
 /** For deciding which controls to show. A drawing only uses the trace. */
 export const useSettings = (): Settings => useContext(ControlsContext).settings;
 
 function useControl(name: string) {
-  const { settings, original, set } = useContext(ControlsContext);
+  const { settings, set } = useContext(ControlsContext);
   return {
     value: settings[name],
-    original: original[name],
-    isChanged: !isSameSetting(settings[name], original[name]),
     // The reader may have edited the setting's line away.
-    disabled: !set || settings[name] === undefined,
+    isGone: settings[name] === undefined,
+    disabled: !set,
     set: (value: Setting): void => set?.(name, value),
   };
 }
@@ -38,7 +35,8 @@ interface SwitchProps {
 }
 
 export function Switch({ setting, label, item, inverted = false }: SwitchProps): ComponentChildren {
-  const { value, original, disabled, set } = useControl(setting);
+  const { value, isGone, disabled, set } = useControl(setting);
+  if (isGone) return null;
   const isSet = (each: Setting | undefined): boolean =>
     Array.isArray(each) ? each.includes(item) : each === true;
   const toggle = (): void => {
@@ -54,7 +52,6 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
       data-setting={setting}
       data-item={item}
       data-is-set={isSet(value)}
-      data-changed={isSet(value) !== isSet(original) || undefined}
       disabled={disabled}
       onClick={toggle}
     >
@@ -88,9 +85,10 @@ interface OptionsProps {
 }
 
 export function Choice({ setting, label, options }: OptionsProps): ComponentChildren {
-  const { value, isChanged, disabled, set } = useControl(setting);
+  const { value, isGone, disabled, set } = useControl(setting);
+  if (isGone) return null;
   return (
-    <fieldset class="choice" aria-label={label} data-setting={setting} data-changed={isChanged || undefined}>
+    <fieldset class="choice" aria-label={label} data-setting={setting}>
       <span aria-hidden="true">{label}</span>
       {options.map(([option, words]) => (
         <button
@@ -109,12 +107,13 @@ export function Choice({ setting, label, options }: OptionsProps): ComponentChil
 }
 
 export function Slider({ setting, label, options }: OptionsProps): ComponentChildren {
-  const { value, isChanged, disabled, set } = useControl(setting);
+  const { value, isGone, disabled, set } = useControl(setting);
+  if (isGone) return null;
   const index = options.findIndex(([option]) => isSameSetting(option, value));
   const words = options[index]?.[1] ?? String(value ?? '');
   const widest = Math.max(...options.map(([, each]) => each.length));
   return (
-    <div class="slider" data-setting={setting} data-changed={isChanged || undefined}>
+    <div class="slider" data-setting={setting}>
       <span aria-hidden="true">{label}</span>
       <input
         type="range"

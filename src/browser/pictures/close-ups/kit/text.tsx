@@ -29,10 +29,10 @@ export function fitted(text: string, width: number, face: Face = {}): string {
   return `${start.trimEnd()}…`;
 }
 
-/** Breaks a text into at most `most` lines: at spaces, after dots and hyphens, and between a name's capitals. */
+/** Breaks a text into at most `most` lines: at spaces, after dots, hyphens and slashes, and between a name's capitals. */
 export function wrapped(text: string, width: number, most = 3, face: Face = {}): string[] {
   const lines = [''];
-  for (const piece of text.split(/(?<= |\w[.-])|(?<=[a-z])(?=[A-Z])/)) {
+  for (const piece of text.split(/(?<= |\w[./-])|(?<=[a-z])(?=[A-Z])/)) {
     const line = lines.at(-1) ?? '';
     const fits = line === '' || widthOf((line + piece).trimEnd(), face) <= width;
     if (fits || lines.length === most) lines[lines.length - 1] = line + piece;

@@ -1,12 +1,13 @@
 /** The flat things that drawings are made of. Each is centered on the origin, so put it into an `At`. */
 import type { ComponentChildren } from 'preact';
+import type { Call } from '../../../../programs/questions/calls.ts';
 import { pop } from '../../clock/motion.ts';
 import { Badge } from '../../shapes/process.tsx';
 import { project, rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 import { WATCHER_SIZE, Watcher } from '../../shapes/watcher.tsx';
 import { At } from './place.tsx';
-import { fitted, LINE_HEIGHT, Text, widthOf } from './text.tsx';
+import { fitted, LINE_HEIGHT, Text, widthOf, wrapped } from './text.tsx';
 
 interface BoxProps {
   readonly width: number;
@@ -105,6 +106,49 @@ export function Tag({ tone, isCode, width = 320, children }: TagProps): Componen
     </g>
   );
 }
+
+/** The call of the reader's function that's playing. The program's card lights the same call in the same way. */
+export function CallPill({
+  call,
+  width = 220,
+}: {
+  call: Call | undefined;
+  width?: number;
+}): ComponentChildren {
+  if (!call) return null;
+  const text = fitted(`${call.input} → ${call.result}`, width - TAG_PADDING, { isCode: true });
+  return (
+    <g data-call={call.id}>
+      <Box width={widthOf(text, { isCode: true }) + TAG_PADDING} height={26} radius={8} fill="var(--ink)" />
+      <Text color="var(--paper)" isCode>
+        {text}
+      </Text>
+    </g>
+  );
+}
+
+interface ReasonProps {
+  readonly width: number;
+  readonly children: string;
+}
+
+/** An error or a refusal in full, on as many lines as it takes. Its bottom edge is centered on the origin. */
+export function Reason({ width, children }: ReasonProps): ComponentChildren {
+  const room = width - TAG_PADDING;
+  const lines = wrapped(children, room, REASON_LINES_MAX).length;
+  const height = lines * LINE_HEIGHT + 10;
+  return (
+    <At spot={[0, -height / 2]}>
+      <Box tone="bad" width={width} height={height} radius={8} fill="var(--card)" stroke="var(--solid)" />
+      <Text tone="bad" width={room} lines={REASON_LINES_MAX}>
+        {children}
+      </Text>
+    </At>
+  );
+}
+
+/** As many as a drawing has room for. */
+const REASON_LINES_MAX = 18;
 
 /** A green tick or a red cross. It pops up while `shown` goes from 0 to 1. */
 export const PassOrFail = ({ isGood, shown = 1 }: { isGood: boolean; shown?: number }): ComponentChildren => (

@@ -1,10 +1,13 @@
 /**
  * The address of an embedded close-up. Its fragment has the settings that differ from the book's:
- * `#v=1&settings={"weight":3}`. Other people's pages hold these addresses, so version 1 has to keep working.
+ * `embed/score/v2/#v=2&settings={"weight":3}`. Other people's pages hold these addresses, so version 1, at
+ * `embed/score/`, has to keep working.
  */
 import { isSameSetting, type Setting, type Settings, settingsIn } from '../settings.ts';
 
-const VERSION = '1';
+export type EmbedVersion = 1 | 2;
+
+const VERSION: EmbedVersion = 2;
 const SETTING_LENGTH_MAX = 500;
 
 export function embedAddress(page: string, original: string, program: string): string {
@@ -13,7 +16,7 @@ export function embedAddress(page: string, original: string, program: string): s
     ([name, value]) => Object.hasOwn(before, name) && !isSameSetting(value, before[name]),
   );
   if (changed.length === 0) return page;
-  return `${page}#${new URLSearchParams({ v: VERSION, settings: JSON.stringify(Object.fromEntries(changed)) })}`;
+  return `${page}#${new URLSearchParams({ v: `${VERSION}`, settings: JSON.stringify(Object.fromEntries(changed)) })}`;
 }
 
 const quoted = (text: string): string =>
@@ -24,9 +27,9 @@ export const iframeFor = (address: string, title: string): string =>
   `<iframe src="${quoted(address)}" title="${quoted(title)}" width="720" height="740" loading="lazy" style="max-width:100%;border:0;border-radius:12px"></iframe>`;
 
 /** Anyone can write a fragment, so a value only counts if it's short and has the type of the book's value. */
-export function settingsOfFragment(fragment: string, original: string): Settings {
+export function settingsOfFragment(fragment: string, original: string, version: EmbedVersion): Settings {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
-  if (parameters.get('v') !== VERSION) return {};
+  if (parameters.get('v') !== `${version}`) return {};
   const given = parseObject(parameters.get('settings') ?? '');
   return Object.fromEntries(
     Object.entries(settingsIn(original)).flatMap(([name, usual]) => {

@@ -10,9 +10,15 @@ import { CloseUpState } from '../close-up-state.ts';
 import { showLive } from '../live-close-up.tsx';
 import type { Scene } from '../scene.ts';
 import { settingsIn } from '../settings.ts';
-import { settingsOfFragment } from './embed-link.ts';
+import { type EmbedVersion, settingsOfFragment } from './embed-link.ts';
 
-export function startEmbed(figure: HTMLElement, closeUp: CloseUp, scene: Scene, original: string): void {
+export function startEmbed(
+  figure: HTMLElement,
+  closeUp: CloseUp,
+  scene: Scene,
+  original: string,
+  version: EmbedVersion,
+): void {
   const store = new PageStore(new Runtimes(fetchAssets(runtimeFolder)));
   let code = original;
   const request = (): RunRequest => ({
@@ -34,7 +40,7 @@ export function startEmbed(figure: HTMLElement, closeUp: CloseUp, scene: Scene, 
   // If this fails, the first run says why.
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void =>
-    void state.set({ ...settingsIn(original), ...settingsOfFragment(location.hash, original) });
+    void state.set({ ...settingsIn(original), ...settingsOfFragment(location.hash, original, version) });
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();
 }

@@ -32,12 +32,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Send a certificate, but get another name.',
-    isMet: ({ certificate, user }) => !!certificate && !!user && user.name !== certificate.commonName,
-    finding: 'The first check that passes decides.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Send a certificate, but get another name.',
+      isMet: ({ certificate, user }) => !!certificate && !!user && user.name !== certificate.commonName,
+      finding: 'The first check that passes decides.',
+      hint,
+    },
+  ],
 };
 
 function hint({ certificate, token, user }: Facts): string | undefined {

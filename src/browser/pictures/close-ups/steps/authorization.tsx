@@ -33,13 +33,15 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Get node-1’s kubelet refused.',
-    isMet: ({ asked: { node, resource, isAllowed } }) =>
-      node === 'node-1' && resource === 'secrets' && !isAllowed,
-    finding: 'A node’s access comes from its Pods.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Get node-1’s kubelet refused.',
+      isMet: ({ asked: { node, resource, isAllowed } }) =>
+        node === 'node-1' && resource === 'secrets' && !isAllowed,
+      finding: 'A node’s access comes from its Pods.',
+      hint,
+    },
+  ],
 };
 
 function hint({ asked: { node, isAllowed }, create }: Facts): string | undefined {

@@ -22,18 +22,20 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Let redis win on its first try.',
-    isMet: (facts) => facts.attempts[0].stored === undefined && rivalOf(facts)?.storedNode === facts.node,
-    finding: 'A failed binding frees the spot.',
-    hint(facts) {
-      const [first] = facts.attempts;
-      const rival = rivalOf(facts);
-      if (!rival || rival.node !== undefined) return undefined;
-      if (first.forgotten !== undefined) return `The list still had ${first.pod} when ${rival.pod} came.`;
-      return rival.created > first.created + 1
-        ? `Waiting isn’t enough: ${first.pod} keeps its spot.`
-        : undefined;
+  goals: [
+    {
+      text: 'Let redis win on its first try.',
+      isMet: (facts) => facts.attempts[0].stored === undefined && rivalOf(facts)?.storedNode === facts.node,
+      finding: 'A failed binding frees the spot.',
+      hint(facts) {
+        const [first] = facts.attempts;
+        const rival = rivalOf(facts);
+        if (!rival || rival.node !== undefined) return undefined;
+        if (first.forgotten !== undefined) return `The list still had ${first.pod} when ${rival.pod} came.`;
+        return rival.created > first.created + 1
+          ? `Waiting isn’t enough: ${first.pod} keeps its spot.`
+          : undefined;
+      },
     },
-  },
+  ],
 };

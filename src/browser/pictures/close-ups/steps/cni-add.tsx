@@ -29,14 +29,16 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Get an answer without nginx.',
-    isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
-    finding: 'The address works without any container.',
-    hint({ packet }) {
-      if (packet?.outcome === 'lost') return 'Without the cable, nothing gets there.';
-      if (packet?.outcome === 'refused') return 'It got there, but curl needs a server.';
-      return packet && packet.port === undefined ? 'nginx is running. Did the answer need it?' : undefined;
+  goals: [
+    {
+      text: 'Get an answer without nginx.',
+      isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
+      finding: 'The address works without any container.',
+      hint({ packet }) {
+        if (packet?.outcome === 'lost') return 'Without the cable, nothing gets there.';
+        if (packet?.outcome === 'refused') return 'It got there, but curl needs a server.';
+        return packet && packet.port === undefined ? 'nginx is running. Did the answer need it?' : undefined;
+      },
     },
-  },
+  ],
 };

@@ -23,18 +23,20 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Make the controller find 0 while an old Pod runs.',
-    isMet: (facts) => facts.count?.found.length === 0 && hasRelabeled(facts),
-    finding: 'It only counts Pods with the right label.',
-    hint(facts) {
-      const { count, items, wasStopped } = facts;
-      if (count?.found.length === 0)
-        return items.some(({ change }) => change) ? 'It finds 0, but no old Pod still runs.' : undefined;
-      if (wasStopped) return 'One Pod still counts.';
-      return hasRelabeled(facts) ? 'It replaced the left Pod too quickly.' : undefined;
+  goals: [
+    {
+      text: 'Make the controller find 0 while an old Pod runs.',
+      isMet: (facts) => facts.count?.found.length === 0 && hasRelabeled(facts),
+      finding: 'It only counts Pods with the right label.',
+      hint(facts) {
+        const { count, items, wasStopped } = facts;
+        if (count?.found.length === 0)
+          return items.some(({ change }) => change) ? 'It finds 0, but no old Pod still runs.' : undefined;
+        if (wasStopped) return 'One Pod still counts.';
+        return hasRelabeled(facts) ? 'It replaced the left Pod too quickly.' : undefined;
+      },
     },
-  },
+  ],
 };
 
 const hasRelabeled = ({ items }: Facts): boolean => items.some(({ change }) => change === 'relabeled');

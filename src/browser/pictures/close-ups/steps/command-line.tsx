@@ -23,12 +23,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Leave “nginx” in exactly two lines.',
-    isMet: (facts) => countNginx(facts) === 2,
-    finding: 'Your labels replace kubectl’s.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Leave “nginx” in exactly two lines.',
+      isMet: (facts) => countNginx(facts) === 2,
+      finding: 'Your labels replace kubectl’s.',
+      hint,
+    },
+  ],
 };
 
 function hint(facts: Facts): string | undefined {

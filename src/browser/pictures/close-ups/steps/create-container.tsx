@@ -30,16 +30,18 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Get exactly “echo hello” from args.',
-    isMet: ({ command, result }) => command.length === 0 && result.join(' ') === 'echo hello',
-    finding: 'With no ENTRYPOINT, args names the program.',
-    hint({ command, args, entrypoint }) {
-      if (command.length > 0) return 'That uses command. Can args do it alone?';
-      if (args.length === 0) return undefined;
-      return entrypoint.length > 0
-        ? 'The image’s script still comes first.'
-        : 'The first word is the program.';
+  goals: [
+    {
+      text: 'Get exactly “echo hello” from args.',
+      isMet: ({ command, result }) => command.length === 0 && result.join(' ') === 'echo hello',
+      finding: 'With no ENTRYPOINT, args names the program.',
+      hint({ command, args, entrypoint }) {
+        if (command.length > 0) return 'That uses command. Can args do it alone?';
+        if (args.length === 0) return undefined;
+        return entrypoint.length > 0
+          ? 'The image’s script still comes first.'
+          : 'The first word is the program.';
+      },
     },
-  },
+  ],
 };

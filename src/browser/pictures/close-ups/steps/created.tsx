@@ -27,13 +27,15 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Start nginx with one program off.',
-    isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
-    finding: 'A kubelet only needs the record.',
-    hint: ({ stored, isSchedulerStopped, isKubeletStopped }) => {
-      if (isKubeletStopped) return 'Only a kubelet can start containers.';
-      return stored && isSchedulerStopped ? 'What would the scheduler have written?' : undefined;
+  goals: [
+    {
+      text: 'Start nginx with one program off.',
+      isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
+      finding: 'A kubelet only needs the record.',
+      hint: ({ stored, isSchedulerStopped, isKubeletStopped }) => {
+        if (isKubeletStopped) return 'Only a kubelet can start containers.';
+        return stored && isSchedulerStopped ? 'What would the scheduler have written?' : undefined;
+      },
     },
-  },
+  ],
 };

@@ -21,12 +21,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Get the QoS class Guaranteed.',
-    isMet: ({ qosClass, mistakes }) => qosClass === 'Guaranteed' && mistakes?.length === 0,
-    finding: 'Two limits are all it takes.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Get the QoS class Guaranteed.',
+      isMet: ({ qosClass, mistakes }) => qosClass === 'Guaranteed' && mistakes?.length === 0,
+      finding: 'Two limits are all it takes.',
+      hint,
+    },
+  ],
 };
 
 function hint({ mistakes = [], limits, requests }: Facts): string | undefined {

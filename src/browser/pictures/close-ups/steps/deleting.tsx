@@ -37,22 +37,24 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Delay SIGTERM 25\u00a0s. Lose no work.',
-    isMet: (facts) => isDelayed(facts) && hasSaved(facts),
-    finding: 'preStop and the handler share one grace period.',
-    hint(facts) {
-      const { stop, killedAt, hasPreStop } = facts;
-      if (!stop) return undefined;
-      if (stop.effect === 'dropped')
-        return hasPreStop ? 'SIGTERM comes later, but still bounces off.' : undefined;
-      if (killedAt !== undefined)
-        return `Saving takes 10\u00a0s, and only ${secondsOf(killedAt - stop.at)} were left.`;
-      return hasSaved(facts)
-        ? 'It saved. What could hold SIGTERM back?'
-        : 'It stopped, but it didn’t save its work.';
+  goals: [
+    {
+      text: 'Delay SIGTERM 25\u00a0s. Lose no work.',
+      isMet: (facts) => isDelayed(facts) && hasSaved(facts),
+      finding: 'preStop and the handler share one grace period.',
+      hint(facts) {
+        const { stop, killedAt, hasPreStop } = facts;
+        if (!stop) return undefined;
+        if (stop.effect === 'dropped')
+          return hasPreStop ? 'SIGTERM comes later, but still bounces off.' : undefined;
+        if (killedAt !== undefined)
+          return `Saving takes 10\u00a0s, and only ${secondsOf(killedAt - stop.at)} were left.`;
+        return hasSaved(facts)
+          ? 'It saved. What could hold SIGTERM back?'
+          : 'It stopped, but it didn’t save its work.';
+      },
     },
-  },
+  ],
 };
 
 const isDelayed = ({ stop }: Facts): boolean => stop !== undefined && stop.at >= PAUSE_MS;

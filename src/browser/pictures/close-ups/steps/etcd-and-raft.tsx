@@ -29,12 +29,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Store nginx, but get an error.',
-    isMet: ({ answer, storedAt }) => answer?.error !== undefined && storedAt !== undefined,
-    finding: 'A timeout doesn’t undo a write.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Store nginx, but get an error.',
+      isMet: ({ answer, storedAt }) => answer?.error !== undefined && storedAt !== undefined,
+      finding: 'A timeout doesn’t undo a write.',
+      hint,
+    },
+  ],
 };
 
 function hint(facts: Facts): string | undefined {

@@ -30,17 +30,22 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Make each plugin stop one node.',
-    isMet: (facts) =>
-      new Set(facts.lanes.flatMap(({ stoppedBy }) => stoppedBy ?? [])).size === countNodes(facts),
-    finding: 'Only a node’s first “no” is reported.',
-    hint({ plugins, lanes }) {
-      const stoppedAt = (name: string): number => lanes.filter(({ stoppedBy }) => stoppedBy === name).length;
-      const crowded = plugins.find(({ name }) => stoppedAt(name) > 1);
-      if (crowded) return `${stoppedAt(crowded.name)} stop at ${shortNameOf(crowded)}. Catch one earlier.`;
-      const [passing, ...others] = lanes.filter(({ result }) => result === 'passes');
-      return passing && others.length === 0 ? `${passing.name} gets through. What does it lack?` : undefined;
+  goals: [
+    {
+      text: 'Make each plugin stop one node.',
+      isMet: (facts) =>
+        new Set(facts.lanes.flatMap(({ stoppedBy }) => stoppedBy ?? [])).size === countNodes(facts),
+      finding: 'Only a node’s first “no” is reported.',
+      hint({ plugins, lanes }) {
+        const stoppedAt = (name: string): number =>
+          lanes.filter(({ stoppedBy }) => stoppedBy === name).length;
+        const crowded = plugins.find(({ name }) => stoppedAt(name) > 1);
+        if (crowded) return `${stoppedAt(crowded.name)} stop at ${shortNameOf(crowded)}. Catch one earlier.`;
+        const [passing, ...others] = lanes.filter(({ result }) => result === 'passes');
+        return passing && others.length === 0
+          ? `${passing.name} gets through. What does it lack?`
+          : undefined;
+      },
     },
-  },
+  ],
 };

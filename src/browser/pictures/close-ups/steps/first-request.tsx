@@ -30,16 +30,18 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Make only some requests fail.',
-    isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.requests.length,
-    finding: 'A rule doesn’t check whether its Pod answers.',
-    hint(facts) {
-      if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';
-      if (failedIn(facts) > 0) return 'They all failed. Leave a Pod that can answer.';
-      return facts.backends.some(({ isReady }) => !isReady)
-        ? 'That Pod got no rule. Who noticed it?'
-        : undefined;
+  goals: [
+    {
+      text: 'Make only some requests fail.',
+      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.requests.length,
+      finding: 'A rule doesn’t check whether its Pod answers.',
+      hint(facts) {
+        if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';
+        if (failedIn(facts) > 0) return 'They all failed. Leave a Pod that can answer.';
+        return facts.backends.some(({ isReady }) => !isReady)
+          ? 'That Pod got no rule. Who noticed it?'
+          : undefined;
+      },
     },
-  },
+  ],
 };

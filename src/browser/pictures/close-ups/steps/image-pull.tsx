@@ -26,14 +26,16 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Start without asking a registry.',
-    isMet: ({ requests, error }) => requests === 0 && !error,
-    finding: 'Tags other than latest default to IfNotPresent.',
-    hint({ requests, policy, error }) {
-      if (error) return undefined;
-      if (requests === 1) return 'No download, but it still asked. Why?';
-      return policy === 'IfNotPresent' ? 'New policy, but the node lacks this tag.' : undefined;
+  goals: [
+    {
+      text: 'Start without asking a registry.',
+      isMet: ({ requests, error }) => requests === 0 && !error,
+      finding: 'Tags other than latest default to IfNotPresent.',
+      hint({ requests, policy, error }) {
+        if (error) return undefined;
+        if (requests === 1) return 'No download, but it still asked. Why?';
+        return policy === 'IfNotPresent' ? 'New policy, but the node lacks this tag.' : undefined;
+      },
     },
-  },
+  ],
 };

@@ -35,12 +35,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Pick test, but call prod’s server.',
-    isMet: ({ context, isMisled }) => context === 'test' && isMisled,
-    finding: 'The first file’s cluster wins.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Pick test, but call prod’s server.',
+      isMet: ({ context, isMisled }) => context === 'test' && isMisled,
+      finding: 'The first file’s cluster wins.',
+      hint,
+    },
+  ],
 };
 
 function hint({ context, isMisled, hasContextFlag }: Facts): string | undefined {

@@ -1,38 +1,54 @@
-/** Step 7: the Pod hangs from a rail, and grows at each plugin and webhook that it passes. */
+/** Step 7: the Pod passes a row of plugins and webhooks, and each one writes lines into it. */
 import type { CloseUp } from '../close-up.ts';
 import { Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './mutating-admission/drawing.tsx';
-import { type Facts, read } from './mutating-admission/facts.ts';
+import { type Facts, hasNoToken, read } from './mutating-admission/facts.ts';
 import { stops } from './mutating-admission/stops.tsx';
 
+const optsOut = ({ text }: { text: string }): boolean => text.includes('automountServiceAccountToken: false');
+const podOptsOut = ({ lines }: Facts): boolean => lines.some((line) => line.added === 0 && optsOut(line));
+const hadToken = ({ lines }: Facts): boolean => lines.some(({ tokenOf }) => tokenOf);
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'gate/plugins-and-hook.ts',
+  program: 'steps/mutating-admission.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'server',
-  description: 'The Pod hangs from a rail, and passes a row of plugins. Each one adds lines to it.',
+  description: 'The Pod passes a row of plugins. Below them is its YAML, with the author of each new line.',
   Controls: () => (
-    <Group label="Webhook">
-      <Switch setting="also" item="sidecar" label="adds container" />
-      <Switch setting="also" item="unmount" label="deletes volume" />
-      <Switch setting="also" item="opt out" label="automount: false" />
-    </Group>
+    <>
+      <Switch setting="automount" label="Pod: automount" />
+      <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
+      <Group label="Webhook">
+        <Switch setting="unmount" label="unmounts" />
+        <Switch setting="optOut" label="opts out" />
+      </Group>
+    </>
   ),
   Drawing,
-  goal: {
-    text: 'Get rid of the token.',
-    isMet: ({ containers, rejection }) =>
-      rejection === undefined && containers.every(({ hasToken }) => !hasToken),
-    finding: 'Plugins run again after a webhook.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Lose the token without changing your Pod.',
+      isMet: (facts) => hasNoToken(facts) && !podOptsOut(facts),
+      finding: 'One plugin adds the token.',
+      hint: (facts) =>
+        podOptsOut(facts) ? 'That changed your Pod. Who adds the token?' : webhookHint(facts),
+    },
+    {
+      text: 'Let the plugin add it, and still lose it.',
+      isMet: (facts) => hasNoToken(facts) && hadToken(facts),
+      finding: 'Plugins run again after a webhook.',
+      hint: webhookHint,
+    },
+  ],
 };
 
-function hint({ lines, containers, rejection }: Facts): string | undefined {
+function webhookHint({ lines, rejection }: Facts): string | undefined {
   if (rejection !== undefined) return undefined;
   if (lines.some(({ tokenOf, removed }) => tokenOf && removed))
     return 'It came back. What would stop round 2?';
-  if (lines.some(({ text }) => text.includes('automountServiceAccountToken: false')))
-    return 'Too late: the token is already there.';
-  return containers.length > 1 ? 'Who gave the new container a token?' : undefined;
+  const isLate =
+    lines.some((line) => line.added > 0 && optsOut(line)) && lines.some(({ tokenOf }) => tokenOf);
+  return isLate ? 'Too late: the token is already there.' : undefined;
 }

@@ -30,18 +30,20 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Run three copies, but only briefly.',
-    isMet: (facts) => hasExtra(facts) && lastIn(facts).running === facts.wanted,
-    finding: 'Only its own kubelet stops an evicted Pod.',
-    hint(facts) {
-      if (hasExtra(facts)) return 'Three run for good. Who could stop one?';
-      if (facts.backAt === undefined) return undefined;
-      return facts.evictedAt === undefined
-        ? 'It came back before there was a third Pod.'
-        : 'The old copy died with its machine.';
+  goals: [
+    {
+      text: 'Run three copies, but only briefly.',
+      isMet: (facts) => hasExtra(facts) && lastIn(facts).running === facts.wanted,
+      finding: 'Only its own kubelet stops an evicted Pod.',
+      hint(facts) {
+        if (hasExtra(facts)) return 'Three run for good. Who could stop one?';
+        if (facts.backAt === undefined) return undefined;
+        return facts.evictedAt === undefined
+          ? 'It came back before there was a third Pod.'
+          : 'The old copy died with its machine.';
+      },
     },
-  },
+  ],
 };
 
 const hasExtra = ({ snapshots, wanted }: Facts): boolean => snapshots.some(({ running }) => running > wanted);

@@ -37,16 +37,18 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Get CrashLoopBackOff without a crash.',
-    isMet: (facts) => !hasCrashed(facts) && facts.lives.some(({ wait }) => wait),
-    finding: 'Liveness can kill an nginx that’s loading.',
-    hint(facts) {
-      const { probe, lives } = facts;
-      if (hasCrashed(facts)) return probe && 'That’s still a crash.';
-      if (lives.length > 1) return 'A restart cured that. What can’t it cure?';
-      if (probe !== 'liveness') return 'Nothing ended the container. What could?';
-      return 'Close. It takes three failures in a row.';
+  goals: [
+    {
+      text: 'Get CrashLoopBackOff without a crash.',
+      isMet: (facts) => !hasCrashed(facts) && facts.lives.some(({ wait }) => wait),
+      finding: 'Liveness can kill an nginx that’s loading.',
+      hint(facts) {
+        const { probe, lives } = facts;
+        if (hasCrashed(facts)) return probe && 'That’s still a crash.';
+        if (lives.length > 1) return 'A restart cured that. What can’t it cure?';
+        if (probe !== 'liveness') return 'Nothing ended the container. What could?';
+        return 'Close. It takes three failures in a row.';
+      },
     },
-  },
+  ],
 };

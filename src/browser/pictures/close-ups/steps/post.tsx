@@ -29,13 +29,15 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Make only command 2 need discovery.',
-    isMet: ({ calls: [first, second] }) =>
-      !!first && !!second && !hasDiscovery(first) && hasDiscovery(second),
-    finding: 'An unknown kind triggers discovery.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Make only command 2 need discovery.',
+      isMet: ({ calls: [first, second] }) =>
+        !!first && !!second && !hasDiscovery(first) && hasDiscovery(second),
+      finding: 'An unknown kind triggers discovery.',
+      hint,
+    },
+  ],
 };
 
 function hint({ calls: [first, second] }: Facts): string | undefined {

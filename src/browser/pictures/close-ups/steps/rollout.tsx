@@ -23,14 +23,16 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Lose requests at the new Pod only.',
-    isMet: (facts) =>
-      facts.lost.early > 0 && facts.lost.early === lostIn(facts) && !facts.backends.some(stopsTooSoon),
-    finding: 'A Pod can get its rule before it listens.',
-    hint({ lost, backends }) {
-      if (lost.early > 0) return 'The old Pod still stops too soon.';
-      return backends.some(stopsTooSoon) ? undefined : 'The old Pod is safe. What about the new?';
+  goals: [
+    {
+      text: 'Lose requests at the new Pod only.',
+      isMet: (facts) =>
+        facts.lost.early > 0 && facts.lost.early === lostIn(facts) && !facts.backends.some(stopsTooSoon),
+      finding: 'A Pod can get its rule before it listens.',
+      hint({ lost, backends }) {
+        if (lost.early > 0) return 'The old Pod still stops too soon.';
+        return backends.some(stopsTooSoon) ? undefined : 'The old Pod is safe. What about the new?';
+      },
     },
-  },
+  ],
 };

@@ -25,13 +25,15 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Replace the sandbox. Keep its IP.',
-    isMet: ({ sandbox, previous }) => previous?.address === sandbox.address,
-    finding: 'The node’s network outlives any sandbox.',
-    hint({ sandbox, previous }) {
-      if (previous) return 'New sandbox, but a new network, too.';
-      return sandbox.containers.some(hasExited) ? 'Same address, but it’s the old sandbox.' : undefined;
+  goals: [
+    {
+      text: 'Replace the sandbox. Keep its IP.',
+      isMet: ({ sandbox, previous }) => previous?.address === sandbox.address,
+      finding: 'The node’s network outlives any sandbox.',
+      hint({ sandbox, previous }) {
+        if (previous) return 'New sandbox, but a new network, too.';
+        return sandbox.containers.some(hasExited) ? 'Same address, but it’s the old sandbox.' : undefined;
+      },
     },
-  },
+  ],
 };

@@ -30,14 +30,16 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Make runc fail, without a typo.',
-    isMet: ({ failure, program }) => failure !== undefined && program !== 'ngnix',
-    finding: 'runc only looks in the image.',
-    hint({ failure, program, exitCode }) {
-      if (failure) return 'That’s the typo. Where did runc look for it?';
-      if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';
-      return program === 'bash' ? 'This image has bash. Does every image?' : undefined;
+  goals: [
+    {
+      text: 'Make runc fail, without a typo.',
+      isMet: ({ failure, program }) => failure !== undefined && program !== 'ngnix',
+      finding: 'runc only looks in the image.',
+      hint({ failure, program, exitCode }) {
+        if (failure) return 'That’s the typo. Where did runc look for it?';
+        if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';
+        return program === 'bash' ? 'This image has bash. Does every image?' : undefined;
+      },
     },
-  },
+  ],
 };

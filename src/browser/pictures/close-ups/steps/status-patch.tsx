@@ -22,17 +22,19 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Get a slow nginx Ready on time.',
-    isMet: (facts) =>
-      facts.visits.some(({ wasReady }) => !wasReady) && lostOf(facts).length + unusedOf(facts).length === 0,
-    finding: 'Frequent probes keep Ready up to date.',
-    hint(facts) {
-      if (lostOf(facts).length > 0) return 'Ready came too early. What could check?';
-      if (unusedOf(facts).length > 0) return 'Ready came late. What did it wait for?';
-      return facts.hasProbe && facts.visits.length > 0
-        ? 'nginx is so quick that none would fail.'
-        : undefined;
+  goals: [
+    {
+      text: 'Get a slow nginx Ready on time.',
+      isMet: (facts) =>
+        facts.visits.some(({ wasReady }) => !wasReady) && lostOf(facts).length + unusedOf(facts).length === 0,
+      finding: 'Frequent probes keep Ready up to date.',
+      hint(facts) {
+        if (lostOf(facts).length > 0) return 'Ready came too early. What could check?';
+        if (unusedOf(facts).length > 0) return 'Ready came late. What did it wait for?';
+        return facts.hasProbe && facts.visits.length > 0
+          ? 'nginx is so quick that none would fail.'
+          : undefined;
+      },
     },
-  },
+  ],
 };

@@ -29,16 +29,18 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: `Beat ${GOAL_MILLIS} ms with one change.`,
-    isMet: (facts) => isFast(facts) && facts.hasDownloaded,
-    finding: 'No volume, no wait.',
-    hint(facts) {
-      if (facts.mountError) return 'One missing volume holds up everything.';
-      if (gapOf(facts) || facts.hasDownloaded) return undefined;
-      return isFast(facts)
-        ? 'That’s two changes. One is enough.'
-        : 'Close. Which slice is still the largest?';
+  goals: [
+    {
+      text: `Beat ${GOAL_MILLIS} ms with one change.`,
+      isMet: (facts) => isFast(facts) && facts.hasDownloaded,
+      finding: 'No volume, no wait.',
+      hint(facts) {
+        if (facts.mountError) return 'One missing volume holds up everything.';
+        if (gapOf(facts) || facts.hasDownloaded) return undefined;
+        return isFast(facts)
+          ? 'That’s two changes. One is enough.'
+          : 'Close. Which slice is still the largest?';
+      },
     },
-  },
+  ],
 };

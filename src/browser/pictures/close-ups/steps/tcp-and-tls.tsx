@@ -32,12 +32,14 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Leak your Pod, without creating it.',
-    isMet: ({ peer, failed, status = 0 }) => peer !== 'server' && !failed && status >= 400,
-    finding: 'A forger can’t sign as you.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Leak your Pod, without creating it.',
+      isMet: ({ peer, failed, status = 0 }) => peer !== 'server' && !failed && status >= 400,
+      finding: 'A forger can’t sign as you.',
+      hint,
+    },
+  ],
 };
 
 function hint({ peer, failed, isUnchecked }: Facts): string | undefined {

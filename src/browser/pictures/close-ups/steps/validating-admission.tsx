@@ -27,17 +27,19 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Stop the risky Pod, but let nginx in.',
-    isMet: ({ gates, earlier }) =>
-      gates.some(isClosed) && earlier !== undefined && earlier.stoppedBy === undefined,
-    finding: 'baseline checks init containers, too.',
-    hint: ({ earlier, gates }) => {
-      const gate = gates.find(({ name }) => name === earlier?.stoppedBy);
-      if (gate?.name === 'PodSecurity') return 'That level is too strict for plain nginx.';
-      return gate?.reads?.includes('initContainers')
-        ? 'nginx has no initContainers, so the rule errors.'
-        : undefined;
+  goals: [
+    {
+      text: 'Stop the risky Pod, but let nginx in.',
+      isMet: ({ gates, earlier }) =>
+        gates.some(isClosed) && earlier !== undefined && earlier.stoppedBy === undefined,
+      finding: 'baseline checks init containers, too.',
+      hint: ({ earlier, gates }) => {
+        const gate = gates.find(({ name }) => name === earlier?.stoppedBy);
+        if (gate?.name === 'PodSecurity') return 'That level is too strict for plain nginx.';
+        return gate?.reads?.includes('initContainers')
+          ? 'nginx has no initContainers, so the rule errors.'
+          : undefined;
+      },
     },
-  },
+  ],
 };

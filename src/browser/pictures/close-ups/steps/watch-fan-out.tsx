@@ -26,13 +26,15 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  goal: {
-    text: 'Learn late that nginx left your filter.',
-    isMet: (facts) =>
-      readerOf(facts)?.deliveries.some(({ type, wasAway }) => wasAway && type === 'DELETED') ?? false,
-    finding: 'A resumed watch catches up.',
-    hint,
-  },
+  goals: [
+    {
+      text: 'Learn late that nginx left your filter.',
+      isMet: (facts) =>
+        readerOf(facts)?.deliveries.some(({ type, wasAway }) => wasAway && type === 'DELETED') ?? false,
+      finding: 'A resumed watch catches up.',
+      hint,
+    },
+  ],
 };
 
 function hint(facts: Facts): string | undefined {

@@ -1,7 +1,8 @@
 /** The API server is one building: a hall with five gates that every write passes, and a tower that the pipes leave from. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../clock/motion.ts';
-import { Block, Drum, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { Block, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { ServerTower } from '../../shapes/buildings.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { facing, onFront, onGround, type Point, pathThrough } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
@@ -106,27 +107,12 @@ export const LitTrack = memo<{ to: number }>(({ to }) => {
   );
 });
 
-/** An arch in the tower's wall. Its middle and its half width are angles, in degrees. */
-function arch(middle: number, half: number, z: number, height: number): string {
-  const onWall = (degrees: number, above: number): Point => {
-    const angle = (degrees * Math.PI) / 180;
-    return [TOWER + TOWER_RADIUS * Math.cos(angle), TOWER_RADIUS * Math.sin(angle), z + above];
-  };
-  const top = Array.from({ length: 9 }, (_, step) =>
-    onWall(middle - half * Math.cos((step * Math.PI) / 8), height + half * Math.sin((step * Math.PI) / 8)),
-  );
-  return `${pathThrough([onWall(middle - half, 0), ...top, onWall(middle + half, 0), onWall(middle, 0)])}Z`;
-}
-
 /** The tower, and the hall's gates and front wall. The roof and most of that wall are cut away. */
 export const TowerAndGates = memo<object>(() => (
   <g data-tone="server">
-    <Drum at={[TOWER, 0, 0]} radius={TOWER_RADIUS} height={104} />
-    <path d={arch(180, 26, DECK, 40)} fill="var(--deep)" />
-    <path d={repeated(4, (window) => arch(58 + window * 20, 4.5, 66, 17))} fill="var(--body-top)" />
-    <Drum at={[TOWER, 0, 104]} radius={69} height={8} />
-    <Drum at={[TOWER, 0, 112]} radius={48} height={12} />
-    <Drum at={[TOWER, 0, 124]} radius={26} height={9} />
+    <g transform={facing([TOWER, 0, 0])}>
+      <ServerTower sill={DECK} />
+    </g>
     <Block
       at={[HALL_START + 4, HALF_WIDTH - 9, DECK]}
       size={[HALL_END - HALL_START - 20, 9, 15]}

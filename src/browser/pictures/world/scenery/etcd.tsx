@@ -1,9 +1,10 @@
 /** etcd has one stack of disks for each member. Only the API server is connected to it. */
 import { pop } from '../../clock/motion.ts';
-import { Block, Drum, Line, Shadow } from '../../shapes/block.tsx';
+import { Block, Line, Shadow } from '../../shapes/block.tsx';
+import { Disks } from '../../shapes/buildings.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { Badge } from '../../shapes/process.tsx';
-import { facing, onGround, pathThrough } from '../../shapes/projection.ts';
+import { facing, pathThrough } from '../../shapes/projection.ts';
 import { DECK, ETCD, TOWER, TOWER_RADIUS } from '../layout.ts';
 
 /** The distance between members, and their size. More than three shrink to fit. */
@@ -30,14 +31,7 @@ export const Etcd = memo<{ members: number }>(({ members }) => {
       <Line d={wires} color="var(--solid)" width={5} />
       {Array.from({ length: members }, (_, member) => (
         <g key={member} transform={facing([ETCD, memberAt(member, members), DECK], pitchOf(members) / 76)}>
-          <Shadow at={[-32, -32, 0]} of={[64, 61, 32]} length={14} />
-          {[0, 18, 36].map((z) => (
-            <Drum key={z} at={[0, 0, z]} radius={32} height={14} />
-          ))}
-          <g transform={onGround([0, 0, 50])}>
-            <circle r="21" fill="none" stroke="var(--body-front)" stroke-width="1.2" />
-            <circle r="6" fill="var(--body-left)" />
-          </g>
+          <Disks />
         </g>
       ))}
     </g>

@@ -10,10 +10,10 @@ import { LAPTOP } from '../../../world/layout.ts';
 import { LitRoad, Pipe, Roads } from '../../../world/scenery/lanes.tsx';
 import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, Sheet, Tag, Tower } from '../../kit/things.tsx';
-import { ApiServer, Disks, POD_BARS } from '../store/buildings.tsx';
 import { type Arm, crossroads } from './crossroads.ts';
 import type { Facts } from './facts.ts';
 

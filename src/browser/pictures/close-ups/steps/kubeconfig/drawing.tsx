@@ -5,10 +5,10 @@ import { Line } from '../../../shapes/block.tsx';
 import { Envelope } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { ApiServer } from '../../kit/components.tsx';
 import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
-import { ApiServer } from '../client/api-server.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import type { Entry, Facts, File } from './facts.ts';
 

@@ -108,6 +108,9 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
+export const hasNoToken = ({ containers, rejection }: Facts): boolean =>
+  rejection === undefined && containers.every(({ hasToken }) => !hasToken);
+
 const callerOf = ({ data }: Call): string => ('hook' in data ? data.hook : undefined) ?? data.plugin;
 
 /** A reader's own plugins run after the built-in ones. */

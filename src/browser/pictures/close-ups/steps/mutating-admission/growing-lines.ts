@@ -10,21 +10,29 @@ export const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 export interface GrowingLine {
   readonly text: string;
   readonly tone: Tone;
+  readonly author: string;
   readonly added: number;
   readonly removed?: number;
-  /** On a container's first line, its name. */
-  readonly container?: string;
   /** On the line that mounts the token, the name of that container. */
   readonly tokenOf?: string;
 }
 
 type Entry = GrowingLine & { readonly path: string; readonly version: number };
 
-/** A webhook's patch reorders the keys, so a line keeps the place that it had first. */
+/** A patch reorders the keys. With every version in one order, a line keeps its place. */
+function sorted(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sorted);
+  if (typeof value !== 'object' || value === null) return value;
+  const rank = (key: string): string => (key === 'name' ? '' : key);
+  const fields = Object.entries(value).sort(([a], [b]) => (rank(a) < rank(b) ? -1 : 1));
+  return Object.fromEntries(fields.map(([key, field]) => [key, sorted(field)]));
+}
+
 export function growingLines(
-  versions: readonly PodVersion[],
+  unsorted: readonly PodVersion[],
   stopOf: (version: number) => number,
 ): GrowingLine[] {
+  const versions = unsorted.map((version) => ({ ...version, object: sorted(version.object) }));
   let entries: Entry[] = [];
   for (const version of versions.keys()) {
     const stop = stopOf(version);
@@ -40,19 +48,13 @@ export function growingLines(
         version,
         text,
         tone: toneOfRole(author.role),
+        author: author.name,
         added: stop,
-        ...labelsOf(path, text),
+        ...(text.includes(TOKEN_PATH) && { tokenOf: path.split('.')[2] ?? '' }),
       });
     }
   }
   return entries.map(({ path: _path, version: _version, ...line }) => line);
-}
-
-function labelsOf(path: string, text: string): Pick<GrowingLine, 'container' | 'tokenOf'> {
-  const [, name, field] = /^spec\.containers\.([^.]+)\.(.+)/.exec(path) ?? [];
-  if (name === undefined) return {};
-  if (field === 'name') return { container: name };
-  return text.includes(TOKEN_PATH) ? { tokenOf: name } : {};
 }
 
 /** The lines that the Pod has at a stop. */

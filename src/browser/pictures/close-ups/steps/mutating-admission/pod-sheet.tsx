@@ -1,127 +1,124 @@
-/** The Pod with a bar for each line, so that its height shows how much it has grown. */
+/** Step 7's Pod: all its lines as small bars, and next to them the ones that a stop is about, as text. */
 import type { ComponentChildren } from 'preact';
-import { arrival, during, mix } from '../../../clock/motion.ts';
+import { counted } from '../../../../base/words/count-words.ts';
+import { arrival, during } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { At } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Sheet } from '../../kit/things.tsx';
-import type { GrowingLine } from './growing-lines.ts';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, Sheet } from '../../kit/things.tsx';
+import { excerptAt, type Row } from './excerpt.ts';
+import { type GrowingLine, linesAt } from './growing-lines.ts';
 
-export const SHEET_WIDTH = 118;
-export const HEADER = 26;
 /** The Pod moves to a station in this share of a stop's time. The rest is for the writing. */
-export const ARRIVED = 0.5;
+export const ARRIVED = 0.4;
 
-interface Row {
-  readonly line: GrowingLine;
-  /** Counted in lines from the top. */
-  readonly top: number;
-  /** From 0 to 1 while it's being written, and back while it's being deleted. */
-  readonly size: number;
+const HEADER = 28;
+const PITCH = 19;
+const BARS_WIDTH = 58;
+/** The bars only get closer for a Pod with more lines than this. */
+const LINES_THAT_FIT = 64;
+
+interface Props {
+  readonly name: string;
+  readonly lines: readonly GrowingLine[];
+  readonly time: number;
+  readonly width: number;
+  readonly height: number;
+  readonly hasBars: boolean;
+  authorOf(line: GrowingLine): string;
 }
 
-export function rowsAt(lines: readonly GrowingLine[], time: number): Row[] {
-  const done = (stop: number | undefined): number =>
-    stop === undefined ? 0 : during(arrival(time, stop), ARRIVED, 0.9);
-  let top = 0;
-  return lines.flatMap((line) => {
-    const size = done(line.added) - done(line.removed);
-    top += size;
-    return size > 0 ? [{ line, top: top - size, size }] : [];
-  });
+/** Its top left corner is the origin. */
+export function PodSheet({ name, lines, time, width, height, hasBars, authorOf }: Props): ComponentChildren {
+  const stop = Math.floor(time + 1 - ARRIVED);
+  const written = during(arrival(time, stop), ARRIVED, 0.8);
+  const rows = excerptAt(lines, stop, Math.floor((height - HEADER - 4) / PITCH));
+  const left = hasBars ? BARS_WIDTH + 18 : 6;
+  const authorAt = (row: Row | undefined): string | undefined =>
+    row?.isFocus ? (row.line.removed === stop ? 'deleted' : authorOf(row.line)) : undefined;
+  // An author is named once, on the first of their lines that leaves room for it.
+  const labeled = new Set<string>();
+  return (
+    <>
+      <Sheet width={width} height={height} />
+      <Text x={10} y={15} anchor="start" color="var(--ink)" width={width - 30} isBold>
+        {`Pod ${name}, ${counted(linesAt(lines, stop).length, 'line')}`}
+      </Text>
+      {hasBars && (
+        <At spot={[10, HEADER + 2]}>
+          <Bars lines={linesAt(lines, stop)} height={height - HEADER - 10} />
+        </At>
+      )}
+      {rows.map((row, index) => {
+        const author = authorAt(row);
+        const room = width - left - 8;
+        const fits = author && widthOf(row.line.text, { isCode: true }) + widthOf(author) < room - 14;
+        const isLast = !rows.slice(index + 1).some((later) => authorAt(later) === author);
+        const label = author && !labeled.has(author) && (fits || isLast) ? author : undefined;
+        if (label) labeled.add(label);
+        return (
+          <At key={index} spot={[left, HEADER + (index + 0.5) * PITCH]}>
+            <ExcerptRow
+              row={row}
+              label={label}
+              width={room}
+              written={written}
+              isDeleted={author === 'deleted'}
+            />
+          </At>
+        );
+      })}
+    </>
+  );
 }
 
-export const countOf = (rows: readonly Row[]): number => rows.reduce((sum, { size }) => sum + size, 0);
-
-interface BarsProps {
-  readonly rows: readonly Row[];
-  readonly pitch: number;
-  /** Of one character. */
-  readonly letter: number;
-  /** Only the lines of this stop keep their color. */
-  readonly only?: number;
+interface RowProps {
+  readonly row: Row;
+  readonly label: string | undefined;
+  readonly width: number;
+  /** How far a new line has appeared. */
+  readonly written: number;
+  readonly isDeleted: boolean;
 }
 
-export function Bars({ rows, pitch, letter, only }: BarsProps): ComponentChildren {
-  const paleOrTone = ({ line }: Row): string =>
-    only === undefined || line.added === only ? line.tone : 'pale';
-  return [...new Set(rows.map(paleOrTone))].map((tone) => {
-    const own = rows.filter((row) => paleOrTone(row) === tone);
-    const bars = own.map(({ line: { text }, top, size }) => {
+function ExcerptRow({ row, label, width, written, isDeleted }: RowProps): ComponentChildren {
+  const tone = isDeleted ? 'bad' : row.line.tone;
+  const textWidth = width - 6 - (label ? widthOf(label) + 10 : 0);
+  return (
+    <At opacity={row.isFocus ? written : 1}>
+      {row.isFocus && (
+        <At spot={[width / 2, 0]}>
+          <Box tone={tone} width={width} height={PITCH} radius={0} fill="var(--wash)" />
+        </At>
+      )}
+      <Text x={4} anchor="start" tone={row.isFocus ? tone : undefined} width={textWidth} isCode>
+        {row.skips && !row.isFocus ? `${row.line.text} …` : row.line.text}
+      </Text>
+      {label && (
+        <Text x={width - 4} anchor="end" tone={tone} isBold>
+          {label}
+        </Text>
+      )}
+    </At>
+  );
+}
+
+function Bars({ lines, height }: { lines: readonly GrowingLine[]; height: number }): ComponentChildren {
+  const pitch = height / Math.max(LINES_THAT_FIT, lines.length);
+  const letter = BARS_WIDTH / 40;
+  return [...new Set(lines.map(({ tone }) => tone))].map((tone) => {
+    const bars = lines.map(({ text, tone: own }, row) => {
       const indent = text.length - text.trimStart().length;
       const length = Math.min(text.length, 40) - indent;
-      return `M${rounded(indent * letter)} ${rounded((top + 0.5) * pitch)}h${rounded(size * length * letter)}`;
+      return own === tone
+        ? `M${rounded(indent * letter)} ${rounded((row + 0.5) * pitch)}h${rounded(length * letter)}`
+        : '';
     });
     return (
-      <g key={tone} data-tone={tone === 'pale' ? 'quiet' : tone} opacity={tone === 'pale' ? 0.35 : undefined}>
+      <g key={tone} data-tone={tone}>
         <Line d={bars.join('')} color="var(--solid)" width={rounded(pitch * 0.62)} />
       </g>
     );
   });
 }
-
-interface Props {
-  readonly rows: readonly Row[];
-  readonly pitch: number;
-  /** From 1, where it's close enough to read, to 0. */
-  readonly nearness: number;
-}
-
-const NEAR = { width: 250, pitch: 17, lines: 15 };
-
-/** It hangs from the origin. */
-export function PodSheet({ rows, pitch: far, nearness }: Props): ComponentChildren {
-  const count = countOf(rows);
-  const width = mix(SHEET_WIDTH, NEAR.width, nearness);
-  const pitch = mix(far, NEAR.pitch, nearness);
-  const tokenOf = (name: string): number =>
-    Math.min(1, countOf(rows.filter(({ line }) => line.tokenOf === name)));
-  const containers = rows.filter(({ line }) => line.container).slice(0, 3);
-  const barsShown = 1 - during(nearness, 0, 0.6);
-  return (
-    <At spot={[-width / 2, 0]}>
-      <Sheet width={width} height={HEADER + 6 + pitch * mix(count, Math.min(count, NEAR.lines), nearness)} />
-      <Text x={8} y={14} anchor="start" color="var(--ink)" isBold>
-        Pod
-      </Text>
-      <Text x={width - 14} y={14} anchor="end">{`${Math.round(count)} lines`}</Text>
-      <At spot={[10, HEADER]} opacity={during(nearness, 0.5, 1)} scale={pitch / NEAR.pitch}>
-        {rows.slice(0, NEAR.lines).map(({ line }, row) => (
-          <Text
-            key={row}
-            y={(row + 0.5) * NEAR.pitch}
-            anchor="start"
-            tone={line.tone}
-            width={NEAR.width - 14}
-            isCode
-          >
-            {line.text}
-          </Text>
-        ))}
-      </At>
-      <At spot={[8, HEADER]} opacity={barsShown}>
-        <Bars rows={rows} pitch={pitch} letter={mix(1.35, 4, nearness)} />
-        {containers.map(({ line: { container = '' }, size }, index) => (
-          <At key={container} spot={[width - 22, 14 + 24 * index]} opacity={size}>
-            <Text x={-13} anchor="end" color="var(--ink)" width={40}>
-              {container}
-            </Text>
-            <Token shown={tokenOf(container)} />
-          </At>
-        ))}
-      </At>
-    </At>
-  );
-}
-
-/** A key, or the empty place for one. */
-const Token = ({ shown }: { shown: number }): ComponentChildren => (
-  <g data-tone="server">
-    <circle r="9" fill="none" stroke="var(--mid)" stroke-dasharray="2 3" />
-    <At scale={shown}>
-      <circle r="10" fill="var(--pen)" />
-      <Line d="M-1 0a2.7 2.7 0 1 0 0 .1M-1 0h7M3 0v3M6 0v3" color="#fff" width={1.6} />
-    </At>
-  </g>
-);

@@ -27,7 +27,7 @@ export const againOf = ({ mutators }: Facts): number =>
   );
 
 export function stops(facts: Facts): Stop[] {
-  const { mutators, lines, sender, hasSecondRound, rejection, containers } = facts;
+  const { mutators, lines, sender, hasSecondRound, rejection } = facts;
   const changesAt = (stop: number): string[] =>
     lines.filter(({ added, removed }) => added === stop || removed === stop).map(({ text }) => text);
   const [sent, last] = [linesAt(lines, 0).length, FIRST_MUTATOR_STOP + mutators.length];
@@ -36,11 +36,11 @@ export function stops(facts: Facts): Stop[] {
     name: 'Round 2',
     caption: again?.written[1] ? (
       <>
-        The plugins run again, and <Name tone={toneOf(again)}>{again.name}</Name> writes{' '}
+        The Pod changed, so the plugins run again. <Name tone={toneOf(again)}>{again.name}</Name> writes{' '}
         {counted(again.written[1], 'line')}.
       </>
     ) : (
-      'The plugins run again, and add nothing.'
+      'The Pod changed, so the plugins run again. They add nothing.'
     ),
     shows: changesAt(last),
     seconds: 1.6,
@@ -56,20 +56,40 @@ export function stops(facts: Facts): Stop[] {
       shows: changesAt(0),
     },
     { name: 'Defaults', caption: 'The API server fills in defaults.', shows: changesAt(1), seconds: 1.4 },
-    ...mutators.map((mutator, index) => ({
-      name: isOnlyWebhook(mutator, facts) ? 'Webhook' : (shortNames[mutator.name] ?? mutator.name),
-      caption: captionOf(mutator, facts, FIRST_MUTATOR_STOP + index),
-      shows: [mutator.outcome, changesAt(FIRST_MUTATOR_STOP + index)],
-      isMissed: mutator.outcome === 'not reached',
-      seconds: 1.2,
-    })),
+    ...mutators.map(
+      (mutator, index): Stop => ({
+        name: isOnlyWebhook(mutator, facts) ? 'Webhook' : (shortNames[mutator.name] ?? mutator.name),
+        caption: captionOf(mutator, facts, FIRST_MUTATOR_STOP + index),
+        shows: [mutator.outcome, changesAt(FIRST_MUTATOR_STOP + index)],
+        isMissed: mutator.outcome === 'not reached',
+        plays: ({ callee, object }) => callee === mutator.name && object === facts.pod,
+        seconds: 1.4,
+      }),
+    ),
     ...(hasSecondRound ? [secondRound] : []),
     {
       name: 'Done',
-      caption: `The Pod grew from ${sent} lines to ${linesAt(lines, last).length}, and ${containers.some(({ hasToken }) => hasToken) ? 'will get a token' : 'has no token'}.`,
+      caption: answerOf(facts, last),
       isMissed: rejection !== undefined,
     },
   ];
+}
+
+/** Who put the token there, or why there's none. */
+function answerOf({ lines, mutators }: Facts, last: number): ComponentChildren {
+  const mount = linesAt(lines, last).find(({ tokenOf }) => tokenOf);
+  if (mount)
+    return (
+      <>
+        <Name tone={mount.tone}>{mount.author}</Name> added the token’s volume. The kubelet fills it later.
+      </>
+    );
+  if (lines.some(({ tokenOf }) => tokenOf))
+    return 'The token’s mount was deleted, and round 2 didn’t put it back.';
+  const isOff = mutators.some(({ name, outcome }) => name === 'ServiceAccount' && outcome === 'off');
+  return isOff
+    ? 'Without the ServiceAccount plugin, the Pod gets no token.'
+    : 'ServiceAccount added no token to this Pod.';
 }
 
 function captionOf(mutator: Mutator, facts: Facts, stop: number): ComponentChildren {

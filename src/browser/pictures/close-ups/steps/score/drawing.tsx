@@ -1,18 +1,20 @@
 /** Step 14's drawing: the plugins at the top, a stack of bricks on each node, and the scheduler with the Pod. */
 import type { ComponentChildren } from 'preact';
-import { arrival, during, mix } from '../../../clock/motion.ts';
+import { arrival, between, during, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { At, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Station, Tag, Tower } from '../../kit/things.tsx';
+import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, CallPill, PassOrFail, Reason, Station, Tower } from '../../kit/things.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
-import type { Facts, ScoredNode } from './facts.ts';
+import type { Facts, Plugin, ScoredNode } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
 const FLOOR = HEIGHT - 50;
 const PLUGINS = 24;
 /** A stack has this much room. The scale only changes if one has more points than fit. */
-const ROOM = 200;
+const ROOM = 180;
+/** The call that's playing hangs below its plugin. */
+const CALL = PLUGINS + 40;
 const POINTS_THAT_FIT = 500;
 /** More bricks of one plugin than this are drawn as one. */
 const MOST_BRICKS = 4;
@@ -28,16 +30,19 @@ interface Brick {
 }
 
 /** A plugin's weight says how many bricks it throws at each node. */
-function bricksOf({ points }: ScoredNode, { plugins }: Facts, time: number): Brick[] {
+function bricksOf({ points }: ScoredNode, place: number, { plugins, nodes }: Facts, time: number): Brick[] {
   let top = 0;
-  return plugins.flatMap(({ weight }, plugin) => {
+  return plugins.flatMap(({ weight, isReaders }, plugin) => {
+    // The reader's plugin is called for one node after the other.
+    const turn = arrival(time, plugin + 1);
+    const share = isReaders ? between(turn * nodes.length, place, place + 1) : turn;
     const each = points[plugin] ?? 0;
     const count = each === 0 ? 0 : weight > MOST_BRICKS ? 1 : weight;
     return Array.from({ length: count }, (_, index) => {
       const size = (each * weight) / count;
       const start = (0.5 * index) / count;
       top += size;
-      const flown = during(arrival(time, plugin + 1), start, start + 0.5 + 0.4 / count);
+      const flown = during(share, start, start + 0.5 + 0.4 / count);
       return {
         plugin,
         label: count === weight ? `${each}` : `${weight} × ${each}`,
@@ -49,13 +54,27 @@ function bricksOf({ points }: ScoredNode, { plugins }: Facts, time: number): Bri
   });
 }
 
-export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+/** A brick names its plugin, if that fits. */
+function named(label: string, plugin: Plugin | undefined, width: number): string {
+  const both = `${plugin && stopNameOf(plugin)} ${label}`;
+  return widthOf(both) < width - 4 ? both : label;
+}
+
+/** What sets a node apart. Once NodeResourcesFit has looked at it, that includes how much CPU would stay free. */
+function traitOf({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width: number): string {
+  if (isTainted) return 'soft taint';
+  const size = `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
+  if (!showsFree) return size;
+  return width > 110 ? `${size}, ${free}% free` : `${free}% free`;
+}
+
+export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, nodes, winner, failure, moreNodes } = facts;
   const [left, right] = [width === WIDE ? 120 : 76, width - 8];
   const scale = ROOM / Math.max(POINTS_THAT_FIT, ...nodes.map(({ total }) => total));
   const pluginX = (index: number): number => slot(index, plugins.length, left, right);
   const nodeX = (index: number): number => slot(index, Math.max(1, nodes.length), left, right);
-  const brickWidth = Math.min(104, (right - left) / nodes.length - 12);
+  const brickWidth = Math.min(122, (right - left) / nodes.length - 12);
   const won = progress('Winner');
   const best = nodes.findIndex(({ name }) => name === winner);
   const peak: Spot = [nodeX(Math.max(0, best)), FLOOR - scale * (nodes[best]?.total ?? 0)];
@@ -83,7 +102,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         </At>
       ))}
       {nodes.map((node, index) => {
-        const bricks = bricksOf(node, facts, time);
+        const bricks = bricksOf(node, index, facts, time);
         const landed = bricks.reduce((sum, { size, flown }) => sum + (flown === 1 ? size : 0), 0);
         const makesWay = index === best ? during(won, 0.5, 0.9) : 0;
         return (
@@ -94,7 +113,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
                 width={brickWidth + 8}
                 tone={index === best && won > 0.9 ? 'good' : 'quiet'}
               >
-                {node.isTainted ? 'soft taint' : `${node.cpu} ${node.cpu === '1' ? 'CPU' : 'CPUs'}`}
+                {traitOf(node, progress('Room') > 0, brickWidth)}
               </Machine>
             </At>
             {bricks.map(({ plugin, label, bottom, size, flown }) => (
@@ -117,7 +136,9 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
                     radius={4}
                     fill={plugin % 2 ? 'var(--body-top)' : 'var(--body-front)'}
                   />
-                  {scale * size > 15 && <Text color="var(--deep)">{label}</Text>}
+                  {scale * size > 15 && (
+                    <Text color="var(--deep)">{named(label, plugins[plugin], brickWidth)}</Text>
+                  )}
                 </g>
               </At>
             ))}
@@ -133,18 +154,11 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
           </g>
         );
       })}
-      {best >= 0 && (
-        <Wire
-          way={[
-            [left, peak[1]],
-            [right, peak[1]],
-          ]}
-          tone="good"
-          width={1.5}
-          drawn={during(won, 0, 0.4)}
-          isDashed
-        />
-      )}
+      <At
+        spot={[Math.min(width - 68, pluginX(plugins.findIndex(({ name }) => name === call?.callee))), CALL]}
+      >
+        <CallPill call={call} />
+      </At>
       {moreNodes > 0 && <Text x={left / 2} y={PLUGINS}>{`+${moreNodes} nodes`}</Text>}
       {nodes.length === 0 && winner !== undefined && (
         <At spot={[peak[0], FLOOR + 23]}>
@@ -154,10 +168,8 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       {failure && (
         <At spot={[width / 2, PLUGINS]}>
           <Station title={failure.plugin} tone="bad" width={220} />
-          <At spot={[0, 44 * during(progress('Error'), 0, 0.7)]} opacity={progress('Error')}>
-            <Tag tone="bad" width={width - 16}>
-              {failure.message.replace(/.*": /, '')}
-            </Tag>
+          <At spot={[0, 170]} opacity={progress('Error')}>
+            <Reason width={width - 16}>{failure.message}</Reason>
           </At>
           <At spot={[110, -14]}>
             <PassOrFail isGood={false} shown={during(progress('Error'), 0.7, 1)} />

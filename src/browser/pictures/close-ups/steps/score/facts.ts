@@ -1,7 +1,8 @@
 /** What the trace says about scoring: each node's points from each plugin, and who won. */
-import type { Node } from '#engine';
+import type { Node, Pod } from '#engine';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { allocatableOf, podsBefore, requestOf } from '../scheduling/cpu.ts';
 
 export interface Plugin {
   readonly name: string;
@@ -15,6 +16,8 @@ export interface ScoredNode {
   readonly points: readonly number[];
   readonly total: number;
   readonly cpu: string;
+  /** The percentage of its CPU that would stay free, as NodeResourcesFit counts it. */
+  readonly free: number;
   readonly isTainted: boolean;
 }
 
@@ -51,6 +54,8 @@ export function read(run: Run, pod: string): Facts | undefined {
     ({ plugin, normalized }) => custom.includes(plugin) || normalized.some((points) => points > 0),
   );
   const objects = objectsOf<Node>(run, 'Node', scored.id);
+  const stored = podsBefore(run, scored.id);
+  const [scoredPod, pods] = [stored.get(pod), [...stored.values()]];
   const nodes = names
     .map((name, index) => ({ name, index, total: totals[index] ?? 0 }))
     .sort((a, b) => b.total - a.total || Number(b.name === winner) - Number(a.name === winner))
@@ -63,6 +68,10 @@ export function read(run: Run, pod: string): Facts | undefined {
         total,
         points: plugins.map(({ normalized }) => normalized[index] ?? 0),
         cpu: node?.status.allocatable?.['cpu'] ?? '',
+        free: freeShare(
+          node,
+          pods.filter((each) => each === scoredPod || each.spec.nodeName === name),
+        ),
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
       };
     });
@@ -79,15 +88,32 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
+/** For scoring, a Pod that requests no CPU counts as this many thousandths. */
+const ASSUMED_MILLIS = 100;
+
+function freeShare(node: Node | undefined, pods: readonly Pod[]): number {
+  const requested = pods.reduce((sum, pod) => sum + (requestOf(pod) || ASSUMED_MILLIS), 0);
+  return Math.max(0, Math.floor(100 - (100 * requested) / (allocatableOf(node) || 1)));
+}
+
 export interface Lead {
   readonly second: string;
   readonly points: number;
+  /** The plugin that adds the most to the lead. */
+  readonly thanksTo: Plugin | undefined;
 }
 
 /** How far the winner is ahead of the next node. */
-export function leadOf({ nodes, winner }: Facts): Lead | undefined {
+export function leadOf({ plugins, nodes, winner }: Facts): Lead | undefined {
   const first = nodes.find(({ name }) => name === winner);
   const [second] = nodes.filter((node) => node !== first).sort((a, b) => b.total - a.total);
   if (!first || !second) return undefined;
-  return { second: second.name, points: first.total - second.total };
+  const leads = plugins.map(
+    ({ weight }, at) => weight * ((first.points[at] ?? 0) - (second.points[at] ?? 0)),
+  );
+  return {
+    second: second.name,
+    points: first.total - second.total,
+    thanksTo: plugins[leads.indexOf(Math.max(...leads))],
+  };
 }

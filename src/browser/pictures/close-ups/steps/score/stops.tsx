@@ -20,6 +20,8 @@ const known: Readonly<Record<string, readonly [stop: string, rewards: string]>> 
 export const toneOf = ({ isReaders }: Plugin): Tone => (isReaders ? 'reader' : 'scheduler');
 export const stopNameOf = ({ name, isReaders }: Plugin): string => (!isReaders && known[name]?.[0]) || name;
 
+const longNameOf = ({ name }: Plugin): string => (name === 'Yours' ? 'Your plugin' : name);
+
 export function stops(facts: Facts): Stop[] {
   const { plugins, nodes, moreNodes, winner, failure, pod } = facts;
   const count = nodes.length + moreNodes;
@@ -29,28 +31,35 @@ export function stops(facts: Facts): Stop[] {
       caption: count > 0 ? `${count} nodes could run ${pod}.` : `The scheduler looks for a node for ${pod}.`,
       shows: nodes.map(({ name }) => name),
     },
-    ...plugins.map((plugin, at) => ({
-      name: stopNameOf(plugin),
-      caption: (
-        <>
-          <Name tone={toneOf(plugin)}>{plugin.name}</Name> {verdictOf(plugin, facts, at)}.
-        </>
-      ),
-      shows: [plugin.weight, nodes.map(({ points }) => points[at])],
-      seconds: 1.4,
-    })),
+    ...plugins.map(
+      (plugin, at): Stop => ({
+        name: stopNameOf(plugin),
+        caption: (
+          <>
+            <Name tone={toneOf(plugin)}>{longNameOf(plugin)}</Name> {verdictOf(plugin, facts, at)}.
+          </>
+        ),
+        shows: [plugin.weight, nodes.map(({ points }) => points[at])],
+        plays: ({ kind, callee, object }) => kind === 'score' && callee === plugin.name && object === pod,
+        seconds: plugin.isReaders ? 2.4 : 1.4,
+      }),
+    ),
     { name: failure ? 'Error' : 'Winner', caption: resultOf(facts), shows: winner, seconds: 1.2 },
   ];
 }
 
-function verdictOf({ name, isReaders }: Plugin, { nodes }: Facts, at: number): string {
+function verdictOf({ name, isReaders, weight }: Plugin, { nodes }: Facts, at: number): string {
   const rewards = isReaders ? undefined : known[name]?.[1];
   if (rewards) return `rewards ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
   if (others.length === nodes.length - 1) return `gives each node ${counted(most, 'point')}`;
-  return `likes ${others.length > 0 ? `${others.length + 1} nodes` : best?.name} best`;
+  const times = weight > 1 ? `, which count ${weight} times` : '';
+  return `gives ${others.length > 0 ? `${others.length + 1} nodes` : best?.name} ${counted(most, 'point')}${times}`;
 }
+
+const creditOf = (plugin: Plugin): string =>
+  plugin.name === 'Yours' ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
 
 const list = new Intl.ListFormat('en');
 
@@ -68,7 +77,8 @@ function resultOf(facts: Facts): ComponentChildren {
   if (lead.points > 0)
     return (
       <>
-        {name} beats {lead.second} by {counted(lead.points, 'point')}.
+        {name} beats {lead.second} by {counted(lead.points, 'point')}
+        {lead.thanksTo && `, thanks to ${creditOf(lead.thanksTo)}`}.
       </>
     );
   const best = Math.max(...nodes.map(({ total }) => total));

@@ -7,10 +7,10 @@ import { facing, onGround, type Point, project, rounded } from '../../../shapes/
 import type { Tone } from '../../../shapes/tone.ts';
 import { arrowsAlong, wayThrough } from '../../../world/way.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail } from '../../kit/things.tsx';
-import { Disks, POD_BARS } from '../store/buildings.tsx';
 import { type Facts, type Gate, isClosed, LISTS, type List } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { LIST_HEIGHT, PodLists, SHEET, topOf } from './pod-lists.tsx';

@@ -1,0 +1,48 @@
+/** Kubernetes' components, each in the one shape that it has in the whole book. Each stands on the origin. */
+import type { ComponentChildren } from 'preact';
+import { Line, Shadow } from '../../shapes/block.tsx';
+import { DISKS_HEIGHT, SERVER_HEIGHT, SERVER_RADIUS, ServerTower } from '../../shapes/buildings.tsx';
+import { RISE } from '../../shapes/projection.ts';
+import type { Tone } from '../../shapes/tone.ts';
+import { At } from './place.tsx';
+import { Tower } from './things.tsx';
+
+export { Disks } from '../../shapes/buildings.tsx';
+
+const SERVER_SCALE = 0.68;
+
+/** How far the middle of each roof is above the origin, on the screen. */
+export const SERVER_ROOF = SERVER_HEIGHT * RISE * SERVER_SCALE;
+export const DISKS_ROOF = DISKS_HEIGHT * RISE;
+
+/** The world's round tower. It's 94 wide, and its door is on the left. */
+export const ApiServer = ({ isStopped }: { isStopped?: boolean }): ComponentChildren => (
+  <At scale={SERVER_SCALE}>
+    <Shadow
+      at={[-SERVER_RADIUS, -SERVER_RADIUS, 0]}
+      of={[2 * SERVER_RADIUS, 2 * SERVER_RADIUS, SERVER_RADIUS]}
+      length={14}
+    />
+    <ServerTower tone={isStopped ? 'quiet' : 'server'} />
+  </At>
+);
+
+/** kube-proxy watches, so it's a `Tower`. The signpost on its roof tells it from the kubelet. */
+export const KubeProxy = ({ awake = 0 }: { awake?: number }): ComponentChildren => (
+  <>
+    <Tower tone="runtime" awake={awake} />
+    <g data-tone="runtime">
+      <Line d="M0-69V-112" color="var(--body-left)" width={5} />
+      <path
+        d="M-6-113H22l9 8-9 8H-6ZM6-94H-22l-9 8 9 8H6Z"
+        fill="var(--card)"
+        stroke="var(--body-left)"
+        stroke-width="2.5"
+        stroke-linejoin="round"
+      />
+    </g>
+  </>
+);
+
+/** The bars of a Pod that has been through admission. */
+export const POD_BARS: readonly Tone[] = ['kubectl', 'kubectl', 'kubectl', 'server', 'server', 'server'];

@@ -1,0 +1,47 @@
+/** The few lines of the Pod that a stop is about, below the lines that they belong to. */
+import { type GrowingLine, linesAt } from './growing-lines.ts';
+
+export interface Row {
+  readonly line: GrowingLine;
+  /** The stop is about this line. The others only say where it is. */
+  readonly isFocus: boolean;
+  /** The lines after it are left out. */
+  readonly skips: boolean;
+}
+
+/** A list's items are as deep as their fields, so their dash counts as half a level less. */
+const depthOf = ({ text }: GrowingLine): number => text.search(/[^ -]/) - (/^ *- /.test(text) ? 1 : 0);
+
+/** The position of a line, and of each line above it that it's nested in. */
+function withParents(lines: readonly GrowingLine[], index: number): number[] {
+  const line = lines[index];
+  const parent = line ? lines.findLastIndex((each, at) => at < index && depthOf(each) < depthOf(line)) : -1;
+  return parent < 0 ? [index] : [...withParents(lines, parent), index];
+}
+
+/**
+ * A stop that changes nothing shows the token's mount and what the reader wrote, and else the containers.
+ * @param room how many rows fit
+ */
+export function excerptAt(all: readonly GrowingLine[], stop: number, room: number): Row[] {
+  const kept = new Set(linesAt(all, stop));
+  const lines = all.filter((line) => kept.has(line) || line.removed === stop);
+  const changed = lines.filter(({ added, removed }) => added === stop || removed === stop);
+  const mounts = lines.filter(({ tokenOf }) => tokenOf);
+  const evidence =
+    mounts.length > 0 ? mounts : lines.filter(({ text }) => /^[ -]*(?:image|automount\w+):/.test(text));
+  const wanted =
+    changed.length > 0 ? changed : [...evidence, ...lines.filter(({ tone }) => tone === 'reader')];
+  const rank = ({ tokenOf, text }: GrowingLine): number => (tokenOf ? 0 : text.endsWith(':') ? 2 : 1);
+  let shown = new Set<number>();
+  for (const line of wanted.toSorted((a, b) => rank(a) - rank(b))) {
+    const more = new Set([...shown, ...withParents(lines, lines.indexOf(line))]);
+    if (more.size <= room) shown = more;
+  }
+  const isFocus = (line: GrowingLine): boolean =>
+    wanted.includes(line) ||
+    (changed.length === 0 && line.added > 0 && wanted.some(({ added }) => added === line.added));
+  return lines.flatMap((line, at) =>
+    shown.has(at) ? { line, isFocus: isFocus(line), skips: at + 1 < lines.length && !shown.has(at + 1) } : [],
+  );
+}

@@ -1,0 +1,38 @@
+/** Step 18 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import type { Facts } from '../steps/cni-add/facts.ts';
+import { closeUp as current } from '../steps/cni-add.tsx';
+
+const tools: readonly Option[] = [
+  ['curl', 'curl'],
+  ['ping', 'ping'],
+];
+const images: readonly Option[] = [
+  ['nginx', 'nginx'],
+  ['nginx:typo', 'nginx:typo'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'node/cable.ts',
+  Controls: () => (
+    <>
+      <Choice setting="image" label="image" options={images} />
+      <Choice setting="tool" label="send" options={tools} />
+      <Switch setting="pluggedIn" label="plugged in" />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Get an answer without nginx.',
+      isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
+      finding: 'The address works without any container.',
+      hint({ packet }) {
+        if (packet?.outcome === 'lost') return 'Without the cable, nothing gets there.';
+        if (packet?.outcome === 'refused') return 'It got there, but curl needs a server.';
+        return packet && packet.port === undefined ? 'nginx is running. Did the answer need it?' : undefined;
+      },
+    },
+  ],
+};

@@ -1,0 +1,35 @@
+/** Step 19 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option } from '../kit/controls.tsx';
+import type { Facts } from '../steps/image-pull/facts.ts';
+import { closeUp as current } from '../steps/image-pull.tsx';
+
+const images = ['nginx', 'nginx:1.30', 'example.com/nginx'].map((image): Option => [image, image]);
+const stocks: readonly Option[] = [
+  [[], 'nothing'],
+  [['nginx:latest'], 'nginx:latest'],
+  [['nginx:1.30'], 'nginx:1.30'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'node/find-the-image.ts',
+  Controls: () => (
+    <>
+      <Choice setting="image" label="image" options={images} />
+      <Choice setting="onNode" label="cached" options={stocks} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Start without asking a registry.',
+      isMet: ({ requests, error }) => requests === 0 && !error,
+      finding: 'Tags other than latest default to IfNotPresent.',
+      hint({ requests, policy, error }) {
+        if (error) return undefined;
+        if (requests === 1) return 'No download, but it still asked. Why?';
+        return policy === 'IfNotPresent' ? 'New policy, but the node lacks this tag.' : undefined;
+      },
+    },
+  ],
+};

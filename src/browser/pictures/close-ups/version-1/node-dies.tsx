@@ -1,0 +1,43 @@
+/** Step 28 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option, Slider } from '../kit/controls.tsx';
+import { clock, type Facts, failedNodes, lastIn } from '../steps/node-dies/facts.ts';
+import { closeUp as current } from '../steps/node-dies.tsx';
+
+const failures: readonly Option[] = [
+  ['power', 'power'],
+  ['network', 'network'],
+  ['kubelet', 'kubelet'],
+];
+const outages: readonly Option[] = [
+  ...[30, 120, 240, 380].map((seconds): Option => [seconds, clock(seconds * 1000)]),
+  [3600, '1 hour'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'life/lose-a-node.ts',
+  subjects: failedNodes,
+  Controls: () => (
+    <>
+      <Choice setting="failure" label="node-1 loses" options={failures} />
+      <Slider setting="downSeconds" label="for" options={outages} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Run three copies, but only briefly.',
+      isMet: (facts) => hasExtra(facts) && lastIn(facts).running === facts.wanted,
+      finding: 'Only its own kubelet stops an evicted Pod.',
+      hint(facts) {
+        if (hasExtra(facts)) return 'Three run for good. Who could stop one?';
+        if (facts.backAt === undefined) return undefined;
+        return facts.evictedAt === undefined
+          ? 'It came back before there was a third Pod.'
+          : 'The old copy died with its machine.';
+      },
+    },
+  ],
+};
+
+const hasExtra = ({ snapshots, wanted }: Facts): boolean => snapshots.some(({ running }) => running > wanted);

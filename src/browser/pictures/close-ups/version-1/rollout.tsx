@@ -1,0 +1,31 @@
+/** Step 27 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { type Option, Slider, Switch } from '../kit/controls.tsx';
+import { type Facts, lostIn, stopsTooSoon } from '../steps/rollout/facts.ts';
+import { closeUp as current } from '../steps/rollout.tsx';
+
+const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'life/rollout.ts',
+  Controls: () => (
+    <>
+      <Switch setting="probe" label="readiness probe" />
+      <Slider setting="preStopSeconds" label="preStop" options={seconds(0, 1, 2, 3, 5)} />
+      <Slider setting="startSeconds" label="nginx starts in" options={seconds(0, 1, 2, 3)} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Lose requests at the new Pod only.',
+      isMet: (facts) =>
+        facts.lost.early > 0 && facts.lost.early === lostIn(facts) && !facts.backends.some(stopsTooSoon),
+      finding: 'A Pod can get its rule before it listens.',
+      hint({ lost, backends }) {
+        if (lost.early > 0) return 'The old Pod still stops too soon.';
+        return backends.some(stopsTooSoon) ? undefined : 'The old Pod is safe. What about the new?';
+      },
+    },
+  ],
+};

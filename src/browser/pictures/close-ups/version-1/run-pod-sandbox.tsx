@@ -1,0 +1,33 @@
+/** Step 17 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { type Facts, hasExited } from '../steps/run-pod-sandbox/facts.ts';
+import { closeUp as current } from '../steps/run-pod-sandbox.tsx';
+
+const victims: readonly Option[] = [
+  ['', 'nothing'],
+  ['nginx', 'nginx'],
+  ['pause', 'pause'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'node/sandbox.ts',
+  Controls: () => (
+    <>
+      <Choice setting="victim" label="kill" options={victims} />
+      <Switch setting="hostNetwork" label="hostNetwork" />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Replace the sandbox. Keep its IP.',
+      isMet: ({ sandbox, previous }) => previous?.address === sandbox.address,
+      finding: 'The node’s network outlives any sandbox.',
+      hint({ sandbox, previous }) {
+        if (previous) return 'New sandbox, but a new network, too.';
+        return sandbox.containers.some(hasExited) ? 'Same address, but it’s the old sandbox.' : undefined;
+      },
+    },
+  ],
+};

@@ -1,0 +1,39 @@
+/** Step 21 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option } from '../kit/controls.tsx';
+import type { Facts } from '../steps/runc/facts.ts';
+import { closeUp as current } from '../steps/runc.tsx';
+
+const images: readonly Option[] = [
+  ['nginx', 'nginx'],
+  ['busybox', 'busybox'],
+];
+const commands: readonly Option[] = [
+  [[], 'unset'],
+  [['ngnix'], 'ngnix (typo)'],
+  [['sh', '-c', 'bash'], 'sh -c bash'],
+  [['bash'], 'bash'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'first-breath/create-and-start.ts',
+  Controls: () => (
+    <>
+      <Choice setting="image" label="image" options={images} />
+      <Choice setting="command" label="command" options={commands} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Make runc fail, without a typo.',
+      isMet: ({ failure, program }) => failure !== undefined && program !== 'ngnix',
+      finding: 'runc only looks in the image.',
+      hint({ failure, program, exitCode }) {
+        if (failure) return 'That’s the typo. Where did runc look for it?';
+        if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';
+        return program === 'bash' ? 'This image has bash. Does every image?' : undefined;
+      },
+    },
+  ],
+};

@@ -1,0 +1,34 @@
+/** Step 23 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { type Option, Slider, Switch } from '../kit/controls.tsx';
+import { type Facts, lostOf, unusedOf } from '../steps/status-patch/facts.ts';
+import { closeUp as current } from '../steps/status-patch.tsx';
+
+const inSeconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value} s`]);
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'first-breath/slow-start.ts',
+  Controls: () => (
+    <>
+      <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />
+      <Switch setting="probe" label="probe" />
+      <Slider setting="periodSeconds" label="probe every" options={inSeconds(1, 2, 5, 10)} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Get a slow nginx Ready on time.',
+      isMet: (facts) =>
+        facts.visits.some(({ wasReady }) => !wasReady) && lostOf(facts).length + unusedOf(facts).length === 0,
+      finding: 'Frequent probes keep Ready up to date.',
+      hint(facts) {
+        if (lostOf(facts).length > 0) return 'Ready came too early. What could check?';
+        if (unusedOf(facts).length > 0) return 'Ready came late. What did it wait for?';
+        return facts.hasProbe && facts.visits.length > 0
+          ? 'nginx is so quick that none would fail.'
+          : undefined;
+      },
+    },
+  ],
+};

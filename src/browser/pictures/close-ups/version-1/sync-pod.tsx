@@ -1,0 +1,41 @@
+/** Step 16 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { GOAL_MILLIS } from '../steps/sync-pod/drawing.tsx';
+import { type Facts, gapOf } from '../steps/sync-pod/facts.ts';
+import { millisOf } from '../steps/sync-pod/phases.ts';
+import { closeUp as current } from '../steps/sync-pod.tsx';
+
+const configMaps: readonly Option[] = [
+  ['none', 'none'],
+  ['mounted', 'missing ConfigMap'],
+];
+
+const isFast = (facts: Facts): boolean =>
+  facts.isHeard && !gapOf(facts) && millisOf(facts.phases) < GOAL_MILLIS;
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'node/one-kubelet.ts',
+  Controls: () => (
+    <>
+      <Switch setting="isCached" label="image cached" />
+      <Switch setting="automount" label="token volume" />
+      <Choice setting="configMap" label="extra volume" options={configMaps} />
+    </>
+  ),
+  goals: [
+    {
+      text: `Beat ${GOAL_MILLIS} ms with one change.`,
+      isMet: (facts) => isFast(facts) && facts.hasDownloaded,
+      finding: 'No volume, no wait.',
+      hint(facts) {
+        if (facts.mountError) return 'One missing volume holds up everything.';
+        if (gapOf(facts) || facts.hasDownloaded) return undefined;
+        return isFast(facts)
+          ? 'That’s two changes. One is enough.'
+          : 'Close. Which slice is still the largest?';
+      },
+    },
+  ],
+};

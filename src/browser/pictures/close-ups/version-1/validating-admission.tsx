@@ -1,0 +1,40 @@
+/** Step 9 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { type Facts, isClosed } from '../steps/validating-admission/facts.ts';
+import { closeUp as current } from '../steps/validating-admission.tsx';
+
+const levels: readonly Option[] = [
+  ['privileged', 'off'],
+  ['baseline', 'baseline'],
+  ['restricted', 'restricted'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'gate/gates.ts',
+  Controls: () => (
+    <>
+      <Group label="Policy reads">
+        <Switch setting="lists" item="containers" label="containers" />
+        <Switch setting="lists" item="initContainers" label="initContainers" />
+      </Group>
+      <Choice setting="level" label="PodSecurity" options={levels} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Stop the risky Pod, but let nginx in.',
+      isMet: ({ gates, earlier }) =>
+        gates.some(isClosed) && earlier !== undefined && earlier.stoppedBy === undefined,
+      finding: 'baseline checks init containers, too.',
+      hint: ({ earlier, gates }) => {
+        const gate = gates.find(({ name }) => name === earlier?.stoppedBy);
+        if (gate?.name === 'PodSecurity') return 'That level is too strict for plain nginx.';
+        return gate?.reads?.includes('initContainers')
+          ? 'nginx has no initContainers, so the rule errors.'
+          : undefined;
+      },
+    },
+  ],
+};

@@ -1,0 +1,42 @@
+/** Step 12 in version 1 embeds. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option } from '../kit/controls.tsx';
+import { type Facts, readerOf } from '../steps/watch-fan-out/facts.ts';
+import { selectors } from '../steps/watch-fan-out/filters.ts';
+import { closeUp as current } from '../steps/watch-fan-out.tsx';
+
+const connections: readonly Option[] = [
+  ['stays', 'stays open'],
+  ['restarts', 'restarts'],
+  ['resumes', 'resumes'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  ...current,
+  program: 'handoff/your-watch.ts',
+  Controls: () => (
+    <>
+      <Choice setting="fieldSelector" label="Your filter" options={selectors} />
+      <Choice setting="connection" label="Your watch" options={connections} />
+    </>
+  ),
+  goals: [
+    {
+      text: 'Learn late that nginx left your filter.',
+      isMet: (facts) =>
+        readerOf(facts)?.deliveries.some(({ type, wasAway }) => wasAway && type === 'DELETED') ?? false,
+      finding: 'A resumed watch catches up.',
+      hint,
+    },
+  ],
+};
+
+function hint(facts: Facts): string | undefined {
+  const { deliveries = [] } = readerOf(facts) ?? {};
+  const away = deliveries.filter(({ wasAway }) => wasAway);
+  const isDeleted = deliveries.some(({ type }) => type === 'DELETED');
+  if (away.length === 0) return isDeleted ? 'That one came on time. Interrupt your watch.' : undefined;
+  if (isDeleted) return 'nginx left that filter before the break.';
+  const isRestarted = away.some(({ type }) => !type);
+  return isRestarted ? 'A restart skips what you missed.' : 'Which filter will nginx stop matching?';
+}

@@ -1,0 +1,74 @@
+/** The calls of the reader's function, below its code. The one that the picture is playing is lit. */
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Call } from '../../../programs/questions/calls.ts';
+import type { Cell } from './cell.ts';
+
+const SHOWN_AT_FIRST = 6;
+
+/** Calls with the same input and the same answer are listed once. */
+function grouped(calls: readonly Call[]): Call[][] {
+  const groups = new Map<string, Call[]>();
+  for (const call of calls) {
+    const key = JSON.stringify([call.callee, call.object, call.input, call.result, call.detail]);
+    groups.set(key, [...(groups.get(key) ?? []), call]);
+  }
+  return [...groups.values()];
+}
+
+export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
+  const [showsAll, setShowsAll] = useState(false);
+  const [opened, setOpened] = useState<number>();
+  const calls = cell.calls.value;
+  if (calls.length === 0) return null;
+  const groups = grouped(calls);
+  const playing = cell.playingCall.value;
+  const isLit = (group: readonly Call[]): boolean => group.some(({ id }) => id === playing);
+  const shown = groups.filter((group, at) => showsAll || at < SHOWN_AT_FIRST || isLit(group));
+  const open = opened === undefined ? calls.find(({ detail }) => detail) : calls[opened];
+  const differ = (field: 'callee' | 'object'): boolean =>
+    calls.some((call) => call[field] !== calls[0]?.[field]);
+  const [namesCallee, namesObject] = [differ('callee'), differ('object')];
+  const isOld = cell.callsOf.value !== cell.text.value;
+  return (
+    <section class={`calls ${isOld ? 'old' : ''}`} aria-label={`Calls in ${cell.file}`}>
+      <ul>
+        <li class="title">Calls</li>
+        {shown.map((group) => {
+          const { id, callee, object, input, result, isRefusal, detail } = group[0] as Call;
+          const words = (
+            <>
+              {namesCallee && `${callee}: `}
+              {namesObject && object !== input && `${object}, `}
+              {input} → <b class={isRefusal ? 'refusal' : undefined}>{result}</b>
+              {group.length > 1 && ` ×${group.length}`}
+            </>
+          );
+          return (
+            <li key={id} translate={false} aria-current={isLit(group) || undefined}>
+              {detail ? (
+                <button
+                  type="button"
+                  aria-expanded={id === open?.id}
+                  onClick={() => setOpened(id === open?.id ? -1 : id)}
+                >
+                  {words}
+                </button>
+              ) : (
+                words
+              )}
+            </li>
+          );
+        })}
+        {shown.length < groups.length && (
+          <li class="title">
+            <button type="button" onClick={() => setShowsAll(true)}>
+              {groups.length - shown.length} more
+            </button>
+          </li>
+        )}
+      </ul>
+      {open?.detail && <pre translate={false}>{open.detail}</pre>}
+    </section>
+  );
+}

@@ -1,0 +1,86 @@
+/**
+ * A program's code until its editor has loaded. A click or a key loads the editor, and what the reader types in the
+ * meantime goes into an unseen text field. That field also opens a phone's keyboard, which only a tap can do.
+ */
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { Cell } from './cell.ts';
+import { offsetAt } from './click-offset.ts';
+import { CodeLines, type Colors } from './code-lines.tsx';
+
+interface Props {
+  readonly cell: Cell;
+  readonly colors: Colors;
+}
+
+const MODIFIERS = /^(?:Tab|Shift|Control|Alt|Meta|Escape|CapsLock)$/;
+
+export function PrintedCode({ cell, colors }: Props): VNode {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const isOpening = useRef(false);
+  const text = cell.text.value;
+  const lines = text.split('\n');
+  const inView = cell.inView.value;
+
+  const noteCursor = (): void => {
+    cell.cursor = field.current?.selectionEnd;
+  };
+  const open = (): void => {
+    noteCursor();
+    if (isOpening.current) return;
+    isOpening.current = true;
+    void cell.loadEditor().finally(() => {
+      isOpening.current = false;
+    });
+  };
+  const moveTo = (offset: number): void => field.current?.setSelectionRange(offset, offset);
+  const firstInView = lines.slice(0, inView[0] - 1).reduce((sum, line) => sum + line.length + 1, 0);
+
+  const onClick = (event: MouseEvent): void => {
+    if (getSelection()?.isCollapsed === false) return;
+    const offset = offsetAt(event.currentTarget as Element, text, event);
+    field.current?.focus({ preventScroll: true });
+    moveTo(Math.max(firstInView, offset));
+    open();
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const isRun = event.key === 'Enter' && (event.shiftKey || event.ctrlKey || event.metaKey);
+    if (MODIFIERS.test(event.key) || isRun) return;
+    // After Tab, Enter only opens the editor.
+    if (event.key === 'Enter' && !isOpening.current) event.preventDefault();
+    open();
+  };
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: the keyboard has the field
+    <div
+      class="code"
+      data-part="code"
+      onClick={onClick}
+      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.warmEditor()}
+    >
+      <CodeLines
+        lines={lines}
+        original={cell.source.original}
+        colors={colors}
+        wrong={cell.errors.map(({ line }) => line)}
+        settings={cell.settings.value}
+        inView={inView}
+      />
+      <textarea
+        ref={field}
+        aria-label={`Edit ${cell.file}`}
+        autocapitalize="off"
+        autocorrect="off"
+        spellcheck={false}
+        value={text}
+        onFocus={() => isOpening.current || moveTo(firstInView)}
+        onKeyDown={onKeyDown}
+        onKeyUp={noteCursor}
+        onInput={({ currentTarget }) => {
+          noteCursor();
+          cell.type(currentTarget.value);
+        }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,15 @@
+/** Runs a step's program once while the reader reads. A first run loads and compiles its parts of the engine, which can take seconds. */
+import { BOOK_RUN_TIMEOUT_MS } from '../../../programs/protocol.ts';
+import type { Cell } from '../cell/cell.ts';
+import { programWith } from '../cell/source.ts';
+
+export async function warmProgram({ source, store }: Cell): Promise<void> {
+  if (store.latest.peek() || store.runtimes.kind.peek() !== 'sandbox') return;
+  const run = store.runtimes.sandbox.run(programWith(source, source.original), {
+    timeoutMs: BOOK_RUN_TIMEOUT_MS,
+    reusesWorker: true,
+    onMessage: () => {},
+  });
+  await run.exit;
+  run.kill();
+}

@@ -1,0 +1,35 @@
+/** Hides the lines of a program that its card has folded away. */
+import * as monaco from 'monaco-editor/editor.js';
+import type { LineRange } from './editor.ts';
+
+/** Monaco's own folding uses this method, but its types leave it out. */
+interface Hiding {
+  setHiddenAreas(ranges: readonly monaco.IRange[], source: unknown, force: boolean): void;
+}
+
+/** Returns the function that says which lines are in view. */
+export function foldable(
+  editor: monaco.editor.ICodeEditor,
+  model: monaco.editor.ITextModel,
+): (lines: LineRange) => void {
+  let inView = model.getFullModelRange();
+  // Select All would otherwise include the hidden lines, and the next key would delete them.
+  editor.onDidChangeCursorSelection(({ selection, reason }) => {
+    if (
+      reason !== monaco.editor.CursorChangeReason.Explicit &&
+      !selection.equalsRange(model.getFullModelRange())
+    )
+      return;
+    if (!inView.containsRange(selection))
+      editor.setSelection(inView.intersectRanges(selection) ?? inView.collapseToStart());
+  });
+  return ([first, last]) => {
+    const count = model.getLineCount();
+    inView = new monaco.Range(first, 1, last, Number.MAX_SAFE_INTEGER);
+    const hidden = [
+      ...(first > 1 ? [new monaco.Range(1, 1, first - 1, 1)] : []),
+      ...(last < count ? [new monaco.Range(last + 1, 1, count, 1)] : []),
+    ];
+    (editor as unknown as Hiding).setHiddenAreas(hidden, undefined, true);
+  };
+}
