@@ -31,6 +31,7 @@ export { host } from './cluster/host.ts';
 export type { NodeOptions } from './cluster/node-options.ts';
 export type { ClusterOptions } from './cluster/options.ts';
 export type { PromptAnswer, PromptRequest } from './cluster/prompt.ts';
+export type { LoggedRequest, RequestFilter, RequestLog } from './cluster/request-log.ts';
 export type { Actor, EventData, EventKind, TraceEvent } from './cluster/trace-events.ts';
 export type { ReceivedEvent, WatchLog } from './cluster/watch-log.ts';
 export type { Layer, Layers } from './containerd/images/layers.ts';

@@ -145,12 +145,13 @@ const groups: readonly Group[] = [
     files: [
       'api/client/client.ts',
       'cluster/watch-log.ts',
+      'cluster/request-log.ts',
       'api/status.ts',
       'api/types/audit-v1.ts',
       'api/patch/json-patch.ts',
       'apiserver/storage/stored-value.ts',
     ],
-    first: ['ApiRequest', 'ApiResponse', 'WatchLog', 'StoredValue', 'StatusError', 'ApiStatus'],
+    first: ['ApiRequest', 'ApiResponse', 'RequestLog', 'WatchLog', 'StoredValue', 'StatusError', 'ApiStatus'],
   },
   {
     title: 'On the node',

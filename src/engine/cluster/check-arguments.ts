@@ -15,6 +15,7 @@ import {
 } from '../api/validation/shapes.ts';
 import type { CommandOptions } from '../kubectl/terminal/terminal.ts';
 import type { NodeChange } from '../scheduler/what-if.ts';
+import type { RequestFilter } from './request-log.ts';
 
 type Parameters = readonly [example: string, shapes: Readonly<Record<string, Shape>>];
 
@@ -40,6 +41,17 @@ const request = having({
   query: optional(object),
   headers: optional(object),
 } satisfies Partial<Record<keyof ApiRequest, Shape>>);
+const requestFilter = options<RequestFilter>({
+  client: string,
+  user: string,
+  method: string,
+  path: string,
+  verb: string,
+  resource: string,
+  name: string,
+  status: number,
+  since: number,
+});
 const group = listOf(string);
 
 const methods = {
@@ -49,6 +61,7 @@ const methods = {
     { name: string, container: having({ image: string }), spec: object, flags: string },
   ],
   request: ["{ method: 'GET', path: '/api/v1/pods' }", { request, client: object }],
+  requests: ["{ client: 'kubectl' }", { filter: requestFilter }],
   watch: ["'/api/v1/pods'", { path: string, query: object }],
   until: ["{ pod: 'nginx', phase: 'Running' }", { state: object, options: options({ deadline: duration }) }],
   create: [

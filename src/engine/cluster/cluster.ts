@@ -41,6 +41,7 @@ import { Components } from './components.ts';
 import type { Fault } from './faults.ts';
 import type { ClusterOptions } from './options.ts';
 import type { PromptAnswer, PromptRequest } from './prompt.ts';
+import type { RequestFilter, RequestLog } from './request-log.ts';
 import { isPodState, isReached, type PodState } from './until.ts';
 import type { DeadlineError } from './until-errors.ts';
 import type { WatchLog } from './watch-log.ts';
@@ -168,6 +169,15 @@ export class Cluster implements Displayable {
     return this.#call(`cluster.request(${request.method} ${request.path})`, async () => {
       return (await this.#dial(client)).roundTrip(request);
     });
+  }
+
+  /**
+   * Lists the requests that the API server has received, with their users and status codes. A filter picks some of
+   * them: `display(await cluster.requests({ client: 'kubectl' }))`.
+   */
+  requests(filter: RequestFilter = {}): Promise<RequestLog> {
+    checkArguments('requests', filter);
+    return this.#ask('requests(…)', ({ requestLogOf }) => requestLogOf(this.trace, filter));
   }
 
   /**

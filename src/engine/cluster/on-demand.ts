@@ -19,6 +19,7 @@ export { pullsOf } from '../containerd/images/pulls.ts';
 export { specOfContainer } from '../containerd/tasks/made-containers.ts';
 export { controlEtcd, etcdOperator } from './etcd-members.ts';
 export { answerPrompt } from './prompt.ts';
+export { requestLogOf } from './request-log.ts';
 export { openWatchLog } from './watch-log.ts';
 
 /** Creates an object, and returns it as it was stored. Throws a StatusError if the API server rejects it. */
