@@ -43,7 +43,8 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
           }
           const result = await run.cluster?.prompt(request, async () => 'go on');
           sendTrace(run);
-          state.message({ type: 'command-result', id, result });
+          if (request.kind === 'complete') state.message({ type: 'completions', id, completions: result });
+          else state.message({ type: 'command-result', id, result });
         },
         stop: () => state.stopped('waiting'),
         end() {},

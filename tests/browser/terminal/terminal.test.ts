@@ -37,3 +37,32 @@ test('an incomplete command comes back to the line', async () => {
   await terminal.submit('apply -f - <<EOF');
   expect([terminal.line.text, screenOf(terminal)]).toEqual(['apply -f - <<EOF\n', []]);
 });
+
+test('Tab completes the word before the caret, and keeps the rest of the line', async () => {
+  const terminal = newTerminal();
+  terminal.line.write('kubectl get namesp -o name');
+  expect(await terminal.complete('kubectl get namesp'.length)).toBe(true);
+  expect(terminal.line.text).toMatch(/^kubectl get namespaces +-o name$/);
+});
+
+test('Tab says if there’s nothing to complete, so that the focus can move on', async () => {
+  const terminal = newTerminal();
+  terminal.line.write('kubectl zzz');
+  expect([await terminal.complete(11), terminal.line.text]).toEqual([false, 'kubectl zzz']);
+});
+
+test('Tab’s answer is dropped if the reader has typed on', async () => {
+  const terminal = newTerminal();
+  terminal.line.write('kubectl desc');
+  const completing = terminal.complete(12);
+  terminal.line.edited('kubectl get');
+  expect([await completing, terminal.line.text]).toEqual([true, 'kubectl get']);
+});
+
+test('on a node, Tab completes that node’s paths', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('ssh node-2');
+  terminal.line.write('ls /et');
+  await terminal.complete(6);
+  expect(terminal.line.text).toBe('ls /etc/');
+});

@@ -1,4 +1,4 @@
-/** The option `kubeSystem`. The messages are those that docs/kube-system.md lists as checked on real programs. */
+/** The option `kubeSystem`. The messages are those that docs/evidence.md lists. */
 import { describe, expect, test, vi } from 'vitest';
 import { Cluster, type ClusterOptions, host } from '#engine';
 
@@ -48,6 +48,25 @@ test('kube-system has what kubeadm puts there, and the trace starts after that',
   await cluster.sleep('3m');
   expect(await kubectl('get events -A --field-selector type=Warning')).toContain('No resources found');
   expect(notes).toEqual([]);
+});
+
+test('if a hook rejects the add-ons’ Pods, the cluster starts without them, and says so', async () => {
+  const hook = {
+    name: 'no-pods.example.com',
+    rules: [{ operations: ['CREATE' as const], resources: ['pods'] }],
+    review: () => ({ allowed: false }),
+  };
+  const { kubectl, notes } = newCluster({ admission: { validating: [hook] } });
+  expect(await kubectl('get ns default -o name')).toBe('namespace/default\n');
+  expect(notes).toEqual([
+    "kube-system isn't complete after 15 seconds: CoreDNS's Pods weren't created.",
+    expect.stringMatching(/: 0 of its \d Pods are ready\.$/),
+  ]);
+});
+
+test('if the API server doesn’t start, the program fails instead of waiting', async () => {
+  const { kubectl } = newCluster({ nodes: [{ name: 'control-plane', cpu: '10m', memory: '10Mi' }] });
+  await expect(kubectl('get pods')).rejects.toThrow("The API server didn't start on control-plane");
 });
 
 test('the same seed gives the same trace', slow, async () => {

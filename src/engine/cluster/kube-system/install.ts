@@ -2,6 +2,7 @@
  * The option `kubeSystem`: sets a new cluster up as `kubeadm init` and `kubeadm join` do. Every Pod starts the usual way,
  * but that isn't in the trace, so the reader's own Pod is still the first one there.
  */
+
 import { ApiClient } from '../../api/client/client.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -9,6 +10,7 @@ import { nodeNameOf, runtimes } from '../../containerd/tasks/task.ts';
 import { prefixEnd } from '../../etcd/etcd.ts';
 import { settingsOf } from '../../etcd/members/settings.ts';
 import { kubeconfig } from '../../kubectl/clientcmd/kubeconfig.ts';
+import { notesOf } from '../../sim/notes.ts';
 import { changeFaults } from '../faults.ts';
 import type { ClusterParts } from '../parts.ts';
 import { serviceNetwork } from '../service-network.ts';
@@ -19,8 +21,8 @@ import { placeFiles } from './node-files.ts';
 import { installPrograms } from './programs/install-programs.ts';
 
 const LOOK_EVERY = '100ms';
-/** If a custom hook or plugin keeps a Pod from starting, the cluster starts without it. */
 const LOOKS_MAX = 150;
+const PATIENCE = '15 seconds';
 
 const everything = { key: '/registry/', rangeEnd: prefixEnd('/registry/') };
 const systemPods = {
@@ -42,8 +44,10 @@ export async function install(
     for (const { key, value } of news()) written(key.split('/')[2] ?? '', value as KubeObject);
   };
   const pods = (): Pod[] => etcd.peekRange(systemPods).map(({ value }) => value as Pod);
-  const until = async (isDone: () => boolean): Promise<void> => {
+  /** A reader's hook or a small node can keep a Pod from starting. The cluster then starts without it, and says so. */
+  const until = async (isDone: () => boolean, otherwise: () => string): Promise<void> => {
     for (let looks = 0; looks < LOOKS_MAX && !isDone(); looks++) await sim.sleep(LOOK_EVERY);
+    if (!isDone()) notesOf(sim).add(`kube-system isn't complete after ${PATIENCE}: ${otherwise()}.`);
   };
 
   trace.paused = true;
@@ -60,7 +64,10 @@ export async function install(
   for (const [path, object] of addOns()) await admin.create(path, object);
   startControllers();
   const dnsPods = (): Pod[] => pods().filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns');
-  await until(() => dnsPods().length === DNS_REPLICAS);
+  await until(
+    () => dnsPods().length === DNS_REPLICAS,
+    () => "CoreDNS's Pods weren't created",
+  );
   for (const { name } of dnsPods().map(({ metadata }) => metadata)) {
     const target = { kind: 'Node', name: layout.controlPlane };
     const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name }, target };
@@ -69,7 +76,16 @@ export async function install(
 
   await configureKubelets(parts, layout);
   const expected = manifestsOf(layout).size + DNS_REPLICAS + kubelets.length;
-  await until(() => working.has('kube-apiserver') && pods().filter(isReady).length === expected);
+  const ready = (): number => pods().filter(isReady).length;
+  await until(
+    () => working.has('kube-apiserver') && ready() === expected,
+    () => `${ready()} of its ${expected} Pods are ready`,
+  );
+  // Without an API server, whatever the program waits for would never happen.
+  if (!working.has('kube-apiserver'))
+    throw new Error(
+      `The API server didn't start on ${layout.controlPlane} within ${PATIENCE}. Give that node more room, or leave out the option kubeSystem.`,
+    );
   startControllers();
   // The controllers have to write the last statuses and endpoints.
   await sim.sleep(LOOK_EVERY);
