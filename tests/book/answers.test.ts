@@ -1,10 +1,9 @@
 /** The epilogue answers each step's question in one line, from the step's frontmatter. */
 import { expect, test } from 'vitest';
-import { stepTitles } from '../../src/build/book/step-titles.ts';
 import { bookSteps, stepFrontmatter } from '../../src/build/book/steps.ts';
 
 test('each step has an answer of its own', () => {
-  expect(new Set(bookSteps().map(({ answer }) => answer)).size).toBe(stepTitles.length);
+  expect(new Set(bookSteps().map(({ answer }) => answer)).size).toBe(bookSteps().length);
 });
 
 test('a step is rejected if its answer is missing, or longer than a line', () => {

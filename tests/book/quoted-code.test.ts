@@ -1,13 +1,14 @@
 /** What the book quotes is what runs: the headline command runs each quoted region, except those that show another case. */
 // @module-tag slow
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
+import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import { type BookStep, bookSteps, partOneSteps } from '../../src/build/book/steps.ts';
-import pictures from '../close-ups/released-settings.json' with { type: 'json' };
 
 const root = resolve(import.meta.dirname, '../..');
 
@@ -78,9 +79,11 @@ test('the headline command runs what part one quotes', () => {
 
 test.each(bookSteps().filter(({ part }) => part === 2))(
   '$name: the picture’s program runs what it quotes',
-  (step) => {
-    expect(regionsIn(step)).not.toEqual([]);
-    expect(notRunBy(pictures[step.name as keyof typeof pictures].program, [step])).toEqual([]);
+  async (step) => {
+    expect(regionsIn(step), `quote the engine in ${step.file}, with <Region>`).not.toEqual([]);
+    const closeUp = await loadCloseUp(step.name);
+    assert(closeUp, `add src/browser/pictures/close-ups/steps/${step.name}.tsx`);
+    expect(notRunBy(closeUp.program, [step])).toEqual([]);
   },
   60_000,
 );

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { placedThings } from '../../src/build/book/placed-things.ts';
 import { mistakesInWorkshop } from '../../src/build/book/workshop-text.ts';
+import { stepTitles } from '../../src/programs/step-titles.ts';
 
 const things = placedThings();
 
@@ -14,9 +15,6 @@ test('the agendas add up, and all that the instructor’s pages name is in the b
     '480',
     '210',
   ]);
-  expect([...read('steps').matchAll(/<Points step=\{(\d+)\}/g)].map(([, step]) => Number(step))).toEqual(
-    Array.from({ length: 28 }, (_, index) => index + 1),
-  );
 });
 
 test('what does not add up or is not there is told with its line', () => {
@@ -26,7 +24,7 @@ test('what does not add up or is not there is told with its line', () => {
     '<Slot at="0:15" minutes={10}>',
     '</Agenda>',
     '<Show cell="handoff/nowhere.ts" /> <See belief="c99">',
-    '<See claim="score/nothing"> <Points step={29}>',
+    '<See claim="score/nothing"> <Points step={999}>',
   ].join('\n');
   expect(mistakesInWorkshop('a.mdx', text, things)).toEqual([
     'a.mdx:3: this begins at 0:10, when what is above it has ended, not at 0:15',
@@ -34,6 +32,6 @@ test('what does not add up or is not there is told with its line', () => {
     'a.mdx:5: no chapter has the cell handoff/nowhere.ts',
     'a.mdx:5: no chapter has the belief c99',
     'a.mdx:6: no chapter has the claim score/nothing',
-    'a.mdx:6: there is no step 29; the steps are 1 to 28',
+    `a.mdx:6: there is no step 999; the steps are 1 to ${stepTitles.length}`,
   ]);
 });

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { mysteryJsonSchema } from '../../src/programs/mystery/format.ts';
 import { parseMystery } from '../../src/programs/mystery/parse.ts';
 import { variantOf } from '../../src/programs/mystery/variant.ts';
+import { stepTitles } from '../../src/programs/step-titles.ts';
 import { example, parsed } from './book-mysteries.ts';
 
 function problemsOf(input: Uint8Array | string): string[] {
@@ -67,7 +68,7 @@ describe('a file', () => {
     ['-- sleep 86400', '-- echo a: b', '10: Item 2 of “setup” should be text. Put it in quotes.'],
     ['prints: Welcome to nginx', 'ready: 1', '16: “ready” only works with “object”.'],
     ['    hints:', '    hint:', '20: There’s no field “hint”. Did you mean “hints”?'],
-    ['step: 24', 'step: 29', '22: “step” can be at most 28.'],
+    ['step: 24', 'step: 999', `22: “step” can be at most ${stepTitles.length}.`],
     ['step: 24', 'names: { port: 1 }', '22: “port” also needs a value in the mystery’s own “names”.'],
     ['"8080"', '8080', '25: “shows” should be text. Put it in quotes.'],
   ])('with %j changed to %j names the line', (from, to, problem) =>

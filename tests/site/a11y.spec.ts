@@ -130,7 +130,7 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
     'Skip to the terminal (Alt+K)',
     'One Pod',
     'Back',
-    expect.stringMatching(/14 of 28\s*Score/),
+    expect.stringMatching(new RegExp(`14 of ${stepPages.length}\\s*Score`)),
     'Next',
     'Search',
   ]);

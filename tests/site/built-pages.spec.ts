@@ -2,8 +2,8 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { stepTitles } from '../../src/build/book/step-titles.ts';
 import { builtPack, PACK_BYTES_MAX } from '../../src/build/workshop-pack/pack.ts';
+import { stepTitles } from '../../src/programs/step-titles.ts';
 import { lookups, pages, readersWay, stepPages } from './fixtures.ts';
 import { oldPlaces } from './old-places.ts';
 

@@ -1,9 +1,10 @@
 /** A step's page: the picture has the right column to itself, and output and the terminal stay with the text. */
+
 import type { Locator, Page } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { cell, outputOf, run, runBy } from './cell-card.ts';
 import { closeUpOf, setControl, useMenu } from './close-up-controls.ts';
-import { expect, phone, test } from './fixtures.ts';
+import { expect, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import {
   answerOf,
@@ -83,11 +84,11 @@ test('the first screen has about 20 controls', async ({ page }) => {
 test('the header says where you are, and leads back, on, and to the rest of the book', async ({ page }) => {
   await page.goto(score);
   const header = page.getByRole('banner');
-  await expect(header.locator('summary')).toContainText(/14 of 28\s*Score/);
+  await expect(header.locator('summary')).toContainText(new RegExp(`14 of ${stepPages.length}\\s*Score`));
   await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bfilter\/$/);
   await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
   const contents = await openContents(page);
-  await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(28);
+  await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
   for (const name of ['Step 28: A node dies', 'Mysteries', 'Playground'])
     await expect(contents.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');

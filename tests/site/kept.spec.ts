@@ -1,10 +1,11 @@
 /** What a reader writes stays: over a reload, a reset, two tabs, a full disk, and on its way to another browser. */
+
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cell, codeOf, editorOf, outputOf, pageOf, run, statusOf, use, write } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 
 const handoff = pageOf('handoff/scores.ts');
@@ -290,10 +291,12 @@ test('a step that was read to its end stays so: in the contents, in both overvie
   }
   const progress = page.locator('.progress');
   await expect(progress).toContainText(
-    /^Read: 1 of 28 steps\. Solved: 0 of \d+ exercises\. Next: step 14, Score$/,
+    new RegExp(
+      String.raw`^Read: 1 of ${stepPages.length} steps\. Solved: 0 of \d+ exercises\. Next: step 14, Score$`,
+    ),
   );
   await page.goto('your-work/');
-  await expect(progress).toContainText('Read: 1 of 28 steps');
+  await expect(progress).toContainText(`Read: 1 of ${stepPages.length} steps`);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   const file = JSON.parse(await readFile(await (await download).path(), 'utf8'));

@@ -1,5 +1,5 @@
 /** The book without JavaScript: everything can be read, and every link works. */
-import { desktop, expect, phone, test } from './fixtures.ts';
+import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 
 test.use({ javaScriptEnabled: false });
@@ -12,7 +12,9 @@ test('a step has its question, its text, its programs with their output, and its
   await page.goto('3-handoff/score/');
   const main = page.getByRole('main');
   await expect(main.getByRole('heading', { level: 1 })).toHaveText(/\?$/);
-  await expect(page.getByRole('banner').locator('summary')).toContainText(/14 of 28\s*Score/);
+  await expect(page.getByRole('banner').locator('summary')).toContainText(
+    new RegExp(`14 of ${stepPages.length}\\s*Score`),
+  );
   expect((await main.locator('.prose').textContent())?.length).toBeGreaterThan(1000);
   await expect(main.locator('one-pod-cell').first()).toBeVisible();
   await expect(page.getByRole('img', { name: 'In the cluster: the scheduler' })).toBeVisible();

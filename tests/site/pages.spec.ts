@@ -103,7 +103,7 @@ test('the contents lead to every step, and mark the one that’s open', async ({
   await page.setViewportSize(desktop);
   await page.goto('1-client/post/');
   const steps = await openContents(page);
-  await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(28);
+  await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
   await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
   await steps.getByRole('link', { name: 'Step 14: Score' }).click();
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
@@ -134,7 +134,7 @@ test('the footer has five doors, and “Fix my Pod” leads to an error message'
 
 test('the whole book is on one page', async ({ page }) => {
   await page.goto('book/');
-  await expect(page.locator('section.step')).toHaveCount(28);
+  await expect(page.locator('section.step')).toHaveCount(stepPages.length);
   // What's closed on a step's page can be printed and searched here.
   await expect(page.getByText('Two nodes already have an image')).toBeVisible();
   await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);

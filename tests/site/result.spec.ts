@@ -1,8 +1,9 @@
 /** The result of the last program: what the reader's change did, whose result it is, and that it's in view. */
+
 import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve, statusOf } from './cell-card.ts';
 import { closeUpOf, setControl } from './close-up-controls.ts';
-import { desktop, expect, phone, test } from './fixtures.ts';
+import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 import { answerOf, quietNodes, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
 
 const sizes = [
@@ -99,7 +100,9 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
       .click();
     await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
     await page.goto('');
-    await expect(page.locator('main .progress')).toContainText('Read: 1 of 28 steps. Solved: 1 of');
+    await expect(page.locator('main .progress')).toContainText(
+      `Read: 1 of ${stepPages.length} steps. Solved: 1 of`,
+    );
     await expect(page.getByRole('link', { name: 'Continue with step 15' })).toBeInViewport();
   });
 

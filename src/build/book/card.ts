@@ -10,10 +10,10 @@ import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { formatRgb } from 'culori';
 import { POSTER_WIDTH } from '../../browser/pictures/world/story/poster.tsx';
 import { posterSvg } from '../../browser/pictures/world/story/poster-file.tsx';
+import { stepTitles } from '../../programs/step-titles.ts';
 import type { Story } from '../../programs/story/story.ts';
 import { BuildCache } from './build-cache.ts';
 import { escapeHtml } from './escape-html.ts';
-import { stepTitles } from './step-titles.ts';
 
 export interface Card {
   readonly title: string;

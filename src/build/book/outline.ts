@@ -3,11 +3,11 @@
 import { getCollection } from 'astro:content';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { stepTitles } from '../../programs/step-titles.ts';
 import { mistakesIn } from './chapter-text.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';
 import { mistakesInHeadings } from './step-headings.ts';
-import { stepTitles } from './step-titles.ts';
 import { type BookStep, bookSteps } from './steps.ts';
 import { untilFilesChange } from './until-files-change.ts';
 

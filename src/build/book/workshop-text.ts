@@ -1,6 +1,7 @@
 /** What an author of content/workshop can get wrong: timings that don't add up, and names of things that are not there. */
+
+import { stepTitles } from '../../programs/step-titles.ts';
 import type { PlacedThings } from './placed-things.ts';
-import { stepTitles } from './step-titles.ts';
 
 const agendaTag = /<Agenda minutes=\{(\d+)\}>/;
 const slotTag = /<Slot at="(\d+):(\d\d)" minutes=\{(\d+)\}/;

@@ -1,5 +1,7 @@
 /** The format of a mystery's file (docs/mysteries.md). The types, the validation and the JSON Schema all come from here. */
+
 import * as z from 'zod';
+import { stepTitles } from '../step-titles.ts';
 import { NAME_CHARS_MAX, NODES_MAX } from './limits.ts';
 import { difficulties, topics } from './topics.ts';
 
@@ -70,7 +72,7 @@ const cause = z.strictObject({
   manifests,
   setup,
   hints,
-  step: z.int().min(1).max(28).optional().describe('The step of the book that explains it.'),
+  step: z.int().min(1).max(stepTitles.length).optional().describe('The step of the book that explains it.'),
   pod: text(63).optional().describe("The start of a Pod's name. The step's close-up shows that Pod."),
   explanation: text(1_500).describe('Shown when the mystery is solved.'),
   find: z.array(clue).max(8).default([]).describe('The shortest way to find the cause.'),

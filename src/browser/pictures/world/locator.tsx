@@ -1,30 +1,27 @@
 /** A tiny map of the world, with one part in color. It shows where a step takes place. */
+
 import type { ComponentChildren } from 'preact';
+import type { StepPlace } from '../../../programs/step-titles.ts';
 import { Block, Drum, Line } from '../shapes/block.tsx';
 import { pathThrough } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';
 
-const places = {
-  laptop: { name: 'your laptop', tone: 'kubectl', steps: [1, 2, 3, 4] },
-  server: { name: 'the API server', tone: 'server', steps: [5, 6, 7, 8, 9, 11] },
-  etcd: { name: 'etcd', tone: 'server', steps: [10] },
-  pipes: { name: 'the watches', tone: 'server', steps: [12] },
-  scheduler: { name: 'the scheduler', tone: 'scheduler', steps: [13, 14, 15] },
-  controllers: { name: 'the controllers', tone: 'scheduler', steps: [26, 27] },
-  node: { name: 'the Pod’s node', tone: 'kubelet', steps: [16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 28] },
-} as const satisfies Record<string, { name: string; tone: Tone; steps: readonly number[] }>;
-
-export type Place = keyof typeof places;
-
-export const placeOfStep = (step: number): Place | undefined =>
-  (Object.keys(places) as Place[]).find((place) => places[place].steps.some((each) => each === step));
+const places: Readonly<Record<StepPlace, { name: string; tone: Tone }>> = {
+  laptop: { name: 'your laptop', tone: 'kubectl' },
+  server: { name: 'the API server', tone: 'server' },
+  etcd: { name: 'etcd', tone: 'server' },
+  pipes: { name: 'the watches', tone: 'server' },
+  scheduler: { name: 'the scheduler', tone: 'scheduler' },
+  controllers: { name: 'the controllers', tone: 'scheduler' },
+  node: { name: 'the Pod’s node', tone: 'kubelet' },
+};
 
 /** `your laptop`, `the API server`, … */
-export const nameOfPlace = (place: Place): string => places[place].name;
+export const nameOfPlace = (place: StepPlace): string => places[place].name;
 
 /** It's as wide as its box, and two thirds as high. It works from about 48 px, and needs world.css. */
-export function Locator({ place }: { readonly place: Place | undefined }): ComponentChildren {
-  const toneOf = (part: Place): Tone => (part === place ? places[part].tone : 'quiet');
+export function Locator({ place }: { readonly place: StepPlace }): ComponentChildren {
+  const toneOf = (part: StepPlace): Tone => (part === place ? places[part].tone : 'quiet');
   const pipes = [
     [32, -24],
     [60, -24],
@@ -44,7 +41,7 @@ export function Locator({ place }: { readonly place: Place | undefined }): Compo
       class="world-locator"
       viewBox="-33 -64 132 90"
       role="img"
-      aria-label={place ? `In the cluster: ${nameOfPlace(place)}` : 'The cluster'}
+      aria-label={`In the cluster: ${nameOfPlace(place)}`}
     >
       <Block material="land" at={[-9, -46, -3]} size={[100, 102, 3]} radius={14} />
       <g data-tone={toneOf('pipes')}>

@@ -2,13 +2,14 @@
  * A permalink: what a cell held, in the hash of its page's address. Links of version 1 are read for ever
  * (tests/browser/permalink/link.test.ts holds some). A link comes from anybody: nothing in it is believed.
  */
+import { steps } from '../../../engine/trace/steps.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from './packing.ts';
 
 export { LinkError };
 
 /** A moment of a run, found again where the run is another today. */
 export interface Place {
-  /** One of the 23. */
+  /** A step of the headline run. */
   readonly step: number;
   readonly kind: string;
   /** What the event is about, such as `default/nginx`. */
@@ -105,7 +106,7 @@ function isPlace(value: unknown): value is Place {
   if (!isRecord(value)) return false;
   const { step, kind, object, ordinal, digest, engine } = value;
   return (
-    isCount(step, 1, 23) &&
+    isCount(step, 1, steps.length) &&
     isText(kind, 100) &&
     isText(object, 500) &&
     isCount(ordinal, 1, 1_000_000) &&
