@@ -9,7 +9,7 @@ import type { WatchEvent } from '../api/object.ts';
 import { StatusError } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Step } from '../sim/step.ts';
-import { micros } from '../sim/time.ts';
+import { micros, seconds } from '../sim/time.ts';
 import { audit, auditResponse } from './audit/audit.ts';
 import { anonymous } from './authenticators/anonymous.ts';
 import { bearerToken, type Connection } from './authenticators/authenticator.ts';
@@ -160,12 +160,14 @@ async function impersonate(context: RequestContext): Promise<void> {
 }
 
 /**
- * Checks that the request's timeout is valid. No simulated request takes long enough to time out.
- * Source: endpoints/filters/request_deadline.go.
+ * Sets the request's deadline: 34 seconds for one object, and a minute for a collection. `?timeout` can shorten it.
+ * Source: endpoints/filters/request_deadline.go, and `requestTimeoutUpperBound` in endpoints/handlers.
  */
-function requestDeadline({ info, request, server }: RequestContext): Promise<void> | undefined {
+function requestDeadline(context: RequestContext): Promise<void> | undefined {
+  const { info, request, server } = context;
+  context.deadline = server.sim.now + seconds(info.verb === 'deletecollection' ? 60 : 34);
   if (info.verb === 'watch' || !request.query?.timeout) return undefined;
-  return server.sim.load(() => import('./decoding/timeout.ts')).then((part) => part.checkTimeout(request));
+  return server.sim.load(() => import('./decoding/timeout.ts')).then((part) => part.applyTimeout(context));
 }
 
 const reads: readonly string[] = ['get', 'list', 'watch'];

@@ -12,7 +12,7 @@ const TOP = /^(kubectl |k )?(-\S+ ([^-\s]\S* )?)*top (\S+ )*(no|nodes?|po|pods?)
 export const METRICS_WAIT = '31s';
 
 export const METRICS_NOTE =
-  'kubectl top needs metrics-server, so the prompt installed it and waited half a minute for its first measurements.\n';
+  'kubectl top needs metrics-server, so the prompt installed it and waited half a minute for its first measurements. On this page, every server uses 4Mi of memory.\n';
 
 /** The APIService of metrics-server. The controller manager starts the server when this object is created. */
 export const metricsManifest: string = `apiVersion: apiregistration.k8s.io/v1

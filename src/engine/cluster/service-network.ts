@@ -146,14 +146,14 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
       if (!etcdMachines().includes(host)) return undefined;
       return (await sim.load(() => import('./etcd-machines.ts'))).sshToMember(sim, host, line);
     },
-    async request({ address, port }, request) {
+    async request({ address, port }, request, wait) {
       const found = sandboxAt(sim, address);
       if (!found) throw new ConnectionError('unreachable');
       const { url } = portForward(found.node, found.sandbox);
       const open = openUrl(portForwardUrls(sim), url);
       const { http } = await open(port, true);
       if (!http) throw new ConnectionError('refused');
-      return http(request);
+      return http(request, wait);
     },
   };
 }

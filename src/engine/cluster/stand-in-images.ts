@@ -57,7 +57,7 @@ function noteOn(image: string): string[] {
   }
   return [
     exists(reference)
-      ? `This page can't run ${image}, so a stand-in takes its place. Everyday commands work in it. Its own program accepts any arguments, passes its probes, and runs until it's stopped.`
+      ? `This page can't run ${image}, so a stand-in takes its place. Everyday commands work in it. Its own program accepts any arguments, passes its probes, needs almost no memory, and runs until it's stopped.`
       : `This page can't ask a registry about ${image}. The name looks like a mistake, so pulling it will fail.`,
   ];
 }

@@ -5,6 +5,8 @@ import { Errno } from './errno.ts';
 import { type FileNode, liveFile } from './files.ts';
 
 const PAGE_BYTES = 4_096;
+/** Work that fits into the quota of one period isn't held up. */
+const PERIOD_MICROS = 100_000;
 const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
 
 /** The files that can be written: what's in them at first, and what they accept. */
@@ -38,6 +40,8 @@ export class Cgroup {
   #groupKills = 0;
   #peak = 0;
   #cpuTime = 0;
+  /** The CPU time that programs have asked for, and that the limit hasn't allowed yet. */
+  #owed = 0;
   #busyCores = 0;
   #busySince: Micros;
 
@@ -66,24 +70,33 @@ export class Cgroup {
     return quota ? quota / period : Number.POSITIVE_INFINITY;
   }
 
-  /** How much CPU time the processes have used. */
+  /** How much CPU time the processes have used. It never grows faster than `cpu.max` allows. */
   get cpuTime(): Micros {
-    const cores = Math.min(this.#busyCores, this.coresMax);
-    return micros(this.#cpuTime + cores * (this.#sim.now - this.#busySince));
+    const wanted = this.#owed + this.#busyCores * (this.#sim.now - this.#busySince);
+    return micros(this.#cpuTime + Math.min(wanted, this.#allowed));
   }
 
-  /** Declares that a program has just used some CPU time, such as for a request. */
-  useCpu(span: Micros): void {
-    for (const cgroup of this.#lineage) cgroup.#cpuTime += span;
+  /** Declares that a program needs some CPU time, such as for a request. Returns how long the limit holds it up. */
+  useCpu(span: Micros): Micros {
+    this.keepBusy(0);
+    for (const cgroup of this.#lineage) cgroup.#owed += span;
+    return micros(Math.max(0, this.#owed / this.coresMax - PERIOD_MICROS));
   }
 
   /** Declares that a program keeps so many cores busy from now on. A negative number ends that. */
   keepBusy(cores: number): void {
     for (const cgroup of this.#lineage) {
       cgroup.#cpuTime = cgroup.cpuTime;
+      cgroup.#owed = Math.max(0, cgroup.#owed - cgroup.#allowed);
       cgroup.#busySince = this.#sim.now;
       cgroup.#busyCores += cores;
     }
+  }
+
+  /** The CPU time that the limit has allowed since the last change. */
+  get #allowed(): number {
+    const { coresMax } = this;
+    return Number.isFinite(coresMax) ? coresMax * (this.#sim.now - this.#busySince) : coresMax;
   }
 
   // region: charge

@@ -3,6 +3,7 @@ import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { HttpRequest, HttpResponse, ServiceNetwork } from './network.ts';
 import type { SshClient } from './ssh-client.ts';
+import type { Wait } from './streams.ts';
 
 /** Lets the API server and the textbook's terminal reach nodes, Pods and Services. */
 export interface ClusterNetwork extends ServiceNetwork {
@@ -22,6 +23,7 @@ export interface ClusterNetwork extends ServiceNetwork {
   request(
     target: { readonly address: string; readonly port: number },
     request: HttpRequest,
+    wait?: Wait,
   ): Promise<HttpResponse>;
 }
 

@@ -3,6 +3,7 @@
 import type { Simulation } from '../sim/simulation.ts';
 import { isCapable, permit, type User } from './credentials.ts';
 import { ROOT_DISK } from './devices.ts';
+import { countWrite } from './disk-space.ts';
 import { Errno, errnoOf } from './errno.ts';
 import {
   baseName,
@@ -134,13 +135,13 @@ export class MountNamespace {
       this.#free(node);
     }
     const top = this.find(this.mountOf(this.find(path).path).path).node;
-    const capacity = top.kind === 'directory' ? top.capacity : undefined;
-    let used = capacity === undefined ? 0 : bytesIn(top);
+    const { capacity, diskBytes }: Partial<Directory> = top.kind === 'directory' ? top : {};
+    let used = (capacity ?? diskBytes) === undefined ? 0 : bytesIn(top);
     const write = (text: string): void => {
       used += text.length;
       if (capacity !== undefined && used > capacity) throw new Errno('ENOSPC');
       writeText(node, text, this.#sim.now);
-      if (capacity === undefined) return;
+      if (capacity === undefined) return countWrite(this.#sim, text.length, used > (diskBytes ?? used));
       this.#charged.set(node, (this.#charged.get(node) ?? 0) + text.length);
       this.charge(text.length);
     };

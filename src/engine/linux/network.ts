@@ -30,6 +30,7 @@ export interface Listener {
   readonly addresses?: readonly string[] | undefined;
   /**
    * Answers an HTTP request. Undefined if the listener isn't an HTTP server.
+   * Rejects with a ConnectionError if the server ends first.
    * @param wait how a slow server waits, so that the client can give up
    */
   readonly http?: (request: HttpRequest, wait?: Wait) => HttpResponse | Promise<HttpResponse>;
@@ -97,6 +98,7 @@ export interface ServiceNetwork {
 
 const words = {
   refused: 'Connection refused',
+  reset: 'Connection reset by peer',
   timeout: 'Operation timed out',
   unreachable: 'No route to host',
   'no network': 'Network is unreachable',

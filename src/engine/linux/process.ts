@@ -279,8 +279,8 @@ export class LinuxProcess {
   /** Keeps a core busy for this long. With a limit of less than a core, that takes longer. */
   async compute(span: Duration): Promise<void> {
     const { cgroup } = this.group;
-    cgroup.useCpu(parseDuration(span));
-    await this.sleep(micros(Math.round(parseDuration(span) / Math.min(1, cgroup.coresMax))));
+    const throttled = cgroup.useCpu(parseDuration(span));
+    await this.sleep(micros(Math.max(throttled, parseDuration(span) / Math.min(1, cgroup.coresMax))));
   }
 
   print(text: string): Promise<void> {
@@ -347,6 +347,27 @@ export class LinuxProcess {
     } finally {
       this.exit();
     }
+  }
+
+  /** Like `run`, for a process that no caller waits for. An error ends this process instead of the simulation. */
+  async runAlone(body: (process: LinuxProcess) => Promise<number>): Promise<number> {
+    try {
+      return await this.run(body);
+    } catch (error) {
+      if (error instanceof Killed) return 128 + (error.process.killedBy ?? SIGKILL);
+      this.noteFailure(error);
+      return 1;
+    }
+  }
+
+  /** Tells the reader that an error is the simulation's, unless it's one that the real program could have. */
+  noteFailure(error: unknown): void {
+    if (error instanceof Errno || error instanceof BrokenPipe) return;
+    const name = error instanceof Error ? error.name : 'Error';
+    this.notSimulated(
+      `what ${this.command} was asked to do`,
+      `It failed here with ${name}, and a real one may not.`,
+    );
   }
 
   /** Frees its id and its memory. A PID namespace ends with its first process. */

@@ -3,6 +3,7 @@
 import { isCapable, permit } from './credentials.ts';
 import { Errno } from './errno.ts';
 import { type Listener, LOOPBACK } from './network.ts';
+import { OpenRequests } from './open-requests.ts';
 import type { LinuxProcess } from './process.ts';
 
 const AF_INET = 2;
@@ -46,10 +47,13 @@ export async function serve(
   listener: Listener,
   stopSignals: readonly number[] = [],
 ): Promise<number> {
-  for (const port of ports) process.network.ports.set(port, { ...listener, hostPid: process.hostPid });
+  const requests = new OpenRequests(process);
+  const own = { ...listener, ...(listener.http && { http: requests.tie(listener.http) }) };
+  for (const port of ports) process.network.ports.set(port, { ...own, hostPid: process.hostPid });
   try {
     return await process.waitForSignal(stopSignals);
   } finally {
+    requests.reset();
     for (const port of ports) process.network.ports.delete(port);
   }
 }

@@ -22,6 +22,8 @@ export interface Login {
   status: number;
   environment: ReadonlyMap<string, string>;
   variables: ReadonlyMap<string, string>;
+  /** How many shells the user has started inside it, as with `sudo -i`. Each takes an `exit`. */
+  innerShells: number;
   /** The user has typed `exit`. */
   hasEnded: boolean;
 }
@@ -36,5 +38,6 @@ export const newLogin = (): Login => ({
   status: 0,
   environment: new Map([['HOME', ROOT_HOME]]),
   variables: new Map(),
+  innerShells: 0,
   hasEnded: false,
 });

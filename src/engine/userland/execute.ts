@@ -4,7 +4,9 @@ import { componentPrograms } from '../linux/component-programs.ts';
 import { permit } from '../linux/credentials.ts';
 import { errnoOf } from '../linux/errno.ts';
 import { baseName, Errno } from '../linux/files.ts';
+import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
+import { isLanguageError } from '../sim/language-errors.ts';
 import { dd } from './commands/bytes.ts';
 import * as dns from './commands/dns.ts';
 import * as editors from './commands/editors.ts';
@@ -19,17 +21,18 @@ import * as system from './commands/system.ts';
 import { tar } from './commands/tar.ts';
 import * as text from './commands/text.ts';
 import * as workloads from './commands/workloads.ts';
-import { UsageError } from './options.ts';
+import { UnknownOption, UsageError } from './options.ts';
 import { printf } from './printf.ts';
 import { NotExecutable, type Program } from './program.ts';
 import { appOf } from './servers/apps.ts';
 import { databaseClients } from './servers/database-clients.ts';
 import { databaseOf, redisCli, redisServer } from './servers/databases.ts';
 import { httpd, python } from './servers/file-servers.ts';
+import { noteMemoryNeeds } from './servers/memory-needs.ts';
 import { dockerEntrypoint, nginx } from './servers/nginx.ts';
 import { nodeStandIn } from './servers/node.ts';
 import { unknownServer } from './servers/unknown-server.ts';
-import { noteFlags } from './simulated-flags.ts';
+import { noteFlag, noteFlags } from './simulated-flags.ts';
 import { test } from './test-expression.ts';
 
 /** The programs by name. Each export of the modules that are spread here is a program with that name. */
@@ -138,8 +141,10 @@ async function standIn(
   const component = componentPrograms(process.sim).get(process.group.image.repository);
   const running = process === main && component?.(process, args);
   if (running) return running;
-  if (isServer(process, main))
+  if (isServer(process, main)) {
+    noteMemoryNeeds(process);
     return attempt(process, appOf(process) ?? (isNode ? nodeStandIn : unknownServer), args);
+  }
   return process.fail(
     `${process.name} ${certainty} in this image, but it doesn't run on this page. Try cat, ls, env, ps, wget, or another everyday command.`,
     126,
@@ -170,7 +175,14 @@ async function attempt(process: LinuxProcess, program: Program, args: readonly s
   try {
     return await program(process, args);
   } catch (error) {
-    if (!(error instanceof UsageError || error instanceof Errno)) throw error;
+    // Such as a pattern that JavaScript can't read. The message would differ between browsers.
+    if (error instanceof Error && isLanguageError(error)) {
+      process.noteFailure(error);
+      return process.fail(`${process.name}: this page can't run that`, 2);
+    }
+    if (!(error instanceof UsageError || error instanceof Errno || error instanceof ConnectionError))
+      throw error;
+    if (error instanceof UnknownOption) noteFlag(process, error.flag);
     // What another program was to run: `env nope`, `timeout 5 nope`.
     const missing = error instanceof NotExecutable;
     return process.fail(

@@ -5,9 +5,19 @@ export interface Options {
   readonly operands: readonly string[];
 }
 
-/** The program doesn't have this option. */
+/** The program can't use its arguments. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
+}
+
+/** The real program may have this option. */
+export class UnknownOption extends UsageError {
+  readonly flag: string;
+
+  constructor(letter: string) {
+    super(`unrecognized option: ${letter}`);
+    this.flag = `-${letter}`;
+  }
 }
 
 /**
@@ -48,7 +58,7 @@ function readLetters(argument: string, letters: string, flags: Map<string, strin
   for (let at = 0; at < argument.length; at++) {
     const letter = argument[at] as string;
     const index = letters.indexOf(letter);
-    if (index < 0) throw new UsageError(`unrecognized option: ${letter}`);
+    if (index < 0) throw new UnknownOption(letter);
     if (letters[index + 1] !== ':') {
       flags.set(letter, '');
       continue;

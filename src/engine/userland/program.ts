@@ -2,10 +2,8 @@
 
 import { errnoOf } from '../linux/errno.ts';
 import { Errno, ZEROS } from '../linux/files.ts';
-import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
-import { chunksOf, type Input, TEXT_LENGTH_MAX, type Wait } from '../linux/streams.ts';
-import { micros } from '../sim/time.ts';
+import { chunksOf, type Input, TEXT_LENGTH_MAX } from '../linux/streams.ts';
 import { UsageError } from './options.ts';
 
 /** Returns the exit status. */
@@ -49,7 +47,7 @@ export function daemonize(process: LinuxProcess, body: (daemon: LinuxProcess) =>
   if (process === process.group.main) return;
   const daemon = process.fork({});
   process.sim.spawn(`process ${daemon.pid} of ${process.group.hostname}`, async () => {
-    await daemon.run(body);
+    await daemon.runAlone(body);
   });
 }
 
@@ -97,23 +95,6 @@ export const userName = (id: number): string => users[id] ?? String(id);
 /** Looks up a host name, and returns its first address. */
 export const addressOf = async ({ network, wait }: LinuxProcess, host: string): Promise<string | undefined> =>
   (await network.resolve(host, wait))?.addresses[0];
-
-/** A wait that rejects with a ConnectionError when the time is up. */
-export function waitUntil({ sim, wait }: Pick<LinuxProcess, 'sim' | 'wait'>, timeoutSeconds: number): Wait {
-  const deadline = micros(sim.now + timeoutSeconds * 1_000_000);
-  return async <T>(waitsFor: string, register: (wake: (value: T) => void) => void) => {
-    let late = false;
-    const value = await wait(waitsFor, (wake: (value: T) => void) => {
-      register(wake);
-      sim.after(micros(deadline - sim.now), () => {
-        late = true;
-        wake(undefined as T);
-      });
-    });
-    if (late) throw new ConnectionError('timeout');
-    return value;
-  };
-}
 
 export const linesOf = (text: string): string[] => {
   const lines = text.split('\n');

@@ -17,8 +17,10 @@ export const simulatedFlags: Readonly<Record<string, string>> = {
   df: '-h -k -P',
   du: '-s -k',
   find: '-name: -type: -maxdepth: -print',
+  free: '-b -k -m -g -h',
   'grep egrep': '-i -v -n -c -q -E -F -l -o -w -h -H -r -R -e: -A: -B: -C: --color --line-buffered',
   head: '-n: -c: -q',
+  hostname: '-f -i -I --fqdn',
   httpd: '-f -p: -h:',
   id: '-u -g -n -G',
   ln: '-s -f -n',
@@ -35,7 +37,7 @@ export const simulatedFlags: Readonly<Record<string, string>> = {
   'redis-cli': '-h: -p:',
   'redis-server': '--port: --bind: --protected-mode: --loglevel: -v --version',
   rm: '-r -R -f',
-  sed: '-n -E -r -i -e:',
+  sed: '-n -E -r -i -e: --in-place',
   seq: '-s:',
   sort: '-n -r -u -k: -t:',
   ss: '-t -u -l -n -a -p -H -4 --tcp --udp --listening --numeric --all --processes',
@@ -54,9 +56,13 @@ export function noteFlags(process: LinuxProcess, args: readonly string[]): void 
   const program = baseName(process.name);
   const [, list] = Object.entries(simulatedFlags).find(([names]) => names.split(' ').includes(program)) ?? [];
   if (list === undefined) return;
-  for (const flag of otherFlags(args, list.split(' ')))
-    process.notSimulated(`the flag ${flag} of ${program}`, 'A real one may behave differently.');
+  // What follows sed's -i is a suffix for the backup.
+  const words = program === 'sed' ? args.map((word) => word.replace(/^(-[nEr]*i).+/, '$1')) : args;
+  for (const flag of otherFlags(words, list.split(' '))) noteFlag(process, flag);
 }
+
+export const noteFlag = (process: LinuxProcess, flag: string): void =>
+  process.notSimulated(`the flag ${flag} of ${baseName(process.name)}`, 'A real one may behave differently.');
 
 function otherFlags(args: readonly string[], known: readonly string[]): string[] {
   // In `-qO-`, each letter is a flag, except in a program such as find.

@@ -1,12 +1,12 @@
-/** `diff FILE FILE`. Like that of busybox, it always prints the unified format. */
+/** `diff FILE FILE`. Without `-u`, that of busybox prints the unified format, and a node's prints the normal one. */
 
 import { unifiedDiff } from '../api/encoding/unified-diff.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
-export async function diff(process: LinuxProcess): Promise<number> {
+export async function diff(process: LinuxProcess, usual: 'unified' | 'normal'): Promise<number> {
   const names = process.argv.slice(1).filter((word) => word !== '-u');
   if (names.length !== 2) {
-    await process.complain('Usage: diff [-u] FILE1 FILE2');
+    await process.complain("Usage: diff [-u] FILE1 FILE2\nOther flags aren't simulated on this page.");
     return 2;
   }
   const texts: string[] = [];
@@ -20,8 +20,30 @@ export async function diff(process: LinuxProcess): Promise<number> {
   }
   const [before = '', after = ''] = texts;
   if (before === after) return 0;
-  await process.print(`--- ${names[0]}\n+++ ${names[1]}\n${unifiedDiff(before, after)}`);
-  return 1;
+  const hunks = unifiedDiff(before, after);
+  const isUnified = usual === 'unified' || process.argv.includes('-u');
+  return process.finish(isUnified ? `--- ${names[0]}\n+++ ${names[1]}\n${hunks}` : normalFormat(hunks), 1);
+}
+
+/** Each change starts with its lines in both files, such as `3c3` or `4a5,6`. */
+function normalFormat(hunks: string): string {
+  let [old, now] = [0, 0];
+  const range = (first: number, count: number): string =>
+    count > 1 ? `${first},${first + count - 1}` : String(first + count - 1);
+  const parts = /^@@ -(\d+)\S* \+(\d+).*\n|^ .*\n|(?:^[-+].*\n)+/gm;
+  return hunks.replace(parts, (part, oldStart?: string, newStart?: string) => {
+    const [gone, added] = [part.match(/^-.*\n/gm) ?? [], part.match(/^\+.*\n/gm) ?? []];
+    const head = `${range(old, gone.length)}${gone.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c'}${range(now, added.length)}\n`;
+    const kept = Number(part.startsWith(' '));
+    [old, now] = [
+      Number(oldStart ?? old + gone.length + kept),
+      Number(newStart ?? now + added.length + kept),
+    ];
+    const sides = [gone.join('').replace(/^-/gm, '< '), added.join('').replace(/^\+/gm, '> ')].filter(
+      Boolean,
+    );
+    return sides.length > 0 ? head + sides.join('---\n') : '';
+  });
 }
 
 async function read(process: LinuxProcess, name: string): Promise<string | undefined> {

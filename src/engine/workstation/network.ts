@@ -49,7 +49,7 @@ export function workstationNetwork(sim: Simulation): NetworkNamespace {
         await wait<void>('an answer', (end) => sim.after(TIMEOUT_MICROS, () => end(undefined)));
         throw new ConnectionError('timeout');
       }
-      return { http: (request) => network.request(endpoint, { ...request, client }) };
+      return { http: (request, wait) => network.request(endpoint, { ...request, client }, wait) };
     },
     isReachable: async (address) => isOwn(address) || (await clusterNetworkOf(sim)).nodes().includes(address),
   };

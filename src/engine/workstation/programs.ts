@@ -2,7 +2,7 @@
 import { unsimulated } from '../userland/unsimulated.ts';
 
 export const programs: readonly string[] =
-  'awk base64 basename bash cat chmod column cp curl cut date diff dirname echo egrep env false find grep head jq k kubectl less ls minikube mkdir mktemp more mv nl printenv printf pwd rev rm rmdir sed seq sh sleep sort ssh stat tac tail tar tee test time timeout touch tr true uniq watch wc which xargs yes'.split(
+  'awk base64 basename bash cat chmod column cp curl cut date df diff dirname du echo egrep env false find free grep head hostname jq k kubectl less ln ls minikube mkdir mktemp more mv nl printenv printf pwd rev rm rmdir sed seq sh sleep sort ssh stat tac tail tar tee test time timeout touch tr true uname uniq uptime watch wc which xargs yes'.split(
     ' ',
   );
 

@@ -89,13 +89,17 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       paced.streams = true;
     });
   };
-  /** What's the same on the workstation and on a node. Returns undefined for all programs but kubectl. */
+  /** What's the same on the workstation and on a node. Returns undefined for all other programs. */
   const executeAnywhere = (process: LinuxProcess): Promise<number> | undefined => {
     paced.streams ||= RUNS_UNTIL_STOPPED.test(process.argv.join(' '));
+    if (process.name === 'column') return column(process);
+    if (process.name === 'jq') return jq(process);
     return ['kubectl', 'k'].includes(process.name) ? kubectl(process, process.argv.slice(1)) : undefined;
   };
-  const executeOnNode = (process: LinuxProcess): Promise<number> | undefined =>
-    /^(vim?|nano)$/.test(process.name) ? vi(process, environment) : executeAnywhere(process);
+  const executeOnNode = (process: LinuxProcess): Promise<number> | undefined => {
+    if (process.name === 'diff') return diff(process, 'normal');
+    return /^(vim?|nano)$/.test(process.name) ? vi(process, environment) : executeAnywhere(process);
+  };
   // Signals don't end the first process of a machine.
   const pids = new PidNamespace<LinuxProcess>();
   pids.skip(1);
@@ -114,9 +118,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       if (name === 'curl' && argv.some((word) => ON_THE_INTERNET.test(word))) return refuseDownload(process);
       if (name === 'ssh') return ssh(process, { execute: executeOnNode, onLogin: (next) => (login = next) });
       if (name === 'minikube') return minikube(process, (args) => kubectl(process, args));
-      if (name === 'diff') return diff(process);
-      if (name === 'column') return column(process);
-      if (name === 'jq') return jq(process);
+      if (name === 'diff') return diff(process, 'unified');
       return isUnsimulated(process) ? process.fail(whyNotHere(name), 127) : execute(process);
     },
     pids,

@@ -16,7 +16,7 @@ const SSH_FAILED = 255;
 const NAMES_MAX = 12;
 /** The options that take a value. Only `-S` has an effect here. */
 const WITH_VALUE = /^-[FiJlopS]$/;
-const BECOMES_ROOT = /^(sudo (-i|-s|bash)|(sudo )?su( -)?( root)?)$/;
+const BECOMES_ROOT = /^(sudo (-i|-s|--login|bash|sh)|(sudo )?su( -| -l)?( root)?)$/;
 
 export interface SshTerminal {
   execute: SshClient['execute'];
@@ -25,8 +25,9 @@ export interface SshTerminal {
 }
 
 export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise<number> {
-  const { host, command, continues } = readArguments(process.argv.slice(1));
+  const { host: typed, command, continues } = readArguments(process.argv.slice(1));
   const network = await clusterNetworkOf(process.sim);
+  const host = network.machines().find((name) => network.addressOf(name) === typed) ?? typed;
   const refuse = (words: string): Promise<number> => {
     const names = network.machines();
     const more = names.length > NAMES_MAX ? ', …' : '.';
@@ -38,7 +39,10 @@ export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise
   const known = logins(process.sim);
   if (!line || (continues && !known.has(host))) known.set(host, newLogin());
   const login = !line || continues ? known.get(host) : undefined;
-  if (BECOMES_ROOT.test(line)) line = `echo "You're already root."`;
+  if (BECOMES_ROOT.test(line)) {
+    line = `echo "You're already root."`;
+    if (login) login.innerShells++;
+  }
 
   const { input, output, errors } = process;
   const result = await network.ssh(host, line === 'logout' ? 'exit' : line, {
@@ -49,6 +53,8 @@ export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise
     execute: terminal.execute,
     onInterrupt: (interrupt) => process.handlers.set(SIGINT, interrupt),
   });
+  if (!result && /^[\d.]+$/.test(host))
+    return refuse(`ssh: connect to host ${host} port 22: No route to host`);
   if (!result) return refuse(`ssh: Could not resolve hostname ${host}: Name or service not known`);
   const isOpen = login !== undefined && !login.hasEnded && result.exitCode !== SSH_FAILED;
   terminal.onLogin(isOpen ? { host, sign: signOf(host, login) } : undefined);

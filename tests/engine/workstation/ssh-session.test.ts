@@ -30,6 +30,8 @@ test('a session keeps its folder, variables and exit code until exit', async () 
   expect(echoed.stdout).toBe('1 a b node-1\nc\n/etc\n');
   expect((await type(cluster, 'fi', 'node-1')).login).toBeDefined();
   expect((await type(cluster, 'ssh node-1 pwd')).stdout).toBe('/root\n');
+  await type(cluster, 'sudo -i', 'node-1');
+  expect((await type(cluster, 'exit', 'node-1')).login).toBeDefined();
   const left = await type(cluster, 'exit', 'node-1');
   expect([left.login, left.stderr]).toEqual([undefined, 'logout\nConnection to node-1 closed.\n']);
   expect((await type(cluster, 'ssh -o ConnectTimeout=1 node-1')).login?.sign).toBe('root@node-1:~#');

@@ -30,7 +30,7 @@ export const whatThereIs =
 
 /** Programs that readers type out of habit, and that this page doesn't have. */
 const elsewhere =
-  'apt apt-cache apt-get apt-mark aws az brew calicoctl cilium complete containerd ctr dig dnf docker dpkg eksctl envsubst etcd etcdctl etcdutl gcloud git helm k9s kind kubeadm kubectx kubelet kubens man nano nc nerdctl node npm nslookup openssl ping podman python python3 scp snap su sudo tmux tree vi vim wget yq yum'.split(
+  'apt apt-cache apt-get apt-mark aws az brew calicoctl cilium complete containerd ctr dig dnf docker dpkg eksctl envsubst etcd etcdctl etcdutl gcloud git helm id k9s kind kubeadm kubectx kubelet kubens man nano nc nerdctl node npm nslookup openssl ping podman python python3 scp snap su sudo tmux tree vi vim wget whoami yq yum'.split(
     ' ',
   );
 
@@ -42,7 +42,6 @@ const NO_CD =
 const refusals: ReadonlyMap<string, string> = new Map([
   ...elsewhere.map((name) => [name, `${whyNotHere(name)} ${whatThereIs}`] as const),
   ...nodePrograms.map((name) => [name, whyNotHere(name)] as const),
-  ['alias', `${FORGETS}, so it has no aliases. k already means kubectl.`],
   [
     'kustomize',
     "There's no kustomize on this page. Use kubectl kustomize FOLDER, or kubectl apply -k FOLDER.",
@@ -51,7 +50,7 @@ const refusals: ReadonlyMap<string, string> = new Map([
 
 /** The shell's own commands, except for those that are also kubectl's. */
 const builtins =
-  '. : [ command declare eval exit export let mapfile read readarray readonly source trap type unset'.split(
+  '. : [ alias command declare eval exit export let mapfile read readarray readonly source trap type unset'.split(
     ' ',
   );
 

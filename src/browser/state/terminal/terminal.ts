@@ -143,8 +143,8 @@ export class Terminal {
   /** Returns whether the next line should run. */
   async #do(line: string): Promise<boolean> {
     const typed = readTyped(line, this.login.value?.host);
-    const answer = (text: string): void =>
-      void this.log.command(this.sign, line, { text, exitCode: exitCodes.ok });
+    const answer = (text: string, exitCode: number = exitCodes.ok): void =>
+      void this.log.command(this.sign, line, { text, exitCode });
     switch (typed.kind) {
       case 'clear':
         this.log.clear();
@@ -156,7 +156,7 @@ export class Terminal {
         answer(this.line.history.lines.join('\n'));
         return true;
       case 'refused':
-        answer(typed.words);
+        answer(typed.words, exitCodes.failed);
         return !typed.stops;
       case 'edit':
         await this.edit(typed.file, typed.hasViKeys);

@@ -37,4 +37,7 @@ export async function runPlugin(
     const { refusedBy } = await context.server.sim.load(() => import('./plugin-refusal.ts'));
     throw refusedBy(plugin.name, error, context);
   }
+  const { sim } = context.server;
+  if (sim.now >= (context.deadline ?? Number.POSITIVE_INFINITY) && readers.has(plugin))
+    throw (await sim.load(() => import('./request-deadline.ts'))).timedOut();
 }

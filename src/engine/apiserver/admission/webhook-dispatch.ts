@@ -25,6 +25,7 @@ import { MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS } from './order.ts';
 import { patchError } from './patch-error.ts';
 import { patchBetween } from './patched.ts';
 import type { Reinvocation } from './reinvocation.ts';
+import { beforeDeadline } from './request-deadline.ts';
 import { optionsOf, targetOf, userInfoOf } from './request-parts.ts';
 import { CallFailed, type Webhook } from './webhook.ts';
 
@@ -162,7 +163,9 @@ async function ask(
   context.emit('hook.called', { plugin, hook, review });
   let response: ReviewResponse;
   try {
-    response = await webhook.call(review, context);
+    const call = (): Promise<ReviewResponse> => webhook.call(review, context);
+    // Streams such as exec have no deadline.
+    response = await (attributes.operation === 'CONNECT' ? call() : beforeDeadline(context, call));
   } catch (error) {
     if (!(error instanceof CallFailed)) throw error;
     const message = `failed calling webhook "${hook}": ${error.message}`;

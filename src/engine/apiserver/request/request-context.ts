@@ -102,6 +102,8 @@ export interface RequestContext {
   storage: RequestStorage;
   /** Warning headers of the answer. */
   readonly warnings: string[];
+  /** When admission gives up, on the cluster's clock. */
+  deadline?: number;
   /** The step of the book that the request has reached. */
   step: Step;
   /** Emits an event about this request. */

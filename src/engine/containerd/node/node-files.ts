@@ -1,6 +1,6 @@
 /** A node's own files: the CNI plugins, containerd's snapshots and bundles, and the cgroups. */
 import { installCni } from '../../cni/installation.ts';
-import { type Directory, directory, file, liveDirectory, place } from '../../linux/files.ts';
+import { type Directory, directory, file, link, liveDirectory, place } from '../../linux/files.ts';
 import { systemDisk } from '../../linux/node-system.ts';
 import { layersOf, writtenBy } from '../images/image-layers.ts';
 import { bundleOf } from '../spec/oci-spec.ts';
@@ -23,6 +23,13 @@ export function nodeFiles(node: Node): Directory {
   const generate = (path: string, list: Parameters<typeof liveDirectory>[0]) =>
     place(disk, path, liveDirectory(list));
   generate('/sys/fs/cgroup', () => cgroupTree(node).entries);
+  // The kubelet links each container's log here, for log collectors.
+  generate('/var/log/containers', () =>
+    [...node.tasks.values()].map(({ id, config, sandbox: { config: pod } }) => [
+      `${pod.metadata.name}_${pod.metadata.namespace}_${config.metadata.name}-${id}.log`,
+      link(`${pod.logDirectory}/${config.logPath}`),
+    ]),
+  );
   generate(SNAPSHOTS, () =>
     [...node.images.snapshots].map(([key, number]) => [
       String(number),

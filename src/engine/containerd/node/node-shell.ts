@@ -72,7 +72,7 @@ async function continueLogin(runner: Shell, line: string, login: Login): Promise
   } catch (error) {
     if (!(error instanceof Leave)) throw error;
     // A mistake only ends the line that has it.
-    login.hasEnded = error.what === 'shell';
+    if (error.what === 'shell') login.hasEnded = login.innerShells-- === 0;
     login.status = error.status;
   } finally {
     login.cwd = runner.process.cwd;

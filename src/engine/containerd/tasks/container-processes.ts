@@ -62,6 +62,11 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   sim.spawn(`${node.name} program ${task.id.slice(0, 12)}`, async () => {
     const exitCode = await runToEnd(init);
     group.killAll();
+    if (inFiles >= 1_048_576)
+      init.notSimulated(
+        'the memory of files in a tmpfs once their container has ended',
+        "On a real node, they count toward the Pod's limit until they're deleted.",
+      );
     group.cgroup.charge(-inFiles);
     log.end();
     group.exitCode = exitCode;
@@ -100,7 +105,7 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
   const { group, sim } = process;
   const began = group.now;
   const timeLeft = () => micros(Math.max(0, began + LIFE_MICROS_MIN - group.now));
-  const exitCode = await process.run(async () => {
+  const exitCode = await process.runAlone(async () => {
     const status = await executeOrComplain(process);
     if (process === group.main) await process.sleep(timeLeft());
     return status;

@@ -16,6 +16,7 @@ import { deepEqual, type KubeObject, objectKey, type Quantity } from '../../api/
 import { parseLabelSelector } from '../../api/parse-label-selector.ts';
 import { quantityMillis } from '../../api/quantities.ts';
 import { StatusError } from '../../api/status.ts';
+import { notesOf, notSimulated } from '../../sim/notes.ts';
 import { rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
@@ -53,8 +54,13 @@ export function startController(context: ControllerContext): void {
   const { sim, client, events, watch, queue } = context;
   const work = queue({ workers: 5, sync });
   const limits = new Map<string, ScalingLimits>();
-  const enqueue = (autoscaler: HorizontalPodAutoscaler): void =>
+  const enqueue = (autoscaler: HorizontalPodAutoscaler): void => {
     work.addAfter(objectKey(autoscaler), SYNC_SPAN);
+    if (
+      autoscaler.spec?.metrics?.some((each) => (each.resource ?? each.containerResource)?.name === 'memory')
+    )
+      notesOf(sim).add(notSimulated('how much memory servers use', 'Each uses 4Mi here, whatever its load.'));
+  };
   const autoscalers = watch<HorizontalPodAutoscaler>('/apis/autoscaling/v2/horizontalpodautoscalers', {
     ...onAddOrUpdate(enqueue),
     deleted: (autoscaler) => limits.delete(objectKey(autoscaler)),

@@ -12,7 +12,9 @@ import type { APIService } from '../../api/generated/apiregistration-v1.ts';
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { type KubeObject, objectKey } from '../../api/object.ts';
 import { parseLabelSelector } from '../../api/parse-label-selector.ts';
+import { quantityMillis } from '../../api/quantities.ts';
 import { ifFound, notFound } from '../../api/status.ts';
+import { notesOf, notSimulated } from '../../sim/notes.ts';
 import { type Micros, rfc3339, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
@@ -48,6 +50,8 @@ interface Sample {
   readonly at: Micros;
   readonly cpuSeconds: number;
   readonly memory: number;
+  /** The fraction of its usage that fits into its node. */
+  shares?: Usage;
 }
 
 export async function startController({ sim, client, watch, queue }: ControllerContext): Promise<void> {
@@ -88,17 +92,38 @@ export async function startController({ sim, client, watch, queue }: ControllerC
   async function scrape(): Promise<void> {
     const seen = new Set<string>();
     scrapedAt = sim.now;
-    for (const name of nodes.keys()) {
+    for (const [name, node] of nodes) {
       const component = `kubelet/${name}`;
       const kubelet = kubeletServers(sim).get(component);
       if (!kubelet || sim.outages.has(component)) continue;
       const { body } = await kubelet({ path: '/metrics/resource', query: {}, command: [], stdin: '' });
-      for (const [container, sample] of samplesOf(String(body), sim.now)) {
+      const own = samplesOf(String(body), sim.now);
+      for (const [container, sample] of own) {
         seen.add(container);
         samples.set(container, [samples.get(container)?.[1], sample]);
       }
+      fitInto(node, own);
     }
     for (const container of samples.keys()) if (!seen.has(container)) samples.delete(container);
+  }
+
+  /** Programs here don't compete for a node's CPU and memory, so together they can use more than it has. */
+  function fitInto({ status }: Node, own: ReadonlyMap<string, Sample>): void {
+    const usages = [...own.keys()].flatMap((container) => usageOf(container) ?? []);
+    const share = (resource: keyof Usage): number => {
+      const room = quantityMillis(status.allocatable?.[resource] ?? 0) / 1_000 - systemUsage[resource];
+      const wanted = usages.reduce((sum, usage) => sum + usage[resource], 0);
+      return room > 0 && wanted > room ? room / wanted : 1;
+    };
+    const shares = { cpu: share('cpu'), memory: share('memory') };
+    for (const sample of own.values()) sample.shares = shares;
+    if (shares.cpu < 1)
+      notesOf(sim).add(
+        notSimulated(
+          "programs that compete for a node's CPU",
+          'The metrics are scaled down to fit the node, but nothing runs slower.',
+        ),
+      );
   }
 
   /** A container's usage. It's undefined until there are two samples. */
@@ -106,7 +131,11 @@ export async function startController({ sim, client, watch, queue }: ControllerC
     const [before, last] = samples.get(container) ?? [];
     if (!before || !last || last.at === before.at) return undefined;
     const span = (last.at - before.at) / 1e6;
-    return { cpu: Math.max(0, last.cpuSeconds - before.cpuSeconds) / span, memory: last.memory };
+    const { cpu = 1, memory = 1 } = last.shares ?? {};
+    return {
+      cpu: (cpu * Math.max(0, last.cpuSeconds - before.cpuSeconds)) / span,
+      memory: memory * last.memory,
+    };
   }
 
   function answer({ path, query = {} }: ApiRequest): unknown {

@@ -10,7 +10,7 @@ import { CriError } from '../../api/types/cri-v1.ts';
 import { ConnectionError } from '../../linux/network.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
-import { connectToPort, dialError, portNumber } from '../prober/probe.ts';
+import { connectToPort, dialError, orConnectionError, portNumber } from '../prober/probe.ts';
 import { readySandbox } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
@@ -62,12 +62,14 @@ async function request(
   const listener = await connectToPort(context, sandbox?.id ?? '', number);
   if (listener instanceof ConnectionError || !listener.http)
     return `Get "http://${host}${path}": ${dialError(host, listener)}`;
-  await listener.http({
+  const { http } = listener;
+  const sent = {
     method: 'GET',
     path,
     headers: { host, 'user-agent': 'kube-lifecycle/1.36' },
     body: '',
     client: ip.replace(/\d+$/, '1'),
-  });
-  return undefined;
+  };
+  const response = await orConnectionError(() => http(sent));
+  return response instanceof ConnectionError ? `Get "http://${host}${path}": EOF` : undefined;
 }

@@ -8,10 +8,10 @@ import { CriError } from '../../api/types/cri-v1.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Process } from '../../sim/simulation.ts';
 import { seconds } from '../../sim/time.ts';
+import { within } from '../../sim/with-timeout.ts';
 import { runHook } from '../containers/lifecycle-hooks.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import { stoppedBefore } from '../containers/sidecars.ts';
-import { within } from '../with-timeout.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /** Even a forced deletion leaves this much time between the stop signal and SIGKILL. */

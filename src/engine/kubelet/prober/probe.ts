@@ -9,9 +9,10 @@ import type { HTTPGetAction, Probe } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import { ConnectionError, type Listener, portForwardUrls } from '../../linux/network.ts';
+import { waitUntil } from '../../linux/open-requests.ts';
 import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { formatDuration, type Micros, seconds } from '../../sim/time.ts';
-import { within } from '../with-timeout.ts';
+import { within } from '../../sim/with-timeout.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 export interface ProbeTarget {
@@ -89,8 +90,11 @@ async function httpProbe(target: Attempt, action: DeepReadonly<HTTPGetAction>): 
     client: target.podIP.replace(/\d+$/, '1'),
   };
   const { http } = listener;
-  const response = await within(target.context.sim, target.limit, async () => http(request));
-  if (!response) return tooLate;
+  const { sim } = target.context;
+  const wait = waitUntil({ sim }, target.limit / 1_000_000);
+  const response = await within(sim, target.limit, () => orConnectionError(() => http(request, wait)));
+  if (!response || isTimeout(response)) return tooLate;
+  if (response instanceof ConnectionError) return failure(`Get "${url}": EOF`);
   const { status, body } = response;
   return status >= 200 && status < 400
     ? { ...success, output: body }
@@ -126,8 +130,18 @@ async function grpcProbe(
   return status === 'SERVING' ? success : failure(`service unhealthy (responded with "${status}")`);
 }
 
-const isTimeout = (outcome: Listener | ConnectionError): boolean =>
+const isTimeout = (outcome: unknown): boolean =>
   outcome instanceof ConnectionError && outcome.reason === 'timeout';
+
+/** Returns a ConnectionError instead of throwing it. */
+export async function orConnectionError<T>(ask: () => T | Promise<T>): Promise<T | ConnectionError> {
+  try {
+    return await ask();
+  } catch (error) {
+    if (error instanceof ConnectionError) return error;
+    throw error;
+  }
+}
 
 /** Connects to a port of the Pod. If the packets get lost, it waits for the probe's timeout. */
 async function dial({ context, podSandboxId, limit }: Attempt, port: number) {

@@ -52,14 +52,16 @@ export async function setUpClaim(
   const own = spec.hostPath?.path ?? spec.local?.path;
   const path = own ?? `/${metadata.name}`;
   const node = diskOf(sim, nodeName);
+  const bytes = quantityValue(spec.capacity?.['storage'] ?? 0);
   if (mode !== 'Block') {
-    place(node, volumePath(pod, volume.name), makeDirectories(own ? node : diskOf(sim, 'storage'), path));
+    const folder = makeDirectories(own ? node : diskOf(sim, 'storage'), path);
+    place(node, volumePath(pod, volume.name), folder);
+    if (!own) folder.diskBytes = bytes;
     return;
   }
   const disk = own ? systemDisk(sim, nodeName) : diskOf(sim, 'storage');
   // Readers can't add a device to a node, so one is created when a volume names it.
   const all = makeDirectories(diskOf(sim, 'storage'), '/dev').entries;
-  const bytes = quantityValue(spec.capacity?.['storage'] ?? 0);
   const device = nodeAt(disk, path) ?? place(disk, path, rawDisk((all.size + 1) * MINORS_PER_DISK, bytes));
   if (device.kind !== 'device' || !device.block) throw new MountError(`${path} is not a block device`);
   all.set(String(device.block.minor), device);

@@ -50,7 +50,7 @@ export async function setUpVolume(
   if (folder) setGroup(folder, pod.spec.securityContext?.fsGroup);
 }
 
-/** With `medium: Memory`, it's a tmpfs, which can't grow beyond its limit. */
+/** With `medium: Memory`, it's a tmpfs, which can't grow beyond its own limit or the Pod's. */
 function emptyDir(
   pod: ReadonlyPod,
   { emptyDir: { medium = '', sizeLimit } = {} }: DeepReadonly<Volume>,
@@ -62,7 +62,13 @@ function emptyDir(
         `medium ${medium}: hugePages storage requested, but there is no hugePages request in the Pod`,
       );
   } else if (medium && medium !== 'Memory') throw new MountError(`unknown storage medium "${medium}"`);
-  const capacity = quantityValue(sizeLimit ?? 0) || Number.POSITIVE_INFINITY;
+  const hasLimit =
+    pod.spec.resources?.limits?.['memory'] ??
+    [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].every(
+      ({ resources }) => resources?.limits?.['memory'],
+    );
+  const limits = [sizeLimit, hasLimit ? wholePodTotals(pod.spec, 'limits')['memory'] : 0];
+  const capacity = Math.min(...limits.map((limit) => quantityValue(limit ?? 0) || Number.POSITIVE_INFINITY));
   return { ...directory([], 0o777), ...(medium === 'Memory' && { capacity }) };
 }
 

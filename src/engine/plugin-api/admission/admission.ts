@@ -89,6 +89,8 @@ export interface AdmissionContext {
   readonly codec?: {
     finished(draft: KubeObject, kind: Pick<AdmissionResource, 'group' | 'version' | 'kind'>): KubeObject;
   };
+  /** When the request times out, on the cluster's clock. */
+  readonly deadline?: number | undefined;
   /** The textbook step (1 to 23) that the request is in now. */
   step: Step;
   /**

@@ -1,8 +1,9 @@
 /** The parts of `sed` and `awk` that one-liners use. Source: POSIX.1-2024, XCU sed and awk. */
 import { readOptions } from '../options.ts';
-import { joined, linesOf, type Program, readAll } from '../program.ts';
+import { forEachOperand, joined, linesOf, type Program, readAll } from '../program.ts';
 import { evaluate } from '../shell/arithmetic.ts';
 import { expressionSource } from '../shell/patterns.ts';
+import { unsimulated } from '../unsimulated.ts';
 
 interface Edit {
   /** Whether it's for a line, by its number from 1. */
@@ -14,18 +15,34 @@ interface Edit {
 /** An edit ends at a semicolon, unless that's in a pattern or a replacement. */
 const ONE_EDIT = /(?:\/(?:\\.|[^/\\])*\/|s([^\w\s;\\])(?:(?:\\.|(?!\1)[^\\])*\1){2}|[^;\n])+/g;
 
-export const sed: Program = async (process, args) => {
+/** What's attached to `-i` is the suffix of a backup. */
+const IN_PLACE = /^(?:(-[nEr]*i)|--in-place=?)(.*)$/s;
+
+export const sed: Program = async (process, typed) => {
+  const suffix = typed.map((word) => IN_PLACE.exec(word)?.[2]).find(Boolean);
+  const args = typed.map((word) => word.replace(IN_PLACE, (_, letters?: string) => letters ?? '-i'));
   const { flags, operands } = readOptions(args, 'nErie:f:');
   const given = args.filter((_, at) => args[at - 1] === '-e');
   const script = given.length > 1 ? given.join('\n') : (flags.get('e') ?? operands[0] ?? '');
   const files = flags.has('e') ? operands : operands.slice(1);
   const extended = flags.has('E') || flags.has('r');
-  const edits = (script.match(ONE_EDIT) ?? [])
-    .filter((text) => text.trim())
-    .map((text) => editOf(text.trim(), extended));
-  const unknown = edits.find(({ command }) => !'spdq'.includes(command));
-  if (unknown) return process.fail(`sed: unsupported command ${unknown.command}`);
-  const { text, status } = await readAll(process, files);
+  // A range remembers where it began, so each file gets its own edits.
+  const edits = (): Edit[] =>
+    (script.match(ONE_EDIT) ?? []).filter((text) => text.trim()).map((text) => editOf(text.trim(), extended));
+  const unknown = edits().find(({ command }) => !'spdq'.includes(command));
+  if (unknown) return process.fail(`sed: ${unsimulated(`The command ${unknown.command}`)} Use s, p, d or q.`);
+  if (!flags.has('i')) {
+    const { text, status } = await readAll(process, files);
+    return process.finish(edited(text, edits(), flags.has('n')), status);
+  }
+  return forEachOperand(process, files, (_, path) => {
+    const text = process.files.read(path, process.user);
+    if (suffix) process.files.write(path + suffix, process.user, text);
+    process.files.write(path, process.user, edited(text, edits(), flags.has('n')));
+  });
+};
+
+function edited(text: string, edits: readonly Edit[], isQuiet: boolean): string {
   const lines = linesOf(text);
   const output: string[] = [];
   for (const [index, line] of lines.entries()) {
@@ -39,14 +56,11 @@ export const sed: Program = async (process, args) => {
       else if (command === 'd') current = undefined;
       else quits = true;
     }
-    if (current !== undefined && !flags.has('n')) output.push(current);
+    if (current !== undefined && !isQuiet) output.push(current);
     if (quits) break;
   }
-  if (flags.has('i'))
-    for (const file of files) process.files.write(process.path(file), process.user, joined(output));
-  else await process.print(joined(output));
-  return status;
-};
+  return joined(output);
+}
 
 const ADDRESS = String.raw`\d+|\$|\/(?:\\.|[^/])*\/`;
 const COMMAND = new RegExp(String.raw`^(${ADDRESS})?(?:,(${ADDRESS}|\+\d+))?\s*(!?)\s*(.*)$`, 's');

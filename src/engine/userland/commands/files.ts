@@ -1,7 +1,16 @@
 /** Programs that show and change files. Source: POSIX.1-2024, busybox 1.37. */
 import { permit } from '../../linux/credentials.ts';
 import { Errno, errnoOf } from '../../linux/errno.ts';
-import { baseName, directory, type FileNode, file, link, parentOf, sizeOf } from '../../linux/files.ts';
+import {
+  baseName,
+  bytesIn,
+  directory,
+  type FileNode,
+  file,
+  link,
+  parentOf,
+  sizeOf,
+} from '../../linux/files.ts';
 import type { Micros } from '../../sim/time.ts';
 import { readOptions, UsageError } from '../options.ts';
 import { cannot, forEachOperand, isBusybox, joined, type Program, userName, users } from '../program.ts';
@@ -275,8 +284,10 @@ const DISK = { size: 101_430_960, used: 12_483_916 };
 /** Source: busybox 1.37, coreutils/df.c. */
 export const df: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'hkmPTai');
+  const readable = (size: number): string =>
+    size < 1_048_576 ? `${(size / 1_024).toFixed(1)}M` : `${(size / 1_048_576).toFixed(1)}G`;
   const shown = (kibibytes: number): string =>
-    (flags.has('h') ? `${(kibibytes / 1_048_576).toFixed(1)}G` : String(kibibytes)).padStart(9);
+    (flags.has('h') ? readable(kibibytes) : String(kibibytes)).padStart(9);
   const paths = process.files.mounts
     .map(({ path }) => path)
     .filter((path) => !/^\/(proc|sys|dev\/pts|dev\/mqueue)(\/|$)/.test(path));
@@ -285,8 +296,15 @@ export const df: Program = async (process, args) => {
       .filter((mount) => mount === '/' || path === mount || path.startsWith(`${mount}/`))
       .reduce((longest, mount) => (mount.length > longest.length ? mount : longest), '/');
   const row = (path: string): string => {
-    const columns = [DISK.size, DISK.used, DISK.size - DISK.used].map(shown).join(' ');
-    return `${(process.files.mounts.findLast((mount) => mount.path === path)?.source ?? '').padEnd(20)} ${columns}  12% ${path}`;
+    const { node } = process.files.find(path);
+    const bytes = node.kind === 'directory' ? (node.capacity ?? node.diskBytes) : undefined;
+    const { size, used } =
+      bytes && Number.isFinite(bytes)
+        ? { size: Math.ceil(bytes / 1_024), used: Math.ceil(bytesIn(node) / 1_024) }
+        : DISK;
+    const columns = [size, used, Math.max(0, size - used)].map(shown).join(' ');
+    const share = `${Math.min(100, Math.round((100 * used) / size))}%`.padStart(4);
+    return `${(process.files.mounts.findLast((mount) => mount.path === path)?.source ?? '').padEnd(20)} ${columns} ${share} ${path}`;
   };
   const header = `Filesystem           ${flags.has('h') ? '     Size' : '1K-blocks'}      Used Available Use% Mounted on`;
   const wanted = operands.length > 0 ? operands.map((operand) => mountOf(process.path(operand))) : paths;

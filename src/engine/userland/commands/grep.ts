@@ -61,10 +61,13 @@ async function searchIn(
 ): Promise<number | undefined> {
   const matches = (line: string): boolean => expression.test(line) !== flags.has('v');
   const isSilent = flags.has('q') || flags.has('c') || flags.has('l');
-  const shown = (line: string, index: number): string => {
+  const everyMatch = new RegExp(expression, `${expression.flags}g`);
+  const shown = (line: string, index: number): string[] => {
     const mark = matches(line) ? ':' : '-';
-    const text = flags.has('o') ? (expression.exec(line)?.[0] ?? '') : line;
-    return `${label ? label + mark : ''}${flags.has('n') ? `${index + 1}${mark}` : ''}${text}`;
+    const texts = flags.has('o') ? (line.match(everyMatch) ?? []).filter(Boolean) : [line];
+    return texts.map(
+      (text) => `${label ? label + mark : ''}${flags.has('n') ? `${index + 1}${mark}` : ''}${text}`,
+    );
   };
   const around = Number(flags.get('C') ?? 0);
   const [before, after] = [Number(flags.get('B') ?? around), Number(flags.get('A') ?? around)];
@@ -76,7 +79,7 @@ async function searchIn(
       if (!matches(line)) continue;
       count++;
       if (flags.has('q')) break;
-      if (!isSilent) await process.print(`${shown(line, index)}\n`);
+      if (!isSilent) await process.print(joined(shown(line, index)));
     }
     return count;
   }

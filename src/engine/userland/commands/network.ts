@@ -2,10 +2,12 @@
 
 import { errnoOf } from '../../linux/errno.ts';
 import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
+import { waitUntil } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, openClientSocket, openPingSocket, serve } from '../../linux/sockets.ts';
 import { type Options, optionOf, readOptions } from '../options.ts';
-import { addressOf, type Program, waitUntil } from '../program.ts';
+import { printf } from '../printf.ts';
+import { addressOf, type Program } from '../program.ts';
 import { parseUrl, type Target } from '../url.ts';
 import { parseSeconds } from './dates.ts';
 
@@ -22,6 +24,8 @@ interface Sent {
   readonly trusting: boolean;
   /** How long the client waits before it gives up. */
   readonly timeoutSeconds: number;
+  /** A shorter limit for opening the connection. */
+  readonly connectSeconds?: number;
   /** Whether the DNS lookup is exempt from the timeout. */
   readonly isPatientWithNames?: true;
 }
@@ -34,9 +38,11 @@ async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Prom
   const { network } = process;
   openClientSocket(process);
   const wait = waitUntil(process, sent.timeoutSeconds);
-  const address = (await network.resolve(host, sent.isPatientWithNames ? process.wait : wait))?.addresses[0];
+  const connecting = sent.connectSeconds ? waitUntil({ sim: process.sim, wait }, sent.connectSeconds) : wait;
+  const address = (await network.resolve(host, sent.isPatientWithNames ? process.wait : connecting))
+    ?.addresses[0];
   if (address === undefined) throw new ConnectionError('unknown host');
-  const listener = await network.connect(address, port, wait);
+  const listener = await network.connect(address, port, connecting);
   if (!listener.http) throw new ConnectionError('refused');
   if (secure && !listener.tls) throw new ConnectionError('not TLS');
   if (listener.tls === true && secure && !sent.trusting) throw new ConnectionError('unknown authority');
@@ -109,6 +115,7 @@ export const wget: Program = async (process, args) => {
     if (!(error instanceof ConnectionError)) throw error;
     if (error.reason === 'unknown host') return fail(`bad address '${target.host}'`);
     if (error.reason === 'timeout') return fail('download timed out');
+    if (error.reason === 'reset') return fail('error getting response');
     return fail(`can't connect to remote host (${await addressOf(process, target.host)}): ${error.message}`);
   }
 };
@@ -130,9 +137,7 @@ export const curl: Program = async (process, args) => {
   const [url = ''] = operands;
   if (!url) return process.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
   const target = parseUrl(url);
-  const timeoutSeconds = Number(
-    flags.get('m') ?? flags.get('max-time') ?? flags.get('connect-timeout') ?? 135,
-  );
+  const timeoutSeconds = Number(flags.get('m') ?? flags.get('max-time')) || 3_600;
   const body = flags.get('d') ?? flags.get('data') ?? '';
   const method =
     flags.get('X') ??
@@ -143,25 +148,59 @@ export const curl: Program = async (process, args) => {
   const agent = flags.get('A') ?? flags.get('user-agent') ?? 'curl/8.14.1';
   const fetch = flags.has('L') || flags.has('location') ? fetchFinal : fetchUrl;
   const headers = { 'user-agent': agent, accept: '*/*', ...headersOf(args) };
+  let fetched: Fetched | undefined;
+  let failure: readonly [status: number, words: string] | undefined;
   try {
-    const fetched = await fetch(process, target, {
+    fetched = await fetch(process, target, {
       method,
       headers,
       body,
       trusting: ['k', 'insecure', 'cacert'].some((name) => flags.has(name)),
       timeoutSeconds,
+      connectSeconds: Number(flags.get('connect-timeout')) || 135,
     });
     if (isVerbose) await process.complain(exchange(target, method, headers, fetched));
-    return await showResponse(process, fetched.response, method, flags);
+    const { status } = fetched.response;
+    if (status >= 400 && (flags.has('f') || flags.has('fail')))
+      failure = [22, `The requested URL returned error: ${status}`];
+    else await showResponse(process, fetched.response, method, flags);
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
-    const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
-    const [status, words] = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
-    if (isVerbose) await process.complain(`* ${words}`);
-    if (!silent) await process.complain(`curl: (${status}) ${words}`);
-    return status;
+    failure = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
+    if (isVerbose) await process.complain(`* ${failure[1]}`);
   }
+  const [exitCode = 0, words = ''] = failure ?? [];
+  const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
+  if (failure && !silent) await process.complain(`curl: (${exitCode}) ${words}`);
+  const code = String(fetched?.response.status ?? '000');
+  await writeOut(process, flags.get('w') ?? flags.get('write-out') ?? '', {
+    content_type: fetched?.response.headers['Content-Type'] ?? '',
+    errormsg: words,
+    exitcode: String(exitCode),
+    http_code: code,
+    remote_ip: fetched?.address ?? '',
+    response_code: code,
+    size_download: String(failure || method === 'HEAD' ? 0 : fetched?.response.body.length),
+    time_total: ((process.sim.now - began) / 1_000_000).toFixed(6),
+    url,
+  });
+  return exitCode;
 };
+
+/** `curl -w` prints its format whether or not the request has worked. */
+function writeOut(
+  process: LinuxProcess,
+  format: string,
+  variables: Readonly<Record<string, string>>,
+): Promise<void> {
+  const filled = (whole: string, name: string | undefined): string => {
+    if (name === undefined) return whole === '%%' ? '%' : printf('%b', [whole]);
+    if (Object.hasOwn(variables, name)) return variables[name] ?? '';
+    process.notSimulated(`the variable ${name} of curl -w`, 'It stays empty here.');
+    return '';
+  };
+  return process.print(format.replace(/%\{([^}]*)\}|%%|\\[nrt]/g, filled));
+}
 
 /** What `curl -v` says about a request that got a response. */
 function exchange(
@@ -188,26 +227,21 @@ async function showResponse(
   response: HttpResponse,
   method: string,
   flags: Options['flags'],
-): Promise<number> {
+): Promise<void> {
   const fields = Object.entries(response.headers).map(([name, value]) => `${name}: ${value}\r\n`);
   const head = `${statusLine(response)}\r\n${fields.join('')}\r\n`;
-  if (response.status >= 400 && (flags.has('f') || flags.has('fail')))
-    return process.fail(`curl: (22) The requested URL returned error: ${response.status}`, 22);
   const shown =
     (flags.has('I') || flags.has('i') || flags.has('head') ? head : '') +
     (method === 'HEAD' ? '' : response.body);
   const output = flags.get('o') ?? flags.get('output');
   if (output === undefined) await process.print(shown);
   else await process.files.create(process.path(output), process.user).write(shown, process.wait);
-  const format = flags.get('w') ?? flags.get('write-out');
-  if (format !== undefined)
-    await process.print(format.replaceAll('%{http_code}', String(response.status)).replaceAll('\\n', '\n'));
-  return 0;
 }
 
 function curlFailure({ reason }: ConnectionError, { host, port }: Target, millis: number): [number, string] {
   if (reason === 'unknown host') return [6, `Could not resolve host: ${host}`];
   if (reason === 'timeout') return [28, `Connection timed out after ${millis + 1} milliseconds`];
+  if (reason === 'reset') return [52, 'Empty reply from server'];
   if (reason === 'unknown authority')
     return [60, 'SSL certificate problem: unable to get local issuer certificate'];
   if (reason === 'not TLS')
@@ -241,6 +275,7 @@ const reasons: Readonly<Record<number, string>> = {
   404: 'Not Found',
   405: 'Not Allowed',
   500: 'Internal Server Error',
+  501: 'Not Implemented',
   502: 'Bad Gateway',
   503: 'Service Unavailable',
   504: 'Gateway Time-out',
@@ -274,7 +309,9 @@ export const nc: Program = async (process, args) => {
 async function listen(process: LinuxProcess, port: number, host?: string): Promise<number> {
   const addresses = bind(process, port, host);
   const text = (line: string): string => {
-    void process.output.write(`${line}\n`, process.wait);
+    // The client doesn't wait for this, and a closed pipe isn't its problem.
+    const show = async (): Promise<void> => process.output.write(`${line}\n`, () => new Promise(() => {}));
+    show().catch(() => {});
     return '';
   };
   return serve(process, [port], { text, addresses });

@@ -247,10 +247,21 @@ export const watch: Program = async (process, args) => {
   }
 };
 
-export const free: Program = (process) =>
-  process.finish(
-    '              total        used        free      shared  buff/cache   available\nMem:       16384000     2097152    12582912       10240     1703936    14286848\nSwap:             0           0           0\n',
+export const free: Program = (process, args) => {
+  const { flags } = readOptions(args, 'bkmgh');
+  const divisor = flags.has('g') ? 1_048_576 : flags.has('m') ? 1_024 : flags.has('b') ? 1 / 1_024 : 1;
+  const readable = (size: number): string =>
+    size >= 1_048_576 ? `${(size / 1_048_576).toFixed(1)}Gi` : size > 0 ? `${size / 1_024}Mi` : '0B';
+  const row = (name: string, cells: readonly string[]): string =>
+    `${name.padEnd(7)}${cells.map((cell) => cell.padStart(12)).join('')}\n`;
+  const shown = (...kibibytes: number[]): string[] =>
+    kibibytes.map((size) => (flags.has('h') ? readable(size) : String(Math.floor(size / divisor))));
+  return process.finish(
+    row('', ['total', 'used', 'free', 'shared', 'buff/cache', 'available']) +
+      row('Mem:', shown(16_384_000, 2_097_152, 12_582_912, 10_240, 1_703_936, 14_286_848)) +
+      row('Swap:', shown(0, 0, 0)),
   );
+};
 
 export const uptime: Program = (process) =>
   process.finish(

@@ -3,7 +3,7 @@
  * kubernetes/kubernetes test/images/agnhost, GoogleCloudPlatform/kubernetes-engine-samples, hashicorp/http-echo.
  */
 
-import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
+import type { HttpRequest, HttpResponse, Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SERVER_STOP_SIGNALS } from '../../linux/signals.ts';
 import { bind, hostAndPort, serve } from '../../linux/sockets.ts';
@@ -26,6 +26,8 @@ interface App {
   readonly lacksHandler?: true;
   /** What it logs when it starts. */
   readonly started?: (process: LinuxProcess, address: string) => string;
+  /** The CPU time that each request needs. */
+  readonly work?: Micros;
   answer(process: LinuxProcess, request: HttpRequest, args: readonly string[]): Answer;
 }
 
@@ -40,15 +42,25 @@ const bootcamp: App = {
 
 const hostnameOnly = (port: number): App => ({ port, answer: ({ group }) => group.hostname });
 
+/** The paths of `agnhost netexec` that do something that this one doesn't. */
+const AGNHOST_GAPS = /^\/(clientip|dial|envvar|exit|header|redirect|serverport|shell|shutdown|upload)$/;
+
 const agnhost: App = {
   port: 8080,
   flags: ['http-port'],
-  answer: ({ group }, { path }) => {
+  answer: (process, { path }) => {
     const [route = '', query = ''] = path.split('?');
-    if (route === '/hostname' || route === '/hostName') return group.hostname;
-    if (route === '/healthz') return '';
-    if (route === '/echo') return decodeURIComponent(/msg=([^&]*)/.exec(query)?.[1] ?? '');
-    return `NOW: ${formatDate(group.now, '%F %T')} +0000 UTC`;
+    const parameter = (name: string): string => new RegExp(`(?:^|&)${name}=([^&]*)`).exec(query)?.[1] ?? '';
+    if (route === '/hostname' || route === '/hostName') return process.group.hostname;
+    if (route === '/healthz' || route === '/readyz') return '';
+    if (route === '/echo')
+      return {
+        status: Number(parameter('code')) || 200,
+        body: decodeURIComponent(parameter('msg').replaceAll('+', ' ')),
+      };
+    if (!AGNHOST_GAPS.test(route)) return `NOW: ${formatDate(process.group.now, '%F %T')} +0000 UTC`;
+    process.notSimulated(`the path ${route} of agnhost`, 'It answers with 501 here.');
+    return { status: 501 };
   },
 };
 
@@ -87,13 +99,7 @@ const apps: Readonly<Record<string, App>> = {
   'e2e-test-images/agnhost': agnhost,
   'library/httpd': httpd,
   // Each request computes a million square roots.
-  'hpa-example': {
-    port: 80,
-    answer: ({ group }) => {
-      group.cgroup.useCpu(millis(10));
-      return 'OK!';
-    },
-  },
+  'hpa-example': { port: 80, work: millis(10), answer: () => 'OK!' },
   'dgkanatsios/simpleapp': hostnameOnly(8080),
   serve_hostname: hostnameOnly(9376),
   'library/tomcat': { port: 8080, answer: () => ({ status: 404, body: 'HTTP Status 404 – Not Found' }) },
@@ -133,6 +139,9 @@ async function serveApp(process: LinuxProcess, app: App, args: readonly string[]
   const { repository } = process.group.image;
   for (const [, flag = ''] of args.map((argument) => /^--?([a-z][\w-]*)/.exec(argument) ?? []))
     if (flag && !app.flags?.includes(flag)) process.notSimulated(`the flag -${flag} of ${repository}`);
+  const [, command = 'netexec'] = args;
+  if (app === agnhost && /^(?!netexec$|pause$)\w/.test(command))
+    process.notSimulated(`the command ${command} of agnhost`, 'It runs netexec instead.');
   if (app.configuration && process.files.exists(app.configuration))
     process.notSimulated(`the configuration in ${app.configuration}`);
   const asked =
@@ -140,7 +149,9 @@ async function serveApp(process: LinuxProcess, app: App, args: readonly string[]
   const [host, port] = hostAndPort(asked ?? String(app.port));
   const addresses = bind(process, port, host);
   await process.print(app.started?.(process, `${host}:${port}`) ?? '');
-  const http = (request: HttpRequest): HttpResponse => {
+  const http: Listener['http'] = async (request, wait) => {
+    const throttled = app.work && process.group.cgroup.useCpu(app.work);
+    if (throttled) await wait?.<void>('CPU time', (wake) => process.sim.after(throttled, wake));
     const answer = app.answer(process, request, args);
     const response = typeof answer === 'string' ? { body: answer } : answer;
     return { status: 200, headers: { 'Content-Type': 'text/plain' }, body: '', ...response };

@@ -3,10 +3,12 @@
  * Source: docker-library's entrypoints, redis 8.
  */
 
+import { ConnectionError, type Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, serve } from '../../linux/sockets.ts';
 import { optionOf, readOptions } from '../options.ts';
 import { addressOf, linesOf, type Program } from '../program.ts';
+import { noteMemoryNeeds } from './memory-needs.ts';
 
 interface Database {
   readonly port: number;
@@ -74,6 +76,7 @@ async function serveDatabase(
     return process.fail((refusal ?? '').trimEnd());
   const port = Number(optionOf(args, ...database.portFlags) ?? database.port);
   const addresses = bind(process, port, optionOf(args, ...database.addressFlags));
+  noteMemoryNeeds(process);
   await process.print(ready.replace(String(database.port), String(port)));
   return serve(process, [port], { text: () => '', addresses }, STOP_SIGNALS);
 }
@@ -87,6 +90,7 @@ export const redisServer: Program = async (process, args) => {
   const port = Number(settings.get('port') ?? REDIS_PORT);
   const addresses = bind(process, port, settings.get('bind'));
   const keys = new Map<string, string>();
+  noteMemoryNeeds(process);
   await process.print('* Ready to accept connections tcp\n');
   const text = (line: string): string => redisAnswer(keys, line.match(/"[^"]*"|\S+/g) ?? []);
   return serve(process, [port], { text, addresses }, STOP_SIGNALS);
@@ -139,7 +143,15 @@ export const redisCli: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'h:p:a:n:');
   const host = flags.get('h') ?? '127.0.0.1';
   const address = (await addressOf(process, host)) ?? '';
-  const server = await process.network.connect(address, Number(flags.get('p') ?? REDIS_PORT), process.wait);
+  const port = Number(flags.get('p') ?? REDIS_PORT);
+  let server: Listener;
+  try {
+    if (!address) throw new ConnectionError('unknown host');
+    server = await process.network.connect(address, port, process.wait);
+  } catch (error) {
+    if (!(error instanceof ConnectionError)) throw error;
+    return process.fail(`Could not connect to Redis at ${host}:${port}: ${error.message}`);
+  }
   const answerTo = (line: string): string => `${server.text?.(line) ?? ''}\n`;
   if (operands.length > 0) return process.finish(answerTo(operands.join(' ')));
   for await (const line of process.lines()) {

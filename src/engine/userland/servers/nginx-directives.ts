@@ -15,9 +15,10 @@ export class ConfigurationError extends Error {
 }
 
 /** The directives that take exactly one value. A missing semicolon gives them more. */
-const single = 'alias daemon default_type pid proxy_connect_timeout proxy_pass root worker_processes'.split(
-  ' ',
-);
+const single =
+  'alias daemon default_type pid proxy_connect_timeout proxy_pass proxy_read_timeout root worker_processes worker_shutdown_timeout'.split(
+    ' ',
+  );
 
 export const simulatedDirectives: readonly string[] = [
   ...single,
@@ -28,7 +29,7 @@ export const simulatedDirectives: readonly string[] = [
 
 /** Directives that tune nginx, or that only choose its files. Short requests get the same answers without them. */
 const HARMLESS =
-  /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip.*|tcp_no.*|keepalive.*|worker_.*|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|read_timeout|send_timeout|redirect))$/;
+  /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip.*|tcp_no.*|keepalive.*|worker_.*|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
 
 const VARIABLE = /\$\{?(\w+)\}?/g;
 const KNOWN_VARIABLE =

@@ -1,9 +1,8 @@
 /** `proxy_pass`: nginx sends a request on to another server. Source: nginx 1.30, ngx_http_proxy_module. */
 import { ConnectionError, type HttpRequest, type HttpResponse } from '../../linux/network.ts';
+import { waitUntil } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Wait } from '../../linux/streams.ts';
-import { seconds } from '../../sim/time.ts';
-import { waitUntil } from '../program.ts';
 import { parseUrl } from '../url.ts';
 import { ConfigurationError, type Directive, named } from './nginx-directives.ts';
 
@@ -46,8 +45,9 @@ const proxyPasses = (block: readonly Directive[]): Directive[] =>
   );
 
 export interface ProxiedRequest extends HttpRequest {
-  readonly timeoutSeconds: number;
-  /** How the client waits. It rejects if the client gives up. */
+  readonly connectSeconds: number;
+  readonly readSeconds: number;
+  /** How the client waits. It rejects if the client gives up, or if nginx ends. */
   readonly wait: Wait;
 }
 
@@ -55,29 +55,37 @@ export interface ProxiedRequest extends HttpRequest {
 export async function forward(
   { network, sim }: LinuxProcess,
   upstream: Upstream,
-  { wait, timeoutSeconds, ...request }: ProxiedRequest,
+  { wait, connectSeconds, readSeconds, ...request }: ProxiedRequest,
 ): Promise<HttpResponse | { readonly status: number; readonly error: string }> {
   let failure = { status: 502, error: 'no live upstreams while connecting to upstream' };
   const first = upstream.turn++ % upstream.servers.length;
+  // An error from `wait` ends the request. Any other is the upstream's.
+  let isAbandoned = false;
+  const watched: Wait = (waitsFor, register) =>
+    wait(waitsFor, register).catch((error: unknown) => {
+      isAbandoned = true;
+      throw error;
+    });
+  const limited = (limit: number): Wait => waitUntil({ sim, wait: watched }, limit);
   for (const { address, port } of [...upstream.servers.slice(first), ...upstream.servers.slice(0, first)]) {
-    const deadline = sim.now + seconds(timeoutSeconds);
+    let doing = 'connecting to';
     try {
-      const { http } = await network.connect(address, port, waitUntil({ sim, wait }, timeoutSeconds));
+      const { http } = await network.connect(address, port, limited(connectSeconds));
       const client = address.startsWith('127.') ? address : network.address;
-      if (http) return await http({ ...request, client }, wait);
+      doing = 'reading response header from';
+      if (http) return await http({ ...request, client }, limited(readSeconds));
       failure = { status: 502, error: 'upstream sent no valid HTTP/1.0 header' };
     } catch (error) {
-      if (!(error instanceof ConnectionError) || (error.reason === 'timeout' && sim.now < deadline))
-        throw error;
-      const cause = error.reason === 'refused' ? '111: Connection refused' : '113: No route to host';
-      failure =
-        error.reason === 'timeout'
-          ? {
-              status: 504,
-              error: 'upstream timed out (110: Connection timed out) while connecting to upstream',
-            }
-          : { status: 502, error: `connect() failed (${cause}) while connecting to upstream` };
+      if (!(error instanceof ConnectionError) || isAbandoned) throw error;
+      const cause = causes[error.reason] ?? 'connect() failed (113: No route to host)';
+      failure = { status: error.reason === 'timeout' ? 504 : 502, error: `${cause} while ${doing} upstream` };
     }
   }
   return failure;
 }
+
+const causes: Readonly<Partial<Record<ConnectionError['reason'], string>>> = {
+  refused: 'connect() failed (111: Connection refused)',
+  reset: 'upstream prematurely closed connection',
+  timeout: 'upstream timed out (110: Connection timed out)',
+};

@@ -183,8 +183,10 @@ async function proxied(scope: Scope): Promise<Outcome | undefined> {
   const headers: Record<string, string> = { ...request.headers, host };
   for (const [name = '', value = ''] of inherited('proxy_set_header'))
     headers[name.toLowerCase()] = withVariables(value, { ...scope.variables, proxy_host: host });
-  const timeoutSeconds = parseSeconds(inherited('proxy_connect_timeout')[0]?.[0] ?? '') ?? 60;
-  return forward(process, upstream, { ...request, path, headers, wait, timeoutSeconds });
+  const limit = (name: string): number =>
+    parseSeconds(inherited(`proxy_${name}_timeout`)[0]?.[0] ?? '') ?? 60;
+  const limits = { connectSeconds: limit('connect'), readSeconds: limit('read') };
+  return forward(process, upstream, { ...request, path, headers, wait, ...limits });
 }
 
 function fileOf({ location, inherited }: Scope, uri: string): string {

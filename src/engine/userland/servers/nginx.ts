@@ -3,12 +3,15 @@
  * and both logs. Source: nginxinc/docker-nginx, nginx 1.30.
  */
 
-import { ConnectionError, type HttpRequest, type HttpResponse, type Listener } from '../../linux/network.ts';
+import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
+import { OpenRequests } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { signalNames, signalNumber } from '../../linux/signals.ts';
 import { addressesOf } from '../../linux/sockets.ts';
-import { formatDate } from '../commands/dates.ts';
+import { seconds } from '../../sim/time.ts';
+import { formatDate, parseSeconds } from '../commands/dates.ts';
 import { daemonize, type Program } from '../program.ts';
+import { noteMemoryNeeds } from './memory-needs.ts';
 import { type NginxConfiguration, readConfiguration } from './nginx-configuration.ts';
 import { filesOf, valuesOf } from './nginx-directives.ts';
 import { type Exchange, respond, versionOf } from './nginx-requests.ts';
@@ -163,14 +166,17 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
       await log('alert', `worker process ${each.pid} exited with fatal code 2 and cannot be respawned`);
       each.exit();
     }
-  const handle = handler(process, workers[0] ?? process);
+  noteMemoryNeeds(process);
+  const requests = new OpenRequests(process);
+  const handle = handler(process, workers[0] ?? process, requests);
+  const listening = new Set<number>();
   const listen = (): void => {
     for (const port of new Set(configuration.servers.map((server) => server.port))) {
       const servers = configuration.servers.filter((server) => server.port === port);
       const addresses = addressesOf(servers.map(({ host }) => host || '*').join(), group.network.address);
       const tls = servers.some(({ parameters }) => parameters.includes('ssl'));
-      const http: Listener['http'] = (request, wait = (...what) => process.sim.block(...what)) =>
-        handle({ process, configuration, port, request, wait });
+      const http = requests.tie((request, wait) => handle({ process, configuration, port, request, wait }));
+      listening.add(port);
       // Without workers, the ports are open, but nothing answers.
       group.network.ports.set(port, {
         hostPid: process.hostPid,
@@ -181,7 +187,8 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
     }
   };
   const close = (): void => {
-    for (const { port } of configuration.servers) group.network.ports.delete(port);
+    for (const port of listening) group.network.ports.delete(port);
+    listening.clear();
   };
   listen();
   let stop: ((signal: number) => void) | undefined;
@@ -196,6 +203,12 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
       });
       const name = `SIG${signalNames[signal - 1]}`;
       await log('notice', `signal ${signal} (${name}) received from ${process.pid}, ${reactions[signal]}`);
+      if (signal === 3) {
+        // A graceful shutdown: nginx accepts no new connections, and answers the requests that it has.
+        close();
+        const limit = parseSeconds(valuesOf(configuration.main, 'worker_shutdown_timeout')?.[0] ?? '');
+        await requests.finish([2, 15], seconds(limit ?? 0));
+      }
       if (signal !== 1) return 0;
       const next = await readConfiguration(process, mainFile(process));
       if (typeof next === 'string') await log('emerg', next);
@@ -208,6 +221,7 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   } finally {
     for (const each of workers) each.exit();
     close();
+    requests.reset();
   }
 }
 
@@ -215,15 +229,17 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
 const REQUESTS_MAX = 512;
 
 /** Returns a function that answers requests, and logs them. */
-function handler(process: LinuxProcess, worker: LinuxProcess): (exchange: Exchange) => Promise<HttpResponse> {
-  let [connections, open] = [0, 0];
+function handler(
+  process: LinuxProcess,
+  worker: LinuxProcess,
+  open: OpenRequests,
+): (exchange: Exchange) => Promise<HttpResponse> {
+  let connections = 0;
   return async (exchange) => {
-    if (open >= REQUESTS_MAX) return { status: 500, headers: {}, body: '' };
+    if (open.size > REQUESTS_MAX) return { status: 500, headers: {}, body: '' };
     const { request } = exchange;
     const number = ++connections;
-    open++;
-    const { response, error, isLogged } = await respond(exchange).finally(() => open--);
-    if (!process.isAlive) throw new ConnectionError('refused');
+    const { response, error, isLogged } = await respond(exchange);
     if (error)
       await logOf(process)(
         'error',

@@ -7,6 +7,7 @@ import { kill } from '../commands/system.ts';
 import { type Options, readOptions, UsageError } from '../options.ts';
 import { printf } from '../printf.ts';
 import { test } from '../test-expression.ts';
+import { unsimulated } from '../unsimulated.ts';
 import { calculate, setArray, variableOf } from './arrays.ts';
 import { splitLine } from './read-fields.ts';
 import { Leave, type ShellState } from './state.ts';
@@ -76,6 +77,10 @@ export const builtins: Readonly<Record<string, Builtin>> = {
     args[0]?.startsWith('-')
       ? which(shell, args.slice(1))
       : shell.runProgram(shell.process.fork({ argv: args })),
+  alias: ({ process }, args) =>
+    args.every((each) => each === 'k=kubectl')
+      ? 0
+      : process.fail(`${unsimulated('alias')} k already means kubectl.`),
   umask: () => 0,
   jobs: () => 0,
   ulimit: () => 0,

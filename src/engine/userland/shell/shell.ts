@@ -43,6 +43,8 @@ export class Shell implements ShellState {
   #last: readonly Command[] = [];
   /** In a condition, a failure doesn't end a shell with `set -e`. */
   #inCondition = 0;
+  /** How many calls of functions are in progress. */
+  #depth = 0;
 
   constructor(process: LinuxProcess, name: string, dialect: Dialect = 'bash') {
     this.process = process;
@@ -224,7 +226,7 @@ export class Shell implements ShellState {
     this.traps.delete(0);
     const shell = this.#clone({});
     process.sim.spawn(`process ${shell.process.pid} of ${process.group.hostname}`, async () => {
-      await shell.process.run(() => shell.runScript(script));
+      await shell.process.runAlone(() => shell.runScript(script));
       process.die(signal);
     });
   }
@@ -347,11 +349,16 @@ export class Shell implements ShellState {
     this.#locals = [];
     this.positional = args;
     try {
+      // A real shell runs out of stack.
+      if (++this.#depth > CALLS_MAX) throw new Leave('shell', 128 + SIGSEGV);
+      // Unwinds JavaScript's own stack.
+      await undefined;
       return await this.run(body);
     } catch (error) {
       if (error instanceof Leave && error.what === 'function') return error.status;
       throw error;
     } finally {
+      this.#depth--;
       for (const restore of this.#locals) restore();
       this.#locals = locals;
       this.positional = positional;
@@ -387,7 +394,7 @@ export class Shell implements ShellState {
     const shell = this.#clone(descriptors);
     const job: Job = { process: shell.process, status: undefined, ended: [] };
     this.process.sim.spawn(`process ${shell.process.pid} of ${this.process.group.hostname}`, async () => {
-      job.status = await shell.#runToEnd(command);
+      job.status = await shell.process.runAlone(() => untilLeave(() => shell.run(command)));
       input?.endReading();
       output?.endWriting();
       for (const told of job.ended.splice(0)) told();
@@ -409,6 +416,7 @@ export class Shell implements ShellState {
     shell.positional = this.positional;
     shell.status = this.status;
     shell.#inCondition = this.#inCondition;
+    shell.#depth = this.#depth;
     return shell;
   }
 
@@ -476,6 +484,9 @@ async function untilLeave(body: () => Promise<number>): Promise<number> {
 
 /** With `set -e`, the shell ends if one of these fails, or a pipeline. */
 const CAN_FAIL: readonly Command['kind'][] = ['simple', 'subshell', 'conditional', 'arithmetic'];
+
+const CALLS_MAX = 1_000;
+const SIGSEGV = 11;
 
 const IDLE_TURNS_MAX = 1_000;
 

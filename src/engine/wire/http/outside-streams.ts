@@ -100,7 +100,12 @@ async function replyTo(
   const connection = await ports.connect(port);
   if ('error' in connection) return connection;
   const { http, text } = connection.listener;
-  if (request && http) return { response: await http({ ...request, client: '127.0.0.1' }) };
+  try {
+    if (request && http) return { response: await http({ ...request, client: '127.0.0.1' }) };
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== 'ConnectionError') throw error;
+    return { error: `error forwarding port ${port}: ${error.message.toLowerCase()}` };
+  }
   if (line !== undefined && text) return { text: text(line) };
   return { speaksHttp: http !== undefined };
 }

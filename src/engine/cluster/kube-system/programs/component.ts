@@ -43,7 +43,7 @@ export function textIn({ files, user }: LinuxProcess, path: string): string | un
 /** The flags that name a file which the program reads when it starts. */
 const READS_FILE = /(file|config|client-certificate|client-key)$/;
 /** These change nothing that the cluster has. */
-const WITHOUT_EFFECT = ['profiling=false'];
+const WITHOUT_EFFECT = ['profiling=false', 'profiling=true'];
 
 /**
  * Reads a control plane program's flags, and checks that their files exist. Throws a StartError.

@@ -1,0 +1,25 @@
+/**
+ * A request that writes has 34 seconds, including all of its webhooks. After that, it fails whatever their
+ * failurePolicy says. Source: k8s.io/apiserver/pkg/endpoints/handlers, `requestTimeoutUpperBound` and finisher, 1.36.4.
+ */
+import { StatusError } from '../../api/status.ts';
+import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
+import { micros } from '../../sim/time.ts';
+import { within } from '../../sim/with-timeout.ts';
+
+/** Returns the result of `work`, or throws a 504 when the request's time is up. */
+export async function beforeDeadline<T>(
+  { server: { sim }, deadline }: AdmissionContext,
+  work: () => Promise<T>,
+): Promise<T> {
+  if (deadline === undefined) return work();
+  const left = micros(deadline - sim.now);
+  const done = left > 0 && (await within(sim, left, async () => ({ value: await work() })));
+  if (!done) throw timedOut();
+  return done.value;
+}
+
+export function timedOut(): StatusError {
+  const message = 'Timeout: request did not complete within requested timeout - context deadline exceeded';
+  return new StatusError(504, 'Timeout', message, {});
+}
