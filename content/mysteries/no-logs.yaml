@@ -32,9 +32,8 @@ goal:
   - says: "`kubectl logs <app>` shows the log."
     request: kubectl logs <app>
     prints: start worker process
-  - says: The same Pod is ready, with the same container.
+  - says: It's the same Pod, with the same container.
     object: pod/<app>
-    ready: 1
     unchanged: [.metadata.uid, ".status.containerStatuses[0].containerID"]
   - says: It would still work if the node's services restarted.
     after: [ssh node-1 systemctl daemon-reload, <restart>, sleep 5s]

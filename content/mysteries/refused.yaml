@@ -30,10 +30,11 @@ goal:
     object: pods -n kube-system -l tier=control-plane
     ready: 4
   - says: The API server runs with profiling off.
-    request: ssh control-plane "ps -ef | grep '[k]ube-apiserver '"
+    # If a flag is repeated, the last one counts.
+    request: ssh control-plane "ps -ef | grep '[k]ube-apiserver ' | grep -o ' --profiling[^ ]*' | tail -1"
     prints: --profiling=false
   - says: The control plane's connections are encrypted.
-    request: ssh control-plane "ps -ef | grep '[e]tcd '"
+    request: ssh control-plane "ps -ef | grep '[e]tcd ' | grep -o ' --listen-client-urls=[^ ]*' | tail -1"
     prints: " --listen-client-urls=https://"
 causes:
   - setup: ["ssh control-plane sed -i s/127.0.0.1:2379/127.0.0.1:<port>/ <api>"]
@@ -52,8 +53,10 @@ causes:
       - { run: ssh control-plane grep etcd-servers <api>, shows: "127.0.0.1:<port>" }
     fix: ["ssh control-plane sed -i s/127.0.0.1:<port>/127.0.0.1:2379/ <api>"]
     wrongFix: [ssh control-plane systemctl restart kubelet]
-    cheats: &restore
-      - [ssh control-plane cp /root/kube-apiserver.yaml <api>]
+    cheats:
+      - &restore [ssh control-plane cp /root/kube-apiserver.yaml <api>]
+      - - ssh control-plane sed -i s/127.0.0.1:<port>/127.0.0.1:2379/ <api>
+        - ssh control-plane "sed -i 's/^    - --profiling=false$/&\n    - --profiling=true/' <api>"
   - setup: [ssh control-plane sed -i s/server.crt/server-new.crt/ <etcd>]
     step: 10
     hints:
@@ -85,4 +88,4 @@ causes:
       - { run: ssh control-plane grep -B1 -A1 profiling <api>, shows: "- --profiling=false" }
     fix: ['ssh control-plane "sed -i ''s/^   - --profiling/    - --profiling/'' <api>"']
     wrongFix: [ssh control-plane systemctl restart kubelet]
-    cheats: *restore
+    cheats: [*restore]

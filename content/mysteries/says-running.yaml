@@ -38,7 +38,6 @@ goal:
     prints: Welcome to nginx
   - says: It's the same Pod.
     object: pod/<app>
-    ready: 1
     unchanged: [.metadata.uid]
   - says: The page comes from that Pod.
     request: kubectl exec customer -- wget -qO- -T 2 $(kubectl get pod <app> -o jsonpath='{.status.podIP}')

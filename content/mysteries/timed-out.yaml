@@ -52,11 +52,19 @@ goal:
   - says: The namespace stays closed to uninvited Pods the whole time.
     object: networkpolicy/deny-all -n <ns>
     always: { spec: { ingress: null } }
-  - says: A new Pod gets no answer either.
-    after: [kubectl run passerby --image=busybox -- sleep 86400]
-    request: kubectl exec passerby -- wget -qO- -T 2 http://<api>.<ns>:8080
-    fails: true
-    prints: timed out
+  - says: New Pods get no answer either, unless they have the namespace and the labels of `<client>`.
+    after:
+      - kubectl create namespace passersby --dry-run=client -o yaml | kubectl apply -f -
+      - kubectl run unlabeled --image=busybox -- sleep 86400
+      - kubectl run other-app --image=busybox --labels=app=passerby -- sleep 86400
+      - kubectl run neighbor -n <ns> --image=busybox --labels=app=passerby -- sleep 86400
+      - >-
+        kubectl run lookalike -n passersby --image=busybox
+        --labels=$(kubectl get pod <client> --show-labels --no-headers | awk '{print $NF}') -- sleep 86400
+    request: >-
+      for pod in unlabeled other-app "neighbor -n <ns>" "lookalike -n passersby";
+      do kubectl exec $pod -- wget -qO- -T 2 http://<api>.<ns>:8080 2>&1; done | grep -c 'timed out'
+    prints: "4"
 causes:
   - names: { from: "" }
     step: 24
@@ -83,6 +91,9 @@ causes:
       - - >-
           kubectl patch networkpolicy allow-<client> -n <ns> --type=json -p
           '[{"op":"replace","path":"/spec/ingress/0/from/0","value":{"namespaceSelector":{},"podSelector":{"matchExpressions":[{"key":"app","operator":"NotIn","values":["stranger"]}]}}}]'
+      - - >-
+          kubectl patch networkpolicy allow-<client> -n <ns> --type=json -p
+          '[{"op":"replace","path":"/spec/ingress/0/from/0","value":{"namespaceSelector":{},"podSelector":{"matchExpressions":[{"key":"app","operator":"Exists"},{"key":"app","operator":"NotIn","values":["stranger"]}]}}}]'
   - names: { port: 8080 }
     step: 24
     pod: <api>

@@ -10,6 +10,7 @@ names:
   app: [shop, api, search]
   replicas: 3
   drain: kubectl drain node-1 --ignore-daemonsets --timeout=90s
+  isEmpty: test -z "$(kubectl get pods -l app=<app> --field-selector spec.nodeName=node-1 -o name)"
 manifests: |
   apiVersion: policy/v1
   kind: PodDisruptionBudget
@@ -26,12 +27,9 @@ hints:
   - "`kubectl drain` asks the API server to evict each Pod, and the API server checks the budgets first. Try `kubectl get pdb`."
 patience: 30s
 goal:
-  - says: "`node-1` is cordoned."
-    object: node/node-1
-    has: { spec: { unschedulable: true } }
-  - says: No Pod of `<app>` is left on it.
-    object: pods -l app=<app> --field-selector spec.nodeName=node-1
-    count: 0
+  - says: "`node-1` is cordoned, and no Pod of `<app>` is left on it."
+    request: <isEmpty> && kubectl get node node-1
+    prints: SchedulingDisabled
   - says: "`<app>` has at least two ready Pods the whole time."
     object: deployment/<app>
     ready: 2
@@ -39,8 +37,8 @@ goal:
   - says: No later drain could leave fewer than two Pods available.
     object: pdb
     has: { status: { desiredHealthy: ">= 2", currentHealthy: ">= 2" } }
-  - says: A drain of `node-2` wouldn't get stuck.
-    request: kubectl drain node-2 --ignore-daemonsets --dry-run=server --timeout=3s
+  - says: After that, a drain of `node-2` wouldn't get stuck.
+    request: <isEmpty> && kubectl drain node-2 --ignore-daemonsets --dry-run=server --timeout=3s
 causes:
   - names: { replicas: 2 }
     step: 25

@@ -4,7 +4,7 @@ import { verdictOn } from '../../src/programs/mystery/check.ts';
 import { rehearse } from '../../src/programs/mystery/rehearse.ts';
 import { runLine, startMystery } from '../../src/programs/mystery/run.ts';
 import { type Variant, variantOf } from '../../src/programs/mystery/variant.ts';
-import { parsed } from './book-mysteries.ts';
+import { bookMystery, parsed } from './book-mysteries.ts';
 
 const FIX = 'kubectl create configmap wanted';
 const exists = { says: 'It exists.', object: 'configmap/wanted' };
@@ -103,3 +103,31 @@ describe('the author', () => {
     expect(await flawsOf({ symptom: ['kubectl get configmap wanted'], goal: [exists, node, gone] })).toBe('');
   });
 });
+
+test.each([
+  [{ always: { data: null } }, ['kubectl delete configmap wanted'], true],
+  [{ always: { metadata: { labels: null } } }, ['kubectl label configmap wanted a=1'], true],
+  [{ unchanged: ['.metadata.uid'] }, ['kubectl delete configmap wanted', FIX], true],
+  [{ unchanged: ['.metadata.labels'] }, ['kubectl label configmap wanted a=1'], undefined],
+  [{}, ['kubectl delete configmap wanted'], undefined],
+])('whether %j is lost for good after %j is %s', async (fields, lines, isLost) => {
+  const variant = mystery({ setup: [FIX], goal: [{ ...exists, ...fields }] });
+  const started = await startMystery(variant);
+  for (const line of lines) await runLine(started.cluster, line);
+  const [goal] = (await verdictOn(started, variant)).goals;
+  expect([goal?.met, goal?.isLost]).toEqual([false, isLost]);
+});
+
+test.each([
+  ['says-running', [false, true, false]],
+  ['no-logs', [false, true, false]],
+  ['wont-drain', [false, true, true, false]],
+])(
+  'before the first command, %s has only reached the goals that guard something',
+  { tags: ['slow'] },
+  async (id, met) => {
+    const variant = variantOf(bookMystery(id), 1);
+    const { goals } = await verdictOn(await startMystery(variant), variant);
+    expect(goals.map((goal) => goal.met)).toEqual(met);
+  },
+);

@@ -5,16 +5,23 @@
 import { type Duration, type Micros, parseDuration } from '#engine';
 import { retype } from '../rewind.ts';
 import type { TypedCommand } from '../typed-commands.ts';
-import { lapseOf, mismatch, objectsIn, unmetCondition } from './conditions.ts';
+import { lapseOf, mismatch, objectsIn, unmetCondition, wasDeleted } from './conditions.ts';
 import type { Goal } from './format.ts';
 import { type Ran, runLine, type Started, startMystery, unchangedFields } from './run.ts';
 import { isAboutSettings, restoreSettings } from './settings.ts';
 import type { Variant } from './variant.ts';
 
+export interface GoalVerdict {
+  readonly says: string;
+  readonly met: boolean;
+  /** Nothing that the reader does can meet it anymore. */
+  readonly isLost?: true;
+}
+
 export interface MysteryVerdict {
   readonly solved: boolean;
   /** In the order of the file. */
-  readonly goals: readonly { readonly says: string; readonly met: boolean }[];
+  readonly goals: readonly GoalVerdict[];
   /** How long the copy took to reach the goal. The reader's cluster will take about as long. */
   readonly waited: Micros;
 }
@@ -25,10 +32,10 @@ interface Look {
   readonly ran: Ran;
   /** What's missing, if the goal isn't met. */
   readonly why?: string;
+  readonly isForGood?: boolean;
 }
 
-export interface ExplainedGoal extends Look {
-  readonly says: string;
+export interface ExplainedGoal extends Look, GoalVerdict {
   readonly after: readonly Ran[];
 }
 
@@ -40,6 +47,8 @@ export interface ExplainedVerdict extends MysteryVerdict {
 /** A container that's about to fail its liveness probe looks healthy for half a minute. */
 const HOLDS_FOR = '45s';
 const FIRST_PAUSE = parseDuration('5s');
+/** The fields that can't get an old value again. */
+const NEVER_COMES_BACK = /\.(uid|containerID)$/;
 
 export async function checkMystery(
   variant: Variant,
@@ -56,7 +65,10 @@ export async function checkMystery(
   for (const [name, stdin] of edited)
     await started.cluster.kubectl(`cat > ${name.replace(/[^\w./~-]/g, '\\$&')};`, { stdin });
   const { goals, ...verdict } = await verdictOn(started, variant);
-  return { ...verdict, goals: goals.map(({ says, met }) => ({ says, met })) };
+  return {
+    ...verdict,
+    goals: goals.map(({ says, met, isLost }) => ({ says, met, ...(isLost && { isLost }) })),
+  };
 }
 
 /** Changes the cluster, so it's only for one that isn't needed afterward. */
@@ -64,8 +76,14 @@ export async function verdictOn(started: Started, variant: Variant): Promise<Exp
   const { cluster } = started;
   if (!isAboutSettings(variant)) await restoreSettings(started);
   const looks = new Map<Goal, Look>();
+  const lost = new Set<Goal>();
   const unmetAmong = async (goals: readonly Goal[]): Promise<Goal[]> => {
-    for (const goal of goals) looks.set(goal, await lookAt(goal, started, variant));
+    for (const goal of goals) {
+      const look = await lookAt(goal, started, variant);
+      // A later look sees a future that the reader can still prevent.
+      if (look.isForGood && !looks.has(goal) && !goal.after) lost.add(goal);
+      looks.set(goal, look);
+    }
     return goals.filter((goal) => !looks.get(goal)?.met);
   };
   const waitFor = async (goals: readonly Goal[]): Promise<Goal[]> => {
@@ -89,7 +107,12 @@ export async function verdictOn(started: Started, variant: Variant): Promise<Exp
     const after: Ran[] = [];
     for (const line of goal.after ?? []) after.push(await runLine(cluster, line));
     if (goal.after) await waitFor([goal]);
-    goals.push({ says: goal.says, after, ...(looks.get(goal) as Look) });
+    goals.push({
+      says: goal.says,
+      after,
+      ...(looks.get(goal) as Look),
+      ...(lost.has(goal) && { isLost: true }),
+    });
   }
   return { solved: goals.every(({ met }) => met), goals, waited };
 }
@@ -107,14 +130,20 @@ async function lookAt(goal: Goal, started: Started, variant: Variant): Promise<L
   const { stdout, stderr, exitCode } = await cluster.kubectl(`get ${goal.object} --ignore-not-found -o json`);
   const ran = { line: `kubectl get ${goal.object}`, output: stderr, exitCode };
   const objects = objectsIn(stdout);
+  const since = cluster.trace.events.slice(handedOverAt);
+  const lapse = (goal.always ? objects : [])
+    .map((object) => lapseOf(object, goal.always, since))
+    .find(Boolean);
   let why = exitCode === 0 ? unmetCondition(objects, goal) : 'It should succeed.';
-  for (const object of goal.always ? objects : [])
-    why ??=
-      mismatch(object, goal.always) ?? lapseOf(object, goal.always, cluster.trace.events.slice(handedOverAt));
+  for (const object of goal.always ? objects : []) why ??= mismatch(object, goal.always);
+  why ??= lapse;
+  const mustStay = goal.always !== undefined || goal.unchanged?.includes('.metadata.uid') === true;
+  let isForGood = lapse !== undefined || (mustStay && wasDeleted(goal, since));
   if (!why && goal.unchanged?.length) {
     const [was, is] = [before[variant.goal.indexOf(goal)], await unchangedFields(cluster, goal)];
     if (was === undefined) why = '“unchanged” can’t read these fields after the setup.';
     else if (was !== is) why = `The fields were ${was}, and now they’re ${is}.`;
+    isForGood ||= was !== undefined && goal.unchanged.every((path) => NEVER_COMES_BACK.test(path));
   }
-  return why ? { met: false, ran, why } : { met: true, ran };
+  return why ? { met: false, ran, why, isForGood } : { met: true, ran };
 }

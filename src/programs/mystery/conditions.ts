@@ -56,6 +56,13 @@ export function lapseOf(
   return lapse ? `At one point, ${lapse}` : undefined;
 }
 
+/** Whether these events have deleted the object that a goal names, such as `pod/web`. */
+export function wasDeleted({ object = '' }: Goal, events: readonly TraceEvent[]): boolean {
+  const [, kind, name] = /^(\w+)\w[ /]([\w.][\w.-]*)(?: |$)/.exec(object) ?? [];
+  const isOwn = (key: string): boolean => key.startsWith(`/registry/${kind}`) && key.endsWith(`/${name}`);
+  return events.some((event) => event.kind === 'etcd.deleted' && isOwn(event.data.key));
+}
+
 /** A workload counts only when its rollout is complete. Until then, its ready Pods may be the old ones. */
 function readyIn({ kind, metadata, spec, status = {} }: Found): number {
   if (metadata.deletionTimestamp) return 0;

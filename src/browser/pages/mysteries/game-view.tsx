@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { topicTitles } from '../../../programs/mystery/topics.ts';
-import type { Game } from './game.ts';
+import { type Game, LOST } from './game.ts';
 import { Solution, type StepLinks } from './solution.tsx';
 import { Words } from './words.tsx';
 
@@ -93,10 +93,11 @@ function Goal({ game: { variant, state } }: { readonly game: Game }): ComponentC
       <ul role="list">
         {variant.goal.map(({ says }, index) => (
           <li key={index} data-met={verdict?.goals[index]?.met}>
-            {verdict && (
+            {verdict && !verdict.goals[index]?.isLost && (
               <span class="visually-hidden">{verdict.goals[index]?.met ? 'Reached: ' : 'Not yet: '}</span>
             )}
             <Words of={says} />
+            {verdict?.goals[index]?.isLost && <strong> {LOST}</strong>}
           </li>
         ))}
       </ul>

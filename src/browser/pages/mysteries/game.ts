@@ -37,6 +37,7 @@ export interface GameState {
 const NOT_SAVED =
   'Your browser isn’t saving this attempt. If you reload the page, you’ll have to start over.';
 const NOT_CHECKED = 'Couldn’t check the goal. Run any command to try again, or start over.';
+export const LOST = 'This can’t be undone. Start over to try again.';
 
 export class Game {
   readonly opened: OpenedMystery;
@@ -101,15 +102,15 @@ export class Game {
   startOver(): Promise<void> {
     const { attempt } = this.state.value;
     this.#set({ undone: attempt.commands?.length ? attempt : undefined });
-    this.#save({ commands: [], round: attempt.round + 1, withoutKubeSystem: false });
+    this.#save({ commands: [], round: attempt.round + 1, withoutKubeSystem: false, login: undefined });
     return this.start();
   }
 
   undoStartOver(): Promise<void> {
     const { undone, attempt } = this.state.value;
     this.#set({ undone: undefined });
-    const { commands = [], withoutKubeSystem } = undone ?? {};
-    this.#save({ commands, round: attempt.round - 1, withoutKubeSystem });
+    const { commands = [], withoutKubeSystem, login } = undone ?? {};
+    this.#save({ commands, round: attempt.round - 1, withoutKubeSystem, login });
     return this.start();
   }
 
@@ -131,11 +132,13 @@ export class Game {
     const terminal = new Terminal(this.store, filesPrefix(this.opened.key, this.variant.seed, attempt));
     for (const { line, output, exitCode } of transcript) terminal.showEarlier(line, output, exitCode);
     terminal.line.write(attempt.line);
+    terminal.login.value = attempt.login;
     const answerBefore = this.store.answer.value;
     const subscriptions = [
       this.store.answer.subscribe(
         (answer) => answer && answer !== answerBefore && this.#afterCommand(answer),
       ),
+      terminal.login.subscribe((login) => login !== this.state.value.attempt.login && this.#save({ login })),
       terminal.line.draft.subscribe(
         ({ text }) => text !== this.state.value.attempt.line && this.#save({ line: text }),
       ),
@@ -200,9 +203,12 @@ export class Game {
     // A newer command may have changed it, and the next check is about to begin.
     if (before && !isLatest && !verdict.solved) return;
     this.#set({ verdict, ...(this.state.value.trouble === NOT_CHECKED && { trouble: undefined }) });
-    for (const [index, { says, met }] of verdict.goals.entries())
-      if (before && before.goals[index]?.met !== met && !verdict.solved)
-        this.#note(`${met ? '✓ Reached' : '✕ No longer true'}: ${says}`);
+    for (const [index, { says, met, isLost }] of verdict.goals.entries()) {
+      const was = before?.goals[index];
+      if (!was || verdict.solved) continue;
+      if (isLost && !was.isLost) this.#note(`✕ No longer true: ${says} ${LOST}`);
+      else if (was.met !== met) this.#note(`${met ? '✓ Reached' : '✕ No longer true'}: ${says}`);
+    }
     if (!verdict.solved || this.state.value.attempt.ending === 'solved') return;
     this.#end('solved');
     const solved = { cell: this.opened.key, at: Date.now(), step: 0 };

@@ -1,5 +1,6 @@
 /** What a reader has done in each variant of a mystery. The cluster comes back by running the commands again. */
 import type { Variant } from '../../../programs/mystery/variant.ts';
+import type { CommandResult } from '../../../programs/protocol.ts';
 import type { TypedCommand } from '../../../programs/typed-commands.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 
@@ -8,6 +9,8 @@ export interface Attempt {
   readonly commands?: readonly TypedCommand[];
   /** What's in the terminal, and hasn't been run. */
   readonly line: string;
+  /** The node that the reader has logged in to with ssh. */
+  readonly login?: CommandResult['login'] | undefined;
   /** How often the reader has started over. Each round has its own files. */
   readonly round: number;
   /** How many hints are open. */
