@@ -1,5 +1,5 @@
 /**
- * From the press on Edit on a cold page until a letter that was typed is in the cell's text, with each editor, and what
+ * From a click in the code on a cold page until a letter that was typed in the editor is in the cell's text, and what
  * it downloads for that, as brotli would send it.
  */
 import type { Page } from '@playwright/test';
@@ -33,7 +33,7 @@ export const bench: Bench = {
         await chooseEditor(page, kind);
         await page.goto(new URL('3-handoff/score/', url).href, { waitUntil: 'networkidle' });
         const before = await pageBytes(page);
-        const card = page.locator('one-pod-cell[data-file="handoff/scores.ts"]');
+        const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
         const changed = await card.evaluateHandle((element) => ({
           at: new Promise<number>((resolve) => {
             const { text, source } = (element as CellElement).cell;
@@ -41,7 +41,7 @@ export const bench: Bench = {
           }),
         }));
         const pressedAt = await card.evaluate((element) => {
-          element.querySelector<HTMLButtonElement>('[data-action="edit"]')?.click();
+          element.querySelector<HTMLElement>('.code')?.click();
           return performance.now();
         });
         await card.locator(selectors[kind]).first().waitFor({ state: 'attached' });
@@ -49,7 +49,7 @@ export const bench: Bench = {
         await page.keyboard.type('/');
         times.push((await changed.evaluate(({ at }) => at)) - pressedAt);
         const code = await card.evaluate((element) => (element as CellElement).cell.text.value);
-        if (!code.includes('/import'))
+        if (!code.includes('/const'))
           throw new Error(`${kind} did not take the letter: ${code.slice(0, 40)}`);
         if (count === 0) measures[`${kind}BrotliBytes`] = (await pageBytes(page)) - before;
         await context.close();

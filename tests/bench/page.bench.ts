@@ -12,7 +12,7 @@ import { runCell, scriptBytes, sum } from '../site/downloaded.ts';
 import { kubectl, openMap, playerOf, scrubberOf } from '../site/run-column.ts';
 import { type Bench, type Measures, median } from './bench.ts';
 
-const cell = 'handoff/scores.ts';
+const cell = 'steps/score.ts';
 const COLD_PAGES = 7;
 const WARM_RUNS = 50;
 const PAUSE_MS = 250;

@@ -1,7 +1,7 @@
 /** What axe finds, and what it cannot: the keyboard. */
 
 import { oneThenSoak } from '../soak.ts';
-import { cell, editorOf, run } from './cell-card.ts';
+import { cell, openEditor, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import {
   desktop,
@@ -63,12 +63,11 @@ for (const [editor, details] of oneThenSoak(['monaco', 'codemirror'] as const))
     await page.setViewportSize(desktop);
     await page.goto(score);
     await removeAlike(page);
-    const card = cell(page, 'handoff/scores.ts');
+    const card = cell(page, 'steps/score.ts');
     await run(card);
-    await expect(resultOf(page)).toContainText('node-1 has the highest total');
+    await expect(resultOf(page)).toContainText('node-1 beats node-2');
     await expect(await kubectl(page, 'get pods')).toContainText('nginx');
-    await card.getByRole('button', { name: 'Edit', exact: true }).click();
-    await expect(editorOf(card)).toBeVisible({ timeout: 20_000 });
+    await openEditor(card);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
       expect(await violations(page), colorScheme).toEqual([]);

@@ -1,6 +1,6 @@
 /** What readers do first, beside the text and on a phone: a suggested change, and the terminal's cluster. */
 import { oneThenSoak, soakUnless } from '../soak.ts';
-import { cell, rewrite, run } from './cell-card.ts';
+import { cell, rewrite, run, show } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
 import {
@@ -50,7 +50,7 @@ for (const [name, options] of widths)
         await rewrite(card, (source) => withScore(source, 500));
         await run(card);
         await resultOf(page).getByRole('button', { name: 'Line 5', exact: true }).click();
-        const marked = card.locator('.editor .problem', { hasText: 'PreferQuietNodes: The score is 500' });
+        const marked = card.locator('.editor .wrong', { hasText: '500' });
         await expect(marked).toHaveCount(1);
         await rewrite(card, (source) => withScore(source, 50));
         await expect(marked).toHaveCount(0);
@@ -67,6 +67,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
     }) => {
       await page.goto(score);
       const card = cell(page, quietNodes);
+      await show(card);
       await expect(
         card.getByRole('button', { name: /^\d+ more lines: .*run nginx, and show the scores$/ }),
       ).toBeVisible();

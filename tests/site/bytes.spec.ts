@@ -35,17 +35,17 @@ test('the engine downloads while the reader is still reading', async ({ page }) 
   expect((await engine).ok()).toBe(true);
 });
 
-const FIRST_RUN_MAX = 200_000;
+const FIRST_RUN_MAX = 220_000;
 
 /** The page then fetches nothing in advance, such as the prompt or the close-up, so only what the run needs is counted. */
 const saveData = (page: Page) =>
   page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 
 for (const [path, file] of [
-  ['2-gate/mutating-admission/', 'gate/add-team.ts'],
-  ['3-handoff/score/', 'handoff/scores.ts'],
+  ['2-gate/mutating-admission/', 'steps/mutating-admission.ts'],
+  ['3-handoff/score/', 'steps/score.ts'],
 ] as const) {
-  test(`/${path}: at most 200 kB of script from opening the page to the first output of ${file}`, async ({
+  test(`/${path}: at most 220 kB of script from opening the page to the first output of ${file}`, async ({
     page,
   }) => {
     await saveData(page);

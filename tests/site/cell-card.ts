@@ -20,12 +20,32 @@ export const editorOf = (card: Locator): Locator => card.locator('.monaco-editor
 export const codeOf = (card: Locator): Promise<string> =>
   card.evaluate((element) => (element as CellElement).cell?.text.value);
 
-/** Puts a text in the place of what is in the editor, as somebody who pastes does. */
+/** Opens the item under More that a card is in. */
+export const show = (card: Locator): Promise<void> =>
+  card.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
+
+/** Clicks in the code, and waits until the editor has the focus. */
+export async function openEditor(card: Locator, press: 'click' | 'tap' = 'click'): Promise<void> {
+  await show(card);
+  await card
+    .locator('.card :is(.code .line, .view-line, .cm-line):visible')
+    .first()
+    [press]({ position: { x: 2, y: 8 } });
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+}
+
+/** Shows the lines that are folded away, if there are any. */
+export async function unfold(card: Locator): Promise<void> {
+  await show(card);
+  const fold = card.locator('.fold[aria-expanded="false"]');
+  if (await fold.count()) await fold.click();
+}
+
+/** Puts a text in the place of the whole program, as somebody who pastes does. */
 export async function write(card: Locator, text: string): Promise<void> {
   const page = card.page();
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
-  await expect(editorOf(card)).toBeVisible({ timeout: 20_000 });
-  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  await unfold(card);
+  await openEditor(card);
   await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.insertText(text);
   await expect.poll(() => codeOf(card)).toBe(text);
@@ -33,6 +53,7 @@ export async function write(card: Locator, text: string): Promise<void> {
 
 /** Opens the row of a cell's tools and presses one. */
 export async function use(card: Locator, tool: string): Promise<void> {
+  await show(card);
   const more = card.getByRole('button', { name: 'Tools', exact: true });
   if ((await more.getAttribute('aria-expanded')) !== 'true') await more.click();
   await card.locator('[data-part="tools"]').getByRole('button', { name: tool, exact: true }).click();
@@ -41,8 +62,11 @@ export async function use(card: Locator, tool: string): Promise<void> {
 /** Does something that runs the cell, and waits until it has ended. Fails with what the card says if it can't run. */
 export async function runBy(card: Locator, act: () => Promise<void>): Promise<void> {
   await expect(card.locator('[data-action="run"]')).toBeAttached();
+  await show(card);
   const ended = await card.evaluateHandle(({ cell }: CellElement) => ({
     failure: new Promise<string>((resolve) => {
+      // Only the run that `act` starts counts, and not one that follows typing.
+      cell.cancelRerun();
       const before = cell.running.value;
       let hasStarted = false;
       cell.running.subscribe((running) => {
@@ -86,17 +110,17 @@ async function changed(card: Locator, change: (source: string) => string): Promi
 
 /** Changes the text that the book gives, in an editor. */
 export async function retype(card: Locator, change: (source: string) => string): Promise<void> {
-  const text = await changed(card, change);
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
-  await expect(editorOf(card)).toBeVisible({ timeout: 20_000 });
-  await card.page().keyboard.press('ControlOrMeta+A');
-  await card.page().keyboard.insertText(text);
+  await write(card, await changed(card, change));
 }
 
-/** The same without an editor, whose compiler would take most of a test's time. */
+/** The same without an editor, whose compiler would take most of a test's time. The text waits for Run. */
 export async function rewrite(card: Locator, change: (source: string) => string): Promise<void> {
   const text = await changed(card, change);
-  await card.evaluate((element, typed) => (element as CellElement).cell.write(typed, 'typed'), text);
+  await show(card);
+  await card.evaluate(async ({ cell }: CellElement, typed) => {
+    await cell.write(typed, 'typed');
+    cell.cancelRerun();
+  }, text);
 }
 
 /** Lets the ScorePlugin of handoff/prefer-quiet-nodes.ts want node-2, and no other. */

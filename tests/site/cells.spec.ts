@@ -1,14 +1,16 @@
 /** What a reader does with a cell: run, edit, rerun, reset; and what they see when they get it wrong. */
 import {
   cell,
-  editorOf,
+  openEditor,
   outputOf,
   pageOf,
   retype,
   rewrite,
   run,
   runBy,
+  show,
   statusOf,
+  unfold,
   wantNode2,
 } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
@@ -16,12 +18,12 @@ import { expect, layoutShift, test } from './fixtures.ts';
 import { openMap, resultOf } from './run-column.ts';
 import { lastAnswer, openKubectl } from './terminal.ts';
 
-const handoff = pageOf('handoff/scores.ts');
+const handoff = pageOf('steps/score.ts');
 const gate = pageOf('gate/add-team.ts');
 
 test('a cell runs, and prints what it printed when the book was built', async ({ page }) => {
   await page.goto(handoff);
-  const card = cell(page, 'handoff/scores.ts');
+  const card = cell(page, 'steps/score.ts');
   const prerendered = await outputOf(card).textContent();
   expect(prerendered).toContain('397');
   await run(card);
@@ -63,13 +65,13 @@ test('reset brings the original back, and can be undone', async ({ page, context
   await expect(outputOf(card)).toContainText('team: database');
 });
 
-test('no editor code is fetched before the reader edits', async ({ page }) => {
+test('no editor code is fetched before the reader points at the code', async ({ page }) => {
   const scripts: string[] = [];
   page.on('response', (response) => {
     if (response.url().endsWith('.js')) scripts.push(response.url());
   });
   await page.goto(handoff);
-  await run(cell(page, 'handoff/scores.ts'));
+  await run(cell(page, 'steps/score.ts'));
   expect(scripts.filter((url) => /monaco|codemirror/i.test(url))).toEqual([]);
 });
 
@@ -78,9 +80,9 @@ test('the editor helps, and looks like the page in both schemes', async ({ page 
   await page.emulateMedia({ colorScheme: 'light' });
   await page.goto(handoff);
   const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await card.getByRole('button', { name: /more lines/ }).click(); // The editor has all of them.
+  await unfold(card);
   const printed = await card.locator('[data-part="code"] pre').boundingBox();
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await openEditor(card);
   const editor = card.locator('.monaco-editor').first();
   await expect(editor.locator('.view-line').first()).toBeVisible({ timeout: 20_000 });
   const written = await editor.boundingBox();
@@ -163,8 +165,8 @@ test('errors point at the line, and the next run is as if there had been none', 
       await expect(outputOf(card)).toContainText(words);
       const place = page.getByRole('button', { name: `Line ${line}`, exact: true });
       await expect(place.first()).toBeVisible();
-      await run(cell(page, 'handoff/scores.ts'));
-      await expect(outputOf(cell(page, 'handoff/scores.ts'))).toContainText('397');
+      await run(cell(page, 'steps/score.ts'));
+      await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
     });
   }
 });
@@ -232,6 +234,7 @@ test('output that needs a part of the page that cannot be loaded says so', async
   await page.route('**/_astro/result.*.js', (route) => route.abort());
   await page.goto('2-gate/mutating-admission/');
   const card = cell(page, 'gate/add-team.ts');
+  await show(card);
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card).toContainText("Couldn't load the output.");
   consoleErrors.length = 0;
@@ -267,11 +270,12 @@ test('a forgotten await is named', async ({ page }) => {
 
 test('cells load without moving the text', async ({ page }) => {
   await page.goto(handoff);
-  const card = cell(page, 'handoff/scores.ts');
+  const card = cell(page, 'steps/score.ts');
   await card.scrollIntoViewIfNeeded();
   await page.keyboard.press('Shift');
   // Not 'networkidle': once the page has this frame, Playwright sometimes waits for that forever.
   await expect(page.locator('iframe[title="Where programs run"]')).toBeAttached();
+  await expect(card.locator('.calls')).toBeVisible();
   expect(await layoutShift(page)).toBeLessThan(0.01);
 
   // The result goes below the button, so the button stays under the pointer.
@@ -285,8 +289,8 @@ test('cells load without moving the text', async ({ page }) => {
 
 test('a cell is run, edited and left by the keyboard alone', async ({ page }) => {
   await page.goto(handoff);
-  const card = cell(page, 'handoff/scores.ts');
-  await card.getByRole('button', { name: 'Edit' }).focus();
+  const card = cell(page, 'steps/score.ts');
+  await card.getByRole('textbox', { name: 'Edit steps/score.ts' }).focus();
   await page.keyboard.press('Enter');
   await expect(card.locator('.monaco-editor')).toBeVisible({ timeout: 10_000 });
   await page.keyboard.press('ControlOrMeta+End');
@@ -305,8 +309,6 @@ test('an exercise: the starter fails, the solution passes', async ({ page, conte
   await expect(statusOf(card)).toHaveText('Not solved yet');
   await card.getByText('Solution', { exact: true }).click();
   await card.getByRole('button', { name: 'Use this solution' }).click();
-  await expect(editorOf(card)).toBeVisible();
-  await run(card);
   await expect(statusOf(card)).toHaveText('Solved');
 });
 

@@ -6,11 +6,11 @@ import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
 import { clockOf, closeUpOf, setControl, useMenu } from './close-up-controls.ts';
 import { expect, overflow, test, violations } from './fixtures.ts';
-import { kubectl } from './run-column.ts';
+import { kubectl, terminalOf } from './terminal.ts';
 
 const score = '3-handoff/score/';
 
-// A picture then stands at its last stop, until a test moves it.
+// A picture then waits at its start, and cuts to the end of each new run.
 test.use({ reducedMotion: 'reduce' });
 
 /** Between them, these steps have every kind of control. Node.js tests reach the goal of every step. */
@@ -30,7 +30,9 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
     await page.setViewportSize({ width: 390, height: 660 });
     await expect.poll(() => overflow(page)).toBe(0);
     const heightOf = async (part: Locator) => (await part.boundingBox())?.height ?? Number.NaN;
-    expect((await heightOf(page.getByRole('banner'))) + (await heightOf(closeUp))).toBeLessThanOrEqual(660);
+    const [header, terminal] = [await heightOf(page.getByRole('banner')), await heightOf(terminalOf(page))];
+    expect(header + (await heightOf(closeUp)) + terminal).toBeLessThanOrEqual(660);
+    await expect(closeUp.locator('.close-up-clock')).toBeVisible();
   });
 
   test(
@@ -64,10 +66,13 @@ test('a control changes a line of the program, which is saved, and shown as code
   await expect(slider).toBeFocused();
   expect(await slider.boundingBox()).toEqual(place);
   await useMenu(closeUp, 'Show as code');
-  await expect(closeUp.locator('.close-up-code [data-tone="reader"]')).toHaveText('const taintWeight = 1;');
+  const line = cell(page, 'steps/score.ts').locator('.line.own');
+  await expect(line).toHaveText('const taintWeight = 1;');
+  await expect(line).toBeInViewport();
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
   await page.reload();
-  await expect.poll(() => codeOf(cell(page, 'handoff/scores.ts'))).toContain('const taintWeight = 1;');
+  await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain('const taintWeight = 1;');
+  await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
 });
 
 test('the picture follows the text', async ({ page }) => {
@@ -77,7 +82,7 @@ test('the picture follows the text', async ({ page }) => {
     page
       .locator(`[data-cue="${stop}"] + *`)
       .evaluate((text) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * 0.38));
-  await expect(caption).toContainText('node-1 beats node-2');
+  await expect(caption).toContainText('3 nodes could run nginx');
   await read('Taint');
   await expect(caption).toContainText('TaintToleration rewards');
   await read('Room');
@@ -107,19 +112,22 @@ test.describe('with motion', () => {
   });
 });
 
-test('it draws the run of another program, and a run that never gets here', async ({ page }) => {
+test('another program only prints, and one that names a subject takes the picture', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await run(card);
-  await expect(closeUp.locator('.close-up-stage')).toContainText('×5');
+  await setControl(closeUp, 'favorite', 'node-2', 'mouse');
+  await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats node-1');
+
+  const card = cell(page, 'handoff/scores.ts');
   await rewrite(card, (text) =>
     text.replace('run nginx', 'run NGINX').replace(/await cluster\.until[\s\S]*/, ''),
   );
   await run(card);
   await expect(closeUp).toContainText('The API server rejected NGINX');
-  await closeUp.getByRole('button', { name: 'Back to scores.ts' }).click();
-  await expect(closeUp).toContainText('node-1 beats node-2');
+  await expect(closeUp).toContainText('Goal: Make node-3 win.');
+  await closeUp.getByRole('button', { name: 'Back to the step' }).click();
+  await expect(closeUp).toContainText('node-2 beats node-1');
 });
 
 test('a page loads only its own close-up, and prints it in the text', async ({ page }) => {

@@ -3,7 +3,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { cell, outputOf, run, runBy } from './cell-card.ts';
-import { closeUpOf, setControl, useMenu } from './close-up-controls.ts';
+import { closeUpOf, setControl } from './close-up-controls.ts';
 import { expect, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import {
@@ -42,8 +42,8 @@ async function expectWhole(closeUp: Locator): Promise<void> {
   await expect.poll(measure).toEqual({ hiddenPixels: 0, isReadable: true, isCovered: false });
 }
 
-for (const { number, path } of bookSteps())
-  test(`step ${number}: after the suggested change and a command, the whole picture and the newest output are on the screen`, async ({
+for (const { name, number, path } of bookSteps())
+  test(`step ${number}: after Run, the suggested change and a command, the goal, the controls, the whole picture and the newest output are on the screen`, async ({
     page,
   }) => {
     await page.setViewportSize(smallest);
@@ -52,9 +52,16 @@ for (const { number, path } of bookSteps())
     await expectWhole(closeUp);
     await page.setViewportSize(laptop);
 
-    const suggestion = page.getByRole('button', { name: 'Make this change' });
-    const card = page.locator('one-pod-cell').filter({ has: suggestion }).first();
-    await runBy(card, () => card.locator(suggestion).click());
+    const card = cell(page, `steps/${name}.ts`);
+    const controls = await closeUp.locator('[data-setting]').count();
+    for (const button of ['Run', 'Make this change']) {
+      await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
+      await expect(closeUp.locator('.close-up-goal p')).toHaveText(
+        /^(?:Goal|Done): (?!.*(?:Showing|has an error))/,
+      );
+      await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
+      await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
+    }
     await expect(answerOf(page)).toContainText('With your change');
     await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
     await expect(outputOf(card)).toBeInViewport();
@@ -106,8 +113,8 @@ test('the keyboard reaches the picture’s controls in five presses', async ({ p
 test('“Without it” switches the output and the picture together', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  await runWithNode3(page);
-  await expect(closeUp.locator('.close-up-caption')).toContainText('node-3 beats');
+  await cell(page, 'steps/score.ts').getByRole('button', { name: 'Make this change' }).click();
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats');
   await resultOf(page).getByRole('button', { name: 'Without it' }).click();
   await expect(answerOf(page)).toContainText('node-1');
   await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-1 ✓');
@@ -118,7 +125,7 @@ test('“Without it” switches the output and the picture together', async ({ p
 test('a control’s run updates the program’s output, and moves nothing', async ({ page }) => {
   await page.goto(score);
   await setControl(await closeUpOf(page), 'taintWeight', 1, 'mouse');
-  await expect(outputOf(cell(page, 'handoff/scores.ts'))).toContainText('197');
+  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('197');
   expect(await page.evaluate(() => scrollY)).toBe(0);
   await expect(terminalOf(page).getByRole('button', { expanded: false })).toBeVisible();
 });
@@ -134,7 +141,7 @@ for (const viewport of [laptop, phone])
   }) => {
     await page.setViewportSize(viewport);
     await page.goto(score);
-    await run(cell(page, 'handoff/scores.ts'));
+    await run(cell(page, 'steps/score.ts'));
     await expect(playerOf(page)).toBeHidden();
     expect(await mapLoads(page)).toBe(false);
     await openMap(page);
@@ -152,8 +159,7 @@ test('on a phone, the picture scrolls with the text, and the output is in view a
   await page.setViewportSize(phone);
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  await useMenu(closeUp, 'Show as code');
-  await expect(closeUp).toBeInViewport();
+  await closeUp.scrollIntoViewIfNeeded();
   const card = await runWithNode3(page);
   await expect(closeUp).not.toBeInViewport();
   await expect(answerOf(page)).toBeInViewport({ ratio: 1 });

@@ -2,14 +2,29 @@
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
-import { cell, codeOf, editorOf, outputOf, pageOf, run, runBy, statusOf, use, write } from './cell-card.ts';
+import {
+  cell,
+  codeOf,
+  editorOf,
+  openEditor,
+  outputOf,
+  pageOf,
+  run,
+  runBy,
+  statusOf,
+  unfold,
+  use,
+  write,
+} from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { desktop, expect, phone, test } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
 
-const handoff = pageOf('handoff/scores.ts');
+const handoff = pageOf('steps/score.ts');
 const file = 'handoff/prefer-quiet-nodes.ts';
 const selectors = { monaco: '.monaco-editor', codemirror: '.cm-editor' } as const;
+
+const marks = '.squiggly-error, .cm-line.wrong';
 
 async function open(page: Page, kind: keyof typeof selectors) {
   await chooseEditor(page, kind);
@@ -17,7 +32,8 @@ async function open(page: Page, kind: keyof typeof selectors) {
   await page.setViewportSize(kind === 'codemirror' ? phone : desktop);
   await page.goto(handoff);
   const card = cell(page, file);
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await unfold(card);
+  await openEditor(card);
   await expect(card.locator(selectors[kind]).first()).toBeVisible({ timeout: 20_000 });
   return card;
 }
@@ -57,16 +73,16 @@ for (const [kind, details] of oneThenSoak(kinds))
         await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
       });
 
-      await test.step('an error stands under its line, and the place in the output leads there', async () => {
+      await test.step('an error marks its line, and the place in the output leads there', async () => {
         await write(card, "const a = 1;\nthrow new Error('on purpose');\n// the end");
         await run(card);
-        await expect(card.locator('.editor .problem')).toContainText('on purpose');
+        await expect(card.locator(marks)).toHaveCount(1);
         await resultOf(page).getByRole('button', { name: 'Line 2' }).click();
         await page.keyboard.press('Home');
         await page.keyboard.type('//');
         await expect.poll(() => codeOf(card)).toContain("//throw new Error('on purpose');");
         await run(card);
-        await expect(card.locator('.editor .problem')).toHaveCount(0);
+        await expect(card.locator(marks)).toHaveCount(0);
       });
 
       await test.step('format puts the indentation in order', async () => {
@@ -95,7 +111,7 @@ for (const [kind, details] of oneThenSoak(kinds, 1))
       const card = cell(page, 'handoff/gather.ts');
       await use(card, 'Changes');
       await expect(card.locator('.panel')).toHaveText('You haven’t changed anything.');
-      await card.getByRole('button', { name: 'Edit', exact: true }).click();
+      await openEditor(card);
       await expect(card.locator(selectors[kind]).first()).toBeVisible({ timeout: 20_000 });
       await page.keyboard.press('ControlOrMeta+End');
       await page.keyboard.type('\n// mine');
@@ -109,18 +125,16 @@ for (const [kind, details] of oneThenSoak(kinds, 1))
     });
   });
 
-test('the engine’s docstrings come on hover, and what the types say is wrong stands under its line', async ({
-  page,
-}) => {
+test('the engine’s docstrings come on hover, and what the types say is wrong is marked', async ({ page }) => {
   const card = await open(page, 'monaco');
   await write(
     card,
     "import { Cluster } from '#engine';\nconst cluster = new Cluster({ nodes: 'three' });\nawait cluster.sleep('1s');\nconsole.log(cluster.now);\n",
   );
-  await expect(card.locator('.editor .problem')).toContainText("Type 'string' is not assignable", {
-    timeout: 20_000,
-  });
-  await expect(card.locator('.editor .problem'), 'console is known').toHaveCount(1);
+  await card.locator('.view-line').getByText('nodes').hover();
+  await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText(
+    "Type 'string' is not assignable",
+  );
   await card.locator('.view-line').getByText('sleep').hover();
   await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('Lets time pass', {
     timeout: 20_000,
@@ -137,24 +151,23 @@ test.describe('where fingers point', () => {
     page.on('response', (response) => scripts.push(response.url()));
     await page.goto(handoff);
     const card = cell(page, file);
-    await card.getByRole('button', { name: 'Edit', exact: true }).tap();
+    await openEditor(card, 'tap');
     await expect(card.locator('.cm-editor')).toBeVisible({ timeout: 20_000 });
     expect(scripts.filter((url) => /monaco.*\.js|worker/i.test(url))).toEqual([]);
     await use(card, 'Use the full editor');
     await expect(card.locator('.monaco-editor').first()).toBeVisible({ timeout: 20_000 });
     await expect(card.locator('.cm-editor')).toHaveCount(0);
     await page.reload();
-    await card.getByRole('button', { name: 'Edit', exact: true }).tap();
+    await openEditor(card, 'tap');
     await expect(card.locator('.monaco-editor').first()).toBeVisible({ timeout: 20_000 });
   });
 
   test('a cell is edited and run on a phone', async ({ page }) => {
     await page.goto(handoff);
     const card = cell(page, file);
-    await card.getByRole('button', { name: 'Edit', exact: true }).tap();
+    await openEditor(card, 'tap');
     await expect(card.locator('.cm-editor')).toBeVisible({ timeout: 20_000 });
-    await page.keyboard.press('ControlOrMeta+A');
-    await page.keyboard.insertText("console.log('from a phone');\n");
+    await write(card, "console.log('from a phone');\n");
     await run(card);
     await expect(outputOf(card)).toContainText('from a phone');
     await expect(statusOf(card)).toHaveText('Ran with your change');

@@ -28,7 +28,7 @@ test('from a file: figures, cells, the editor, what is kept, and the search', as
   await expect(page).toHaveURL(/3-handoff\/score\/index\.html$/);
   await expect(page.locator('footer .from-file')).toContainText('node serve.mjs');
 
-  const card = cell(page, 'handoff/scores.ts');
+  const card = cell(page, 'steps/score.ts');
   await run(card);
   await expect(statusOf(card)).toHaveText('Ran');
   await expect(resultOf(page)).toContainText('node-1 has the highest total');

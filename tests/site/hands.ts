@@ -44,7 +44,6 @@ export async function doExercise(card: Locator, press: Press): Promise<void> {
   await press(card.locator('.solution > summary'));
   await press(card.getByRole('button', { name: 'Use this solution' }));
   await expect(card.locator('[data-action="reset"]')).toBeVisible({ timeout: 30_000 });
-  await press(card.getByRole('button', { name: 'Run', exact: true }));
   await expect(card.getByText('✓ solved')).toBeVisible({ timeout: 30_000 });
 }
 

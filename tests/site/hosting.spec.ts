@@ -21,7 +21,7 @@ test('without the final slash, a page has its styles, links and programs', async
     await expect(page).toHaveURL(`${address}/#text`);
     await expect(page.locator('body')).toHaveCSS('font-family', /Literata/);
   }
-  await run(cell(page, 'handoff/scores.ts'));
+  await run(cell(page, 'steps/score.ts'));
   await page.locator('a[rel="next"]').last().click();
   await expect(page).toHaveURL(`${host.url}3-handoff/bind/`);
   await host.close();
@@ -43,6 +43,6 @@ test('a page asks for the runtime by its version, so a cached one from before an
 }) => {
   const asked = page.waitForRequest(/first-run\.json/);
   await page.goto('3-handoff/score/');
-  await run(cell(page, 'handoff/scores.ts'));
+  await run(cell(page, 'steps/score.ts'));
   expect((await asked).url()).toMatch(/first-run\.json\?v=[\da-f]{8}$/);
 });

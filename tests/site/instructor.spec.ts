@@ -27,31 +27,31 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
 }) => {
   test.slow();
   await page.setViewportSize(desktop);
-  await page.goto(`${pageOf('handoff/scores.ts')}#projector/handoff/scores.ts`);
+  await page.goto(`${pageOf('steps/score.ts')}#projector/steps/score.ts`);
   const shown = page.locator('one-pod-cell:visible');
   const isShown = (file: string) => expect(shown).toHaveAttribute('data-file', file);
   await expect(shown).toHaveCount(1);
-  await isShown('handoff/scores.ts');
+  await isShown('steps/score.ts');
   await expect(page.locator('one-pod-close-up')).toBeInViewport({ ratio: 0.99 });
   await expect(page.getByRole('banner')).toBeHidden();
   const size = await shown.locator('.code pre').evaluate((code) => getComputedStyle(code).fontSize);
   expect(Number.parseFloat(size) / desktop.height).toBeGreaterThan(0.02);
 
   await page.keyboard.press('ArrowRight');
-  await isShown('handoff/prefer-quiet-nodes.ts');
-  await expect(page).toHaveURL(/#projector\/handoff\/prefer-quiet-nodes\.ts$/);
+  await isShown('handoff/gather.ts');
+  await expect(page).toHaveURL(/#projector\/handoff\/gather\.ts$/);
   await page.keyboard.press('PageUp');
-  await isShown('handoff/scores.ts');
+  await isShown('steps/score.ts');
   await page.keyboard.press('Enter');
   await expect(statusOf(shown)).toHaveText('Ran', { timeout: 20_000 });
-  await expect(resultOf(page).getByText('node-1 has the highest total')).toBeInViewport({ ratio: 1 });
+  await expect(resultOf(page).getByText('node-1 beats node-2')).toBeInViewport({ ratio: 1 });
 
   await page.keyboard.press('e');
   await expect(editorOf(shown)).toBeVisible({ timeout: 20_000 });
   await page.keyboard.type('// e');
   expect(await codeOf(shown)).toContain('// e');
   await page.keyboard.press('Escape');
-  await isShown('handoff/scores.ts');
+  await isShown('steps/score.ts');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('banner')).toBeVisible();
   await expect(page).toHaveURL(/3-handoff\/score\/$/);

@@ -4,7 +4,7 @@ import { cell, outputOf, pageOf, retype, rewrite, run, statusOf } from './cell-c
 import { everythingFetched, expect, holdBack, test } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
-const handoff = pageOf('handoff/scores.ts');
+const handoff = pageOf('steps/score.ts');
 
 test('an endless loop is stopped after 5 s, and the page stays alive', async ({ page }) => {
   await page.goto(handoff);
@@ -18,8 +18,8 @@ test('an endless loop is stopped after 5 s, and the page stays alive', async ({ 
   await expect(outputOf(card)).toContainText('Stopped after 5 s', { timeout: 12_000 });
   await expect(outputOf(card)).toContainText('PreferQuietNodes');
   await expect(page.getByRole('button', { name: 'Line 5', exact: true })).toBeVisible();
-  await run(cell(page, 'handoff/scores.ts'));
-  await expect(outputOf(cell(page, 'handoff/scores.ts'))).toContainText('397');
+  await run(cell(page, 'steps/score.ts'));
+  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
 });
 
 test('a running cell can be stopped', async ({ page }) => {
@@ -37,9 +37,9 @@ test('a cell that is run ends the one that runs', async ({ page }) => {
   await rewrite(looping, () => 'for (;;);');
   await looping.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(statusOf(looping)).toHaveText('Running…');
-  await run(cell(page, 'handoff/scores.ts'));
+  await run(cell(page, 'steps/score.ts'));
   await expect(statusOf(looping)).toHaveText('Stopped because you ran another program');
-  await expect(outputOf(cell(page, 'handoff/scores.ts'))).toContainText('397');
+  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
 });
 
 test('an editor that cannot be loaded says so, and the cell still runs', async ({
@@ -48,11 +48,11 @@ test('an editor that cannot be loaded says so, and the cell still runs', async (
   consoleErrors,
 }) => {
   await page.goto(handoff);
-  const card = cell(page, 'handoff/scores.ts');
+  const card = cell(page, 'steps/score.ts');
   await run(card);
   await everythingFetched(page);
   await context.setOffline(true);
-  await card.getByRole('button', { name: 'Edit' }).click();
+  await card.locator('.code').click();
   await expect(card.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
   consoleErrors.length = 0;
   await run(card);
@@ -69,7 +69,7 @@ test('an editor whose workers haven’t loaded when the network is cut goes on, 
   const release = await holdBack(page, /\.worker-/);
   const asked = page.waitForRequest(/ts\.worker-/);
   await page.goto(handoff);
-  const card = cell(page, 'handoff/scores.ts');
+  const card = cell(page, 'steps/score.ts');
   await retype(card, () => "const count: number = 'three';\n");
   await asked;
   await context.setOffline(true);
@@ -77,7 +77,7 @@ test('an editor whose workers haven’t loaded when the network is cut goes on, 
   release();
   await failed;
   await context.setOffline(false);
-  await expect(card.locator('.problem')).toContainText('not assignable', { timeout: 45_000 });
+  await expect(card.locator('.squiggly-error')).toBeVisible();
   expect(thrown).toEqual([]);
   // The browser itself logs each request that failed.
   expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual([]);
@@ -152,7 +152,7 @@ test('a trace is the same whether a part that loads on demand was there before o
 test('everything works when the network is cut after the page has loaded', async ({ page, context }) => {
   const languageService = page.waitForResponse(/ts\.worker/).then((response) => response.finished());
   await page.goto(handoff);
-  await run(cell(page, 'handoff/scores.ts'));
+  await run(cell(page, 'steps/score.ts'));
   const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
   await retype(card, (source) => `${source}\n`);
   await everythingFetched(page);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { isSoak, oneThenSoak } from '../soak.ts';
-import { cell, pageOf, run } from './cell-card.ts';
+import { cell, openEditor, pageOf, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { byMouse, doExercise, savedFile } from './hands.ts';
@@ -55,7 +55,7 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
 
     // Kim loses the network, solves the exercise anyway, and closes the laptop.
     const kim = await join('Kim');
-    await cell(kim, exercise).getByRole('button', { name: 'Edit', exact: true }).click();
+    await openEditor(cell(kim, exercise));
     await expect(kim.locator('.cm-editor')).toBeVisible();
     await run(cell(kim, exercise));
     await everythingFetched(kim);

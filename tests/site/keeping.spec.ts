@@ -5,7 +5,7 @@ import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';
 
-const file = 'handoff/scores.ts';
+const file = 'steps/score.ts';
 
 test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 

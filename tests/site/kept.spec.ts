@@ -8,8 +8,8 @@ import { chooseEditor } from './choose-editor.ts';
 import { expect, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 
-const handoff = pageOf('handoff/scores.ts');
-const file = 'handoff/scores.ts';
+const handoff = pageOf('steps/score.ts');
+const file = 'steps/score.ts';
 const mine = "console.log('mine');\n";
 const kept = (page: Page): Promise<string | null> =>
   page.evaluate(() => localStorage.getItem('one-pod.kept'));
@@ -202,7 +202,7 @@ test('all work is one file, which another browser reads, and nothing that was th
   await write(cell(page, file), mine);
   await saved(page, 1);
   await page.goto('your-work/');
-  await expect(page.locator('one-pod-work li')).toContainText('handoff/scores.ts');
+  await expect(page.locator('one-pod-work li')).toContainText('steps/score.ts');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   const path = await (await download).path();

@@ -273,7 +273,7 @@ test.describe('on a host that cannot set headers', () => {
   });
 
   test('a link that asks for a WebContainer says the same at its program, which runs', async ({ page }) => {
-    const file = 'handoff/scores.ts';
+    const file = 'steps/score.ts';
     await page.goto(`${host.url}${pageOf(file)}${await encodeLink({ cell: file, runtime: 'webcontainer' })}`);
     const card = cell(page, file);
     await card.getByRole('button', { name: 'Use a WebContainer' }).click();

@@ -5,7 +5,7 @@ import { expect, holdBack, test } from './fixtures.ts';
 import { resultOf, score } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
-// A picture then stands at its last stop.
+// A picture then cuts to the end of each new run.
 test.use({ reducedMotion: 'reduce' });
 
 test('while a control’s run is under way, the old verdict is gray, and the picture says that it’s running', async ({
@@ -35,24 +35,23 @@ for (const path of ['2-gate/authorization/', '3-handoff/watch-fan-out/'])
 
     await kubectl(page, 'run web --image nginx');
     await expect(closeUp).toContainText('Showing the cluster after your commands.');
-    await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(0);
+    await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
   });
 
 test('after a syntax error, the picture says which run it still shows', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
+  const card = cell(page, 'steps/score.ts');
   await rewrite(card, (source) => `${source}\nconst = ;`);
   await run(card);
   await expect(outputOf(card)).toContainText('SyntaxError');
-  await expect(closeUp).toContainText('This is still the run from the text.');
+  await expect(closeUp).toContainText('This is the last run that worked.');
   await expect(closeUp).not.toContainText('your edited');
 });
 
 test('the Playground opens with nothing from step 26', async ({ page }) => {
   await page.goto('7-life/coming-back/');
   const card = cell(page, 'life/greeter.ts');
-  await card.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
   await kubectl(page, 'run stray --image nginx');
   await expect(lastAnswer(page)).toContainText('pod/stray created');
   await rewrite(card, () => "throw new Error('from step 26');");

@@ -11,7 +11,7 @@ import {
   serve,
 } from '../../src/cli/workshop/site-server.ts';
 import { writeReleasedWorker } from '../offline/write-released-worker.ts';
-import { cell, codeOf, editorOf, outputOf, pageOf, run, statusOf, write } from './cell-card.ts';
+import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
@@ -73,14 +73,13 @@ test('after a first visit the book opens with the server gone, its cells run and
   test.slow();
   await saveBook(page);
   await server.close();
-  await page.goto(`${server.url}${pageOf('handoff/scores.ts').replace(/\/$/, '')}`);
+  await page.goto(`${server.url}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
-  const card = cell(page, 'handoff/scores.ts');
+  const card = cell(page, 'steps/score.ts');
   await run(card);
   await expect(statusOf(card)).toHaveText('Ran');
   await expect(outputOf(card)).toContainText('has the highest total');
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
-  await expect(editorOf(card)).toBeVisible({ timeout: 20_000 });
+  await openEditor(card);
   expect(consoleErrors).toEqual([]);
 
   await page.goto(server.url);

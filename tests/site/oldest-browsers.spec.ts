@@ -95,7 +95,7 @@ test('an older browser shows the text, and says why programs can’t run', async
   await page.reload();
   await expect(notice).toBeInViewport();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
-  await expect(cell(page, 'handoff/scores.ts').locator('[data-action="run"]')).toBeHidden();
+  await expect(cell(page, 'steps/score.ts').locator('[data-action="run"]')).toBeHidden();
 });
 
 test.describe('on an iPhone with Safari 16.4', () => {
@@ -118,7 +118,7 @@ test.describe('on an iPhone with Safari 16.4', () => {
     await page.locator('main a[href*="glossary/#"]').first().tap();
     await expect(page.getByRole('tooltip')).toBeInViewport({ ratio: 1 });
     await expect(page).toHaveURL(/score\/$/);
-    await run(cell(page, 'handoff/scores.ts'));
+    await run(cell(page, 'steps/score.ts'));
     expect(errors).toEqual([]);
   });
 });

@@ -75,7 +75,7 @@ for (const { name, launch } of browsers) {
       });
       test.afterAll(() => site?.close());
 
-      for (const file of ['prologue/headline.ts', 'handoff/scores.ts', 'gate/add-team.ts']) {
+      for (const file of ['prologue/headline.ts', 'steps/score.ts', 'gate/add-team.ts']) {
         test(`${file} shows and traces what Node did, byte for byte`, async () => {
           const entry = join(root, 'content/cells', file);
           const built = await runAtBuild(entry, { root });

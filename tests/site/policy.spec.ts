@@ -1,11 +1,11 @@
 /** The Content-Security-Policy that the pages carry, and what a stricter one of the server does. */
 import type { Page } from '@playwright/test';
-import { pageOf } from './cell-card.ts';
+import { openEditor, pageOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
-const handoff = pageOf('handoff/scores.ts');
+const handoff = pageOf('steps/score.ts');
 
-const scores = (page: Page) => page.locator('one-pod-cell[data-file="handoff/scores.ts"]');
+const scores = (page: Page) => page.locator('one-pod-cell[data-file="steps/score.ts"]');
 
 /** Serves the chapter with a header of the server's own. */
 async function withHeader(page: Page, policy: string): Promise<void> {
@@ -26,7 +26,7 @@ test('cells run and are edited under the policy of the page, which refuses other
   const card = scores(page);
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card.locator('[data-part="status"]')).toHaveText('Ran');
-  await card.getByRole('button', { name: 'Edit' }).click();
+  await openEditor(card);
   await expect(card.getByRole('textbox')).toBeFocused();
   expect(consoleErrors).toEqual([]);
 

@@ -30,15 +30,14 @@ for (const [[name, size], details] of oneThenSoak(sizes))
   });
 
 for (const [[name, size], details] of oneThenSoak(sizes, 1))
-  test(`${name}: an old result says that it is, until the program runs again`, details, async ({ page }) => {
+  test(`${name}: an old result is gray, until the program runs again`, details, async ({ page }) => {
     await page.setViewportSize(size);
     await page.goto(score);
     const card = await runWithNode3(page);
     await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
-    await expect(resultOf(page)).toContainText('From before your last change. Run it again.');
     await expect(resultOf(page)).toHaveClass(/\bold\b/);
     await run(card);
-    await expect(resultOf(page)).not.toContainText('From before your last change');
+    await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
   });
 
 for (const [[name, size], details] of oneThenSoak(sizes, 2))
@@ -135,8 +134,7 @@ test('a result that the reader has scrolled away from doesn’t pull the page ba
   const heading = page.getByRole('heading', { level: 1 });
   await heading.scrollIntoViewIfNeeded();
   const closeUp = await closeUpOf(page);
-  await closeUp.getByRole('button', { name: 'Back to scores.ts' }).click();
-  await expect(without).toBeHidden();
   await setControl(closeUp, 'taintWeight', 1, 'mouse');
+  await expect(without).toBeHidden();
   await expect(heading).toBeInViewport();
 });

@@ -4,7 +4,7 @@ import { closeUpOf } from './close-up-controls.ts';
 import { desktop, expect, test, violations } from './fixtures.ts';
 import { openMap, playerOf, podsOf, scrubberOf, wordsOf } from './run-column.ts';
 
-const program = 'life/rollout.ts';
+const program = 'steps/rollout.ts';
 
 test('a rollout can be played in the close-up, and stepped through on the map', async ({ page }) => {
   await page.setViewportSize(desktop);

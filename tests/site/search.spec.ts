@@ -1,5 +1,7 @@
 /** Search by keyboard over a page, and the glossary's notes: what a reader looks up without leaving the text. */
+
 import { steps } from '../../src/engine/trace/steps.ts';
+import { openEditor } from './cell-card.ts';
 import { expect, overflow, phone, test } from './fixtures.ts';
 
 test('/ opens the search, which finds each step by its name and opens it', async ({ page }) => {
@@ -69,8 +71,8 @@ test('the search knows the words of the glossary and the names of the engine, an
 
 test('/ in an editor is a letter', async ({ page }) => {
   await page.goto('3-handoff/score/');
-  const cell = page.locator('one-pod-cell[data-file="handoff/scores.ts"]');
-  await cell.getByRole('button', { name: 'Edit' }).click();
+  const cell = page.locator('one-pod-cell[data-file="steps/score.ts"]');
+  await openEditor(cell);
   await expect(cell.getByRole('textbox')).toBeFocused({ timeout: 20_000 });
   await page.keyboard.type('//');
   await expect(page.getByRole('dialog', { name: 'Search' })).toHaveCount(0);

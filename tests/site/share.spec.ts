@@ -36,14 +36,25 @@ test('an embedded close-up works in a page from another origin, and uses no stor
     const frame = post.frameLocator('iframe');
     const closeUp = frame.locator('figure[data-ready]');
     await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
-    await setControl(closeUp, 'favoriteWeight', 2, 'keyboard');
+    await setControl(closeUp, 'yourWeight', 2, 'keyboard');
+    await setControl(closeUp, 'favorite', 'node-3', 'keyboard');
     await expect(closeUp.locator('.close-up-goal')).toContainText('Done');
-    await expect(frame.getByRole('link')).toHaveAttribute('href', '../../3-handoff/score/');
+    await expect(frame.getByRole('link')).toHaveAttribute('href', '../../../3-handoff/score/');
     expect(used).toEqual([]);
   } finally {
     blog.closeAllConnections();
     blog.close();
   }
+});
+
+test('a version 1 embed has the program, the controls and the goal that it had', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('embed/score/#v=1&settings=%7B%22favoriteWeight%22%3A2%7D');
+  const closeUp = page.locator('figure[data-ready]');
+  await expect(closeUp.locator('[data-node="node-3"]')).toContainText('296');
+  await expect(closeUp).toContainText('It’s 101 behind');
+  await setControl(closeUp, 'taintWeight', 1, 'keyboard');
+  await expect(closeUp.locator('.close-up-goal')).toContainText('Done');
 });
 
 test('an image shows the stop that’s on the screen, with its caption and a credit line', async ({ page }) => {
@@ -67,12 +78,18 @@ test('an image shows the stop that’s on the screen, with its caption and a cre
     await page.keyboard.press('Escape');
     return image;
   };
+  await clockOf(closeUp).press('End');
   const last = await save();
   await clockOf(closeUp).press('Home');
   await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', 'Nodes');
   const first = await save();
   const credit = 'One Pod, step 14: Score · CC BY 4.0';
-  expect(written).toEqual(['node-1 beats node-2 by 3 points.', credit, '3 nodes could run nginx.', credit]);
+  expect(written).toEqual([
+    'node-1 beats node-2 by 3 points, thanks to its Room score.',
+    credit,
+    '3 nodes could run nginx.',
+    credit,
+  ]);
   expect(last.toString('latin1', 1, 4)).toBe('PNG');
   expect(first.length, 'more than an empty picture').toBeGreaterThan(30_000);
   expect(last.length, 'the bricks are there').toBeGreaterThan(1.1 * first.length);

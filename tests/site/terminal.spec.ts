@@ -5,7 +5,7 @@ import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { goToEvent, openMap, scrubberOf } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf, logOf, openKubectl, statusOf, terminalOf } from './terminal.ts';
 
-const handoff = pageOf('handoff/scores.ts');
+const handoff = pageOf('steps/score.ts');
 
 /** The page beside its column, and then as on a phone, where the drawer spans the window. */
 async function atBothWidths(page: Page, check: () => Promise<void>): Promise<void> {
@@ -25,7 +25,7 @@ test('commands run against the cluster of the current run, with or without the w
   await expect(lastAnswer(page)).toHaveText('pod/web created');
   await kubectl(page, 'kubectl get pods');
   await expect(lastAnswer(page)).toContainText('web');
-  const cell = page.locator('one-pod-cell[data-file="handoff/scores.ts"]');
+  const cell = page.locator('one-pod-cell[data-file="steps/score.ts"]');
   await cell.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(cell.locator('[data-part="status"]').first()).toHaveText('Ran');
   await kubectl(page, 'get pods');

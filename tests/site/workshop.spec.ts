@@ -101,8 +101,8 @@ test('over plain http nothing is offered that cannot be had, and links, files an
   await page.goto('playground/#typescript');
   await expect(page.getByText('Browsers only allow WebContainers on HTTPS')).toBeAttached();
   await expect(page.getByRole('radio', { name: 'WebContainer' })).toBeHidden();
-  await page.goto(pageOf('handoff/scores.ts'));
-  const card = cell(page, 'handoff/scores.ts');
+  await page.goto(pageOf('steps/score.ts'));
+  const card = cell(page, 'steps/score.ts');
   await write(card, edit);
   await use(card, 'Find');
   await expect(card.locator('.find-widget.visible, .cm-search')).toBeVisible();
@@ -112,7 +112,7 @@ test('over plain http nothing is offered that cannot be had, and links, files an
   const link = await card.getByLabel('Link to this program as it is now').inputValue();
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
-  await expect.poll(() => codeOf(cell(other, 'handoff/scores.ts'))).toBe(edit);
+  await expect.poll(() => codeOf(cell(other, 'steps/score.ts'))).toBe(edit);
   await page.goto('your-work/');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();

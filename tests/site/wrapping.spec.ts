@@ -1,7 +1,7 @@
 /** Long lines on a phone: code wraps between its words, and a wrapped line stays apart from its neighbors. */
 import type { Locator } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
-import { cell, editorOf, pageOf, rewrite } from './cell-card.ts';
+import { cell, editorOf, openEditor, pageOf, rewrite } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { expect, phone, stepPages, test } from './fixtures.ts';
 
@@ -99,7 +99,7 @@ test('neither does a line that the reader wrote, in the editor or outside it', a
   await rewrite(card, (source) => source.replace('execve|', 'execve|mount|'));
   await expect(card.locator('.line.own')).toContainText('execve|mount|');
   expect(await brokenWords(card.locator('[data-part="code"]'))).toEqual([]);
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await openEditor(card);
   await expect(editorOf(card)).toContainText('execve|mount|');
   expect(await brokenWords(editorOf(card))).toEqual([]);
 });
@@ -112,7 +112,7 @@ test('a long line that the reader wrote keeps its indent, in the editor and outs
   await rewrite(card, (source) => `      // ${'a long comment '.repeat(6)}\n${source}`);
   await expect(card.locator('.line.own')).toContainText('a long comment');
   expect(await linesThatLoseTheirIndent(card.locator('.line.own'))).toEqual([]);
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await openEditor(card);
   await expect(editorOf(card)).toContainText('a long comment');
   expect(await linesThatLoseTheirIndent(card.locator('.cm-line'))).toEqual([]);
 });
@@ -123,7 +123,7 @@ test('the desktop editor wraps a long line instead of cutting it off', async ({ 
   await page.goto('playground/#typescript');
   const card = cell(page, 'playground/own.ts');
   await rewrite(card, () => `// ${'a long comment '.repeat(10)}and its end\n`);
-  await card.getByRole('button', { name: 'Edit', exact: true }).click();
+  await openEditor(card);
   await expect(editorOf(card).getByText(/end$/)).toBeInViewport({ ratio: 1, timeout: 20_000 });
 });
 

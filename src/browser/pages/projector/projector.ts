@@ -1,6 +1,6 @@
 /**
  * The projector: a step's picture and one program at a time, in large type, driven by keys. Its address can be saved,
- * such as `3-handoff/score/#projector/handoff/scores.ts`. It only hides the rest of the page, so everything keeps its state.
+ * such as `3-handoff/score/#projector/steps/score.ts`. It only hides the rest of the page, so everything keeps its state.
  */
 import { reveal } from '../../base/dom/reveal.ts';
 import { type CellElement, cellsIn } from '../../widgets/cell/cell-element.tsx';

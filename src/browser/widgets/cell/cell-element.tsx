@@ -5,6 +5,7 @@
 import { effect } from '@preact/signals';
 import { render } from 'preact';
 import { whileReading } from '../../base/dom/first-interaction.ts';
+import { reveal } from '../../base/dom/reveal.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -55,6 +56,8 @@ export class CellElement extends HTMLElement {
 
     const { texts, solved } = readMarker();
     cell.isSolved.value = source.key in solved;
+    // Under More, the reader wouldn't find their own work.
+    if (texts.includes(source.key)) reveal(this);
     const restoring = texts.includes(source.key) && restore(cell);
     void Promise.allSettled([restoring, whileReading()]).then(() =>
       Promise.allSettled([warmCell(cell), loadResultView()]),

@@ -1,0 +1,122 @@
+/** A step's program: readers click in it and type, and the picture follows. */
+import type { Locator, Page } from '@playwright/test';
+import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { cell, codeOf, editorOf, outputOf, rewrite, run, statusOf } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { clockOf, closeUpOf, setControl } from './close-up-controls.ts';
+import { expect, holdBack, test } from './fixtures.ts';
+import { score } from './run-column.ts';
+
+// A picture then waits at its start, and cuts to the end of each new run.
+test.use({ reducedMotion: 'reduce' });
+
+async function open(page: Page): Promise<{ card: Locator; closeUp: Locator; caption: Locator }> {
+  await page.goto(score);
+  const closeUp = await closeUpOf(page);
+  return { card: cell(page, 'steps/score.ts'), closeUp, caption: closeUp.locator('.close-up-caption') };
+}
+
+/** Clicks just before the 0 in `return 0;`. */
+const clickBeforeZero = (card: Locator): Promise<void> =>
+  card
+    .locator('.line', { hasText: 'return 0;' })
+    .getByText('0', { exact: true })
+    .click({ position: { x: 1, y: 8 } });
+
+for (const editor of ['monaco', 'codemirror'] as const)
+  test(`${editor}: keys count before the editor has loaded, nothing moves, and the picture follows`, async ({
+    page,
+  }) => {
+    await chooseEditor(page, editor);
+    const release = await holdBack(page, /monaco|codemirror/);
+    const { card, closeUp, caption } = await open(page);
+    await clickBeforeZero(card);
+    const placeOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
+    const before = await placeOf(card.locator('.setting').first());
+    const foot = await placeOf(card.locator('.fold'));
+    await page.keyboard.type('node.name === ');
+    await expect(outputOf(card)).toContainText('whole number');
+    await expect(closeUp).toContainText('This is the last run that worked.');
+
+    release();
+    await expect(editorOf(card).locator(':focus')).toBeAttached();
+    const after = await placeOf(card.locator('.setting').first());
+    expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
+    expect(await placeOf(card.locator('.fold'))).toEqual(foot);
+    await page.keyboard.insertText("'node-2' ? 50 : ");
+    await expect(caption).toHaveText('node-2 beats node-1 by 47 points, thanks to your plugin.');
+    await expect(card.locator('.calls')).toContainText('node-2 → 50');
+
+    // Select All leaves the folded lines alone.
+    await page.keyboard.press('ControlOrMeta+A');
+    await page.keyboard.insertText('// Gone.');
+    await expect.poll(() => codeOf(card)).toMatch(/^import .*\n\n\/\/ Gone\.\n\nconst yours/s);
+  });
+
+test('an endless loop doesn’t stop the reader from typing', async ({ page }) => {
+  await chooseEditor(page, 'codemirror');
+  const { card, caption } = await open(page);
+  await clickBeforeZero(card);
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  const loop = '(() => { for (;;); })() + ';
+  await page.keyboard.insertText(loop);
+  await expect(statusOf(card)).toHaveText('Running…');
+  for (const _ of loop) await page.keyboard.press('Backspace');
+  await page.keyboard.insertText("node.name === 'node-2' ? 9 : ");
+  await expect(caption).toContainText('node-2 beats node-1');
+});
+
+test('the call that’s playing is lit in the card and in the picture', async ({ page }) => {
+  const { card, closeUp } = await open(page);
+  await setControl(closeUp, 'favorite', 'node-3', 'mouse');
+  await clockOf(closeUp).press('ArrowLeft');
+  await expect(card.locator('.calls [aria-current]')).toHaveText('node-3 → 100');
+  await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');
+});
+
+test('without a constant, only its control goes, and the second goal follows the first', async ({ page }) => {
+  const { card, closeUp } = await open(page);
+  await rewrite(card, (text) =>
+    text.replace("const favorite = 'none';", '').replace('=== favorite', "=== 'node-3'"),
+  );
+  await run(card);
+  await expect(closeUp.locator('[data-setting]')).toHaveCount(3);
+  await setControl(closeUp, 'yourWeight', 4, 'mouse');
+  await closeUp.getByRole('button', { name: 'Next goal' }).click();
+  await expect(closeUp).toContainText('Goal: Make node-3 win with Yours at ×2.');
+});
+
+test('a program from a link waits for Run, even after the reader has typed in it', async ({ page }) => {
+  await chooseEditor(page, 'codemirror');
+  await page.clock.install();
+  await page.goto(
+    `${score}${await encodeLink({ cell: 'steps/score.ts', code: "console.log('from a link');\n" })}`,
+  );
+  const card = cell(page, 'steps/score.ts');
+  await card.getByText('from a link').click();
+  await page.keyboard.press('End');
+  await page.keyboard.type(' ');
+  await expect.poll(() => codeOf(card)).toContain('; ');
+  await page.clock.runFor(2_000);
+  await expect(card.locator('.result')).toHaveCount(0);
+  await expect(statusOf(card)).not.toHaveText('Running…');
+  await run(card);
+  await expect(outputOf(card)).toContainText('from a link');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true });
+
+  test('the changed line, the result and a small picture are on one screen', async ({ page }) => {
+    const { card } = await open(page);
+    await card.getByText("'none'", { exact: true }).last().tap();
+    await expect(editorOf(card).locator(':focus')).toBeAttached();
+    await page.keyboard.press('End');
+    for (const _ of "none';") await page.keyboard.press('Backspace');
+    await page.keyboard.insertText("node-2';");
+    const small = card.locator('.small-picture');
+    await expect(small).toContainText('node-2 beats node-1');
+    await expect(small).toBeInViewport({ ratio: 0.99 });
+    await expect(card.locator('.setting', { hasText: 'node-2' })).toBeInViewport({ ratio: 1 });
+  });
+});
