@@ -41,13 +41,17 @@ export async function unfold(card: Locator): Promise<void> {
   if (await fold.count()) await fold.click();
 }
 
-/** Puts a text in the place of the whole program, as somebody who pastes does. */
-export async function write(card: Locator, text: string): Promise<void> {
-  const page = card.page();
+/** Monaco indents this text as if it were typed. */
+async function typeOver(card: Locator, text: string): Promise<void> {
   await unfold(card);
   await openEditor(card);
-  await page.keyboard.press('ControlOrMeta+A');
-  await page.keyboard.insertText(text);
+  await card.page().keyboard.press('ControlOrMeta+A');
+  await card.page().keyboard.insertText(text);
+}
+
+/** Puts a text in the place of the whole program, as somebody who pastes does. */
+export async function write(card: Locator, text: string): Promise<void> {
+  await typeOver(card, text);
   await expect.poll(() => codeOf(card)).toBe(text);
 }
 
@@ -110,7 +114,7 @@ async function changed(card: Locator, change: (source: string) => string): Promi
 
 /** Changes the text that the book gives, in an editor. */
 export async function retype(card: Locator, change: (source: string) => string): Promise<void> {
-  await write(card, await changed(card, change));
+  await typeOver(card, await changed(card, change));
 }
 
 /** The same without an editor, whose compiler would take most of a test's time. The text waits for Run. */

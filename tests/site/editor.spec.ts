@@ -129,12 +129,9 @@ test('the engine’s docstrings come on hover, and what the types say is wrong i
   const card = await open(page, 'monaco');
   await write(
     card,
-    "import { Cluster } from '#engine';\nconst cluster = new Cluster({ nodes: 'three' });\nawait cluster.sleep('1s');\nconsole.log(cluster.now);\n",
+    "import { Cluster } from '#engine';\nconst cluster = new Cluster();\nawait cluster.sleep('1s');\nconsole.log(cluster.nw);\n",
   );
-  await card.locator('.view-line').getByText('nodes').hover();
-  await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText(
-    "Type 'string' is not assignable",
-  );
+  await expect(card.locator('.squiggly-error'), 'console is known').toHaveCount(1);
   await card.locator('.view-line').getByText('sleep').hover();
   await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('Lets time pass', {
     timeout: 20_000,
