@@ -50,7 +50,6 @@ waived:
     - With it, a program
     - You only see them
   direction:
-    - It can also switch plugins off
     - The one-pod command runs your webhook
     - Replace MY_IP with
     - webhook.yaml tells the API server

@@ -28,6 +28,9 @@ claims:
   one-cpu:
     - { recording: story/nginx.json, at: [e0013, e0014], holds: ["100", "209715200", "2000", "1000"] }
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
+  called-for-each-node:
+    - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
+    - { cell: steps/score.ts, holds: Yours }
   plugin-of-your-own:
     - { cell: handoff/prefer-quiet-nodes.ts, holds: [PreferQuietNodes, "500"] }
   single-node:

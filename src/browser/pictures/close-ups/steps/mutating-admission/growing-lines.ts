@@ -1,11 +1,13 @@
 /** Every line that a Pod ever had during admission, in one list, with the stop at which it came and went. */
 
-import { linesOf } from '../../../../../programs/questions/lines.ts';
+import { everyLineOf } from '../../../../../programs/questions/lines.ts';
 import type { PodVersion } from '../../../../../programs/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
 
 export const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
+
+const LINES_MAX = 1_000;
 
 export interface GrowingLine {
   readonly text: string;
@@ -16,8 +18,6 @@ export interface GrowingLine {
   /** On the line that mounts the token, the name of that container. */
   readonly tokenOf?: string;
 }
-
-type Entry = GrowingLine & { readonly path: string; readonly version: number };
 
 /** A patch reorders the keys. With every version in one order, a line keeps its place. */
 function sorted(value: unknown): unknown {
@@ -33,28 +33,14 @@ export function growingLines(
   stopOf: (version: number) => number,
 ): GrowingLine[] {
   const versions = unsorted.map((version) => ({ ...version, object: sorted(version.object) }));
-  let entries: Entry[] = [];
-  for (const version of versions.keys()) {
-    const stop = stopOf(version);
-    const lines = linesOf(versions.slice(0, version + 1));
-    const isKept = (entry: Entry): boolean =>
-      lines.some((line) => line.path === entry.path && line.version === entry.version);
-    entries = entries.map((entry) => (isKept(entry) ? entry : { removed: stop, ...entry }));
-    for (const [row, { path, text, author, version: written }] of lines.entries()) {
-      if (written !== version) continue;
-      const place = entries.findLastIndex((entry) => entry.path === lines[row - 1]?.path) + 1;
-      entries.splice(place, 0, {
-        path,
-        version,
-        text,
-        tone: toneOfRole(author.role),
-        author: author.name,
-        added: stop,
-        ...(text.includes(TOKEN_PATH) && { tokenOf: path.split('.')[2] ?? '' }),
-      });
-    }
-  }
-  return entries.map(({ path: _path, version: _version, ...line }) => line);
+  return everyLineOf(versions, LINES_MAX).map(({ path, text, author, from, until }) => ({
+    text,
+    tone: toneOfRole(author.role),
+    author: author.name,
+    added: stopOf(from),
+    ...(until !== undefined && { removed: stopOf(until) }),
+    ...(text.includes(TOKEN_PATH) && { tokenOf: path.split('.')[2] ?? '' }),
+  }));
 }
 
 /** The lines that the Pod has at a stop. */
