@@ -67,6 +67,7 @@ export type { NodeChange } from './scheduler/what-if.ts';
 export type { HttpAnswer, HttpRequest } from './sim/http.ts';
 export type { Injection, RealClock } from './sim/simulation.ts';
 export { NeverSettledError, ProcessError } from './sim/simulation.ts';
+export type { StandInOptions } from './sim/stand-ins.ts';
 export type { Step } from './sim/step.ts';
 export type { Duration, Micros } from './sim/time.ts';
 export { formatDuration, parseDuration } from './sim/time.ts';

@@ -14,7 +14,10 @@ const verdictOf = async (input: StoryInput) => (await tellStory(input)).verdict;
 test.for([
   printing('oops'),
   pasted(pod(`initContainers: [${box('sleep 1d')}], containers: [${NGINX}]`)),
-  pasted(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
+  {
+    ...pasted(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
+    without: ['Secret'],
+  },
 ])('other sentences leave verdict %# as it is', async (input) => {
   const sentence = 'It is still running, exited with code 1, and secret "tls" not found.';
   const verdict = await verdictOf(input);

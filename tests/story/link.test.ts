@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { textOfFiles } from '../../src/browser/pages/story/file-text.ts';
 import { fragmentOf, linkIn, type StoryLink } from '../../src/browser/pages/story/link.ts';
 import { pack } from '../../src/browser/widgets/permalink/packing.ts';
+import { readManifest } from '../../src/programs/manifest/read.ts';
 import type { StoryInput } from '../../src/programs/story/input.ts';
-import { objectsOf } from '../../src/programs/story/manifest.ts';
 
 const originals = { webhook: 'the webhook', plugin: 'the plugin' };
 const shared = async (link: StoryLink): Promise<StoryLink> =>
@@ -54,7 +54,7 @@ stringData:
 `;
   const { manifest: sent = '' } = await sharedInput({ command: '', manifest });
   expect(sent).not.toContain('hunter');
-  expect(objectsOf(sent)).toMatchObject([
+  expect(readManifest(sent).objects).toMatchObject([
     { data: { key: 'e30=' }, stringData: { other: '{}' } },
     { metadata: { name: 'b' } },
     { metadata: { name: 'c' } },

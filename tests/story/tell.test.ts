@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { plugin } from '../../content/story/plugin.ts';
 import { webhook } from '../../content/story/webhook.ts';
 import { runWords } from '../../src/browser/pages/story/words/run-words.ts';
-import { MANIFEST_CHARS_MAX } from '../../src/programs/story/input.ts';
+import { MANIFEST_CHARS_MAX } from '../../src/programs/manifest/bad-input.ts';
 import { documentAt, type Story } from '../../src/programs/story/story.ts';
 import { tellStory } from '../../src/programs/story/tell.ts';
 import { NGINX, pasted, pod, service, workload } from './manifests.ts';

@@ -2,6 +2,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { webhook } from '../../content/story/webhook.ts';
+import type { AssumptionId } from '../../src/programs/manifest/assumption.ts';
 import type { StoryInput } from '../../src/programs/story/input.ts';
 import { tellStory } from '../../src/programs/story/tell.ts';
 import { NGINX, pasted, pod, service, workload } from './manifests.ts';
@@ -162,7 +163,7 @@ const cases: Record<string, readonly [StoryInput, string, string, string]> = {
     'Remove that probe',
   ],
   'a stand-in whose hook fails': [
-    pasted(standInWith('lifecycle: {postStart: {exec: {command: [sh, -c, "date; exit 2"]}}}')),
+    pasted(standInWith('lifecycle: {postStart: {exec: {command: [sh, -c, "cat /app.conf"]}}}')),
     'process',
     'not simulated',
     '`postStart`',
@@ -237,24 +238,36 @@ const cases: Record<string, readonly [StoryInput, string, string, string]> = {
   ],
 };
 
-test.for(Object.entries(cases))('%s', async ([, [input, scene, blame, words]]) => {
-  const { scenes, verdict } = await tellStory(input);
+/** These cases only get stuck once the reader takes an assumption away. */
+const assumed: Record<string, AssumptionId> = {
+  'no ServiceAccount': 'ServiceAccount',
+  'an unknown class': 'StorageClass',
+  'no ConfigMap': 'ConfigMap',
+  'a volume driver': 'volumes',
+  'no Secret': 'Secret',
+  'an init container that waits': 'replaced',
+  'a stand-in that fails': 'healthy',
+  'a stand-in that runs as root': 'non-root',
+  'a stand-in without the probe’s file': 'healthy',
+  'a stand-in whose hook fails': 'healthy',
+  'a Secret from a Job': 'Secret',
+  'no Secret, and an unrelated Job': 'Secret',
+  'a Secret from a Certificate': 'Secret',
+};
+
+test.for(Object.entries(cases))('%s', async ([name, [input, scene, blame, words]]) => {
+  const { scenes, verdict } = await tellStory({ ...input, without: [assumed[name] ?? ''] });
   const stuck = scenes.findIndex(({ state }) => state === 'stuck');
   expect([scenes[stuck]?.id, verdict?.blame]).toEqual([scene, blame]);
   expect(`${verdict?.message} ${verdict?.reason} ${verdict?.fix}`).toContain(words);
   expect(scenes.slice(stuck + 1).every(({ state }) => state === 'unreached')).toBe(true);
 });
 
-test.for(['no ServiceAccount', 'an unknown class', 'no ConfigMap', 'no Secret'])(
-  'stand-ins mend %s',
-  async (name) => {
-    const input = cases[name]?.[0] ?? { command: '' };
-    const { verdict } = await tellStory(input);
-    const mended = await tellStory({ ...input, manifest: `${verdict?.standIns}${input.manifest}` });
-    expect(mended.verdict).toBeUndefined();
-    expect(mended.table).toContain('Running');
-  },
-);
+test.for(Object.keys(assumed))('with its assumption, a story gets past %s', async (name) => {
+  const { verdict, table } = await tellStory(cases[name]?.[0] ?? { command: '' });
+  expect(verdict).toBeUndefined();
+  expect(table).toContain('Running');
+});
 
 test('a webhook that says no stops the Pod at the third gate, and nothing is stored', async () => {
   const refusing = { ...webhook, review: () => ({ allowed: false }) };
@@ -271,7 +284,10 @@ test('a webhook that says no stops the Pod at the third gate, and nothing is sto
 
 test('if only some replicas fit, the story follows one that doesn’t', async () => {
   const large = 'containers: [{name: web, image: nginx, resources: {requests: {cpu: 2}}}]';
-  const { pods, verdict } = await tellStory(pasted(workload('Deployment', 'replicas: 3', large)));
+  const { pods, verdict } = await tellStory({
+    ...pasted(workload('Deployment', 'replicas: 3', large)),
+    without: ['size'],
+  });
   expect(pods.map(({ node }) => node).sort()).toEqual(['node-1', 'node-3', undefined]);
   expect([pods[0]?.node, verdict?.obstacle]).toEqual([undefined, 'no node']);
 });

@@ -98,6 +98,14 @@ const auditRule = options<AuditRule & Copied<'omitManagedFields'>>(
 const clusterOptions = options<ClusterOptions>({
   nodes,
   images: recordOf(strings),
+  standIns: options<NonNullable<ClusterOptions['standIns']>>({
+    healthy: anything,
+    replaced: strings,
+    nonRoot: strings,
+    hostPaths: recordOf(string),
+    volumes: anything,
+    webhooks: anything,
+  }),
   scheduler: options<NonNullable<ClusterOptions['scheduler']>>({
     plugins: schedulerPlugins,
     score: schedulerPlugins,

@@ -14,6 +14,7 @@ import { Kubelet } from '../kubelet/kubelet.ts';
 import type { ClusterNetwork } from '../linux/cluster-network.ts';
 import { Scheduler } from '../scheduler/scheduler.ts';
 import { type Process, Simulation } from '../sim/simulation.ts';
+import { standInsOf } from '../sim/stand-ins.ts';
 import { Trace } from '../trace/trace.ts';
 import { Network } from '../wire/dial-tcp-tls.ts';
 import { startControllers } from './controllers.ts';
@@ -42,7 +43,7 @@ export class Components implements ClusterParts {
 
   /** Throws an Error if an option is wrong. */
   constructor(options: ClusterOptions) {
-    const { admission = {}, authorizers = [], scheduler = {}, images = {} } = options;
+    const { admission = {}, authorizers = [], scheduler = {}, images = {}, standIns = {} } = options;
     const nodes = nodeOptions(options.nodes, images);
     this.options = options;
     this.#nodes = nodes;
@@ -58,7 +59,9 @@ export class Components implements ClusterParts {
       authorizers,
       aggregatedRoles: true,
     });
-    const registry = new Registry();
+    const registry = new Registry(standIns.nonRoot);
+    const pod = (key: string) => this.etcd.peek(`/registry/pods/${key}`)?.value;
+    Object.assign(standInsOf(sim), { options: standIns, pod });
     this.server.seed(initialObjects(nodes, registry));
     this.network = new Network(sim, trace, this.server);
     systemd(sim).change = (change) => this.changeFaults(change);

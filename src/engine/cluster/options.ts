@@ -6,6 +6,7 @@ import type { Controller } from '../plugin-api/controllers/controller.ts';
 import type { SchedulerConfiguration } from '../scheduler/configuration/scheduler-configuration.ts';
 import type { ReaderPlugins } from '../scheduler/framework/profile.ts';
 import type { SimulationOptions } from '../sim/simulation.ts';
+import type { StandInOptions } from '../sim/stand-ins.ts';
 import type { Duration } from '../sim/time.ts';
 import type { Fault } from './faults.ts';
 import type { NodeOptions } from './node-options.ts';
@@ -20,6 +21,8 @@ export interface ClusterOptions extends SimulationOptions {
   readonly nodes?: number | readonly NodeOptions[];
   /** Images that are already on a node: `{ 'node-1': ['nginx'] }`. */
   readonly images?: Readonly<Record<string, readonly string[]>>;
+  /** What the cluster assumes about images, volumes and webhooks that it doesn't have. */
+  readonly standIns?: StandInOptions;
   /**
    * Your own scheduler plugins, which are added to the default ones or replace them, and a KubeSchedulerConfiguration
    * as YAML or as an object.

@@ -24,6 +24,8 @@ export interface RegularFile extends Inode {
   readonly readers?: Set<() => void>;
   /** How many zero bytes follow the file's text. They're counted instead of stored, to save memory. */
   zeros?: number;
+  /** Only hostPath volumes tell a socket from a file. */
+  readonly isSocket?: boolean;
   /**
    * Handles a write to a file whose text is computed on each read (see `liveFile`), such as a file in /sys.
    */

@@ -1,8 +1,10 @@
 /** What's on a node's disk before any Pod arrives. */
 import type { Simulation } from '../sim/simulation.ts';
-import { devices, nodeDevices } from './devices.ts';
+import { standInsOf } from '../sim/stand-ins.ts';
+import { device, devices, nodeDevices } from './devices.ts';
 import { systemLayer, systemPrograms } from './distributions.ts';
-import { type Directory, file, makeDirectories, place } from './files.ts';
+import { errnoOf } from './errno.ts';
+import { type Directory, directory, type FileNode, file, makeDirectories, nodeAt, place } from './files.ts';
 import { diskOf } from './machine.ts';
 import { overlay } from './overlay.ts';
 
@@ -33,5 +35,13 @@ export function systemDisk(sim: Simulation, nodeName: string): Directory {
   place(disk, '/var/lib/kubelet/config.yaml', file(KUBELET_CONFIG));
   place(disk, '/var/lib/kubelet/kubeadm-flags.env', file(KUBELET_FLAGS));
   place(disk, '/dev', devices(sim, nodeName, nodeDevices));
+  for (const [path, type] of Object.entries(standInsOf(sim).options.hostPaths ?? {}))
+    errnoOf(() => nodeAt(disk, path) ?? place(disk, path, emptyFile(type)));
   return disk;
+}
+
+function emptyFile(type: string): FileNode {
+  if (type === 'CharDevice') return device();
+  if (type === 'BlockDevice') return device({ block: { major: 8, minor: 0 } });
+  return type === 'Directory' ? directory() : { ...file(''), isSocket: type === 'Socket' };
 }

@@ -23,6 +23,19 @@ export { PidNamespace };
 type GroupParts = Pick<ProcessGroup, 'sim' | 'files' | 'network' | 'uts' | 'image' | 'pids' | 'execute'> &
   Partial<Pick<ProcessGroup, 'cgroup' | 'mayHave' | 'namespaces' | 'oomScoreAdj' | 'kernelLog' | 'nodeName'>>;
 
+/** How a container's stand-in behaves, with the cluster's option `standIns.healthy`. */
+export interface HealthyApp {
+  /** Whether it's meant to exit, as in a Job. */
+  readonly finishes: boolean;
+  /** If there are none, it listens on all ports. */
+  readonly ports: readonly number[];
+  /** A command that's only `tried` may fail without consequences. */
+  readonly command: 'run' | 'tried' | 'skipped';
+  /** Whether one of the image's own programs has run as a server, and whether one has returned at once. */
+  hasServed?: boolean;
+  hasSkipped?: boolean;
+}
+
 /** What the processes of a container share. */
 export class ProcessGroup {
   readonly sim: Simulation;
@@ -39,6 +52,7 @@ export class ProcessGroup {
   readonly pids: PidNamespace<LinuxProcess>;
   /** The container's first process. */
   main: LinuxProcess | undefined;
+  app: HealthyApp | undefined;
   /** The parent of the processes that runc has started. */
   shim: LinuxProcess | undefined;
   readonly cgroup: Cgroup;
@@ -80,7 +94,7 @@ export class ProcessGroup {
 
   /** Returns a copy of the group with some parts replaced, such as the root directory or a namespace. */
   with(changes: Partial<GroupParts>): ProcessGroup {
-    return Object.assign(new ProcessGroup({ ...this, ...changes }), { main: this.main });
+    return Object.assign(new ProcessGroup({ ...this, ...changes }), { main: this.main, app: this.app });
   }
 
   get hostname(): string {

@@ -135,12 +135,17 @@ async function standIn(
   args: readonly string[],
   certainty: 'is' | 'may be',
 ): Promise<number> {
-  const { main } = process.group;
+  const { main, app } = process.group;
   if (process.isProbe) return 0;
   const isNode = baseName(process.name) === 'node';
   const component = componentPrograms(process.sim).get(process.group.image.repository);
   const running = process === main && component?.(process, args);
   if (running) return running;
+  // A script also expects a program to finish if it takes that program's output.
+  if (app && firstOf(process) === main && (app.finishes || process.output !== main.output)) {
+    app.hasSkipped = true;
+    return 0;
+  }
   if (isServer(process, main)) {
     noteMemoryNeeds(process);
     return attempt(process, appOf(process) ?? (isNode ? nodeStandIn : unknownServer), args);
@@ -150,6 +155,8 @@ async function standIn(
     126,
   );
 }
+
+const firstOf = (process: LinuxProcess): LinuxProcess => (process.parent ? firstOf(process.parent) : process);
 
 /** Whether it's the container's program: the first process, its child, or a later one that writes to the log. */
 const isServer = (process: LinuxProcess, main: LinuxProcess | undefined): boolean =>

@@ -1,11 +1,11 @@
 /** What a reader should know about a run besides its story: what didn't work, and what we only imitate. */
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
+import { isHelmHook, wantedBy } from '../manifest/workloads.ts';
 import { causeWords } from '../why/causes/words.ts';
 import { code, series } from '../why/words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
 import { familyOf, hasArrived } from './read/family.ts';
-import { isHelmHook, wantedBy } from './workloads.ts';
 
 export async function notesOn(outcome: Outcome): Promise<string[]> {
   const { run, attempts, followed, family } = outcome;

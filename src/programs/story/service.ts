@@ -2,11 +2,11 @@
 import type { Cluster } from '#engine';
 import type { Pod, Service } from '../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../engine/api/object.ts';
+import type { PodTemplate } from '../manifest/workloads.ts';
 import type { Attempt } from './read/documents.ts';
 import { definedOnly } from './read/pods.ts';
 import type { RunIndex } from './read/run.ts';
 import type { ServiceRequest } from './story.ts';
-import type { PodTemplate } from './workloads.ts';
 
 export const selects = ({ spec }: Service, { metadata }: PodTemplate): boolean =>
   Object.entries(spec?.selector ?? {}).every(([key, value]) => metadata?.labels?.[key] === value);

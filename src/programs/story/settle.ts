@@ -2,11 +2,11 @@
 
 import type { Cluster } from '#engine';
 import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
+import { type Workload, wantedBy } from '../manifest/workloads.ts';
 import { containerStatusesOf } from '../questions/pod-state.ts';
 import { type Family, familyOf, hasArrived, isComplete } from './read/family.ts';
 import { statusesOf } from './read/pods.ts';
 import type { RunIndex, Stored } from './read/run.ts';
-import { type Workload, wantedBy } from './workloads.ts';
 
 /** All in seconds. How long Pods have to stay ready, and how long they may be stuck without news. */
 const CALM = 3;

@@ -1,6 +1,7 @@
 /** The entry of story.js, which tells a story in the sandbox and displays it for the page. */
 import { display } from '#engine';
-import { NoStory, type Problem, type StoryInput } from './input.ts';
+import { BadInput, type Problem } from '../manifest/bad-input.ts';
+import type { StoryInput } from './input.ts';
 import type { Story } from './story.ts';
 import { type ReaderCode, tellStory } from './tell.ts';
 
@@ -10,7 +11,7 @@ export async function showStory(input: StoryInput, code: ReaderCode): Promise<vo
   const told = await tellStory(input, code).then(
     (story): Told => ({ story }),
     (error: unknown): Told => {
-      if (!(error instanceof NoStory)) throw error;
+      if (!(error instanceof BadInput)) throw error;
       return { problem: { message: error.message, quote: error.quote } };
     },
   );

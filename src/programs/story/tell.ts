@@ -1,7 +1,7 @@
 /**
  * Runs a command or a manifest on a new cluster, and reads the story from its trace. In order:
  *
- * 1. prepare.ts creates what the manifest takes for granted, and then kubectl runs.
+ * 1. ../manifest fits the cluster to the manifest, and then kubectl runs.
  * 2. settle.ts waits for the Pods of the followed document, and service.ts sends them a request.
  * 3. judge/ says why the story stops early, if it does. For a Pod that exists, it asks `why`.
  * 4. read/ turns the trace into the fields of a Story.
@@ -9,13 +9,16 @@
 
 import { Cluster, host, type MutatingHook, type ScorePlugin } from '#engine';
 import { objectKey } from '../../engine/api/object.ts';
+import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
+import { fitCluster, prepare } from '../manifest/fit.ts';
+import { readManifest } from '../manifest/read.ts';
+import { isHelmHook, makesPods, templateOf, type Workload, wantedBy } from '../manifest/workloads.ts';
 import { decisionsOf } from '../questions/scheduling.ts';
-import { NoStory, REPLICAS_MAX, type StoryInput } from './input.ts';
+import { checkedCommand, namespaceNamedIn } from './command.ts';
+import type { StoryInput } from './input.ts';
 import { judge } from './judge/judge.ts';
-import { objectsOf } from './manifest.ts';
 import { notesOn } from './notes.ts';
 import type { Outcome } from './outcome.ts';
-import { prepare } from './prepare.ts';
 import { type Attempt, attemptsOf, builtObjects } from './read/documents.ts';
 import { familyOf, hasArrived, ownersOf } from './read/family.ts';
 import { cardLines } from './read/lines.ts';
@@ -28,7 +31,6 @@ import { watchersOf, writesOf } from './read/writes.ts';
 import { sendRequest, serviceFor } from './service.ts';
 import { settle } from './settle.ts';
 import { PLUGIN_WEIGHT, type Story } from './story.ts';
-import { isHelmHook, makesPods, templateOf, type Workload, wantedBy } from './workloads.ts';
 
 /** The two programs that a reader can switch on. */
 export interface ReaderCode {
@@ -42,7 +44,7 @@ const PODS_WITH_WRITES = 12;
 const GAPS_MAX = 3;
 const FILE = 'your.yaml';
 
-/** Throws NoStory if kubectl doesn't get as far as an object. */
+/** Throws BadInput if kubectl doesn't get as far as an object. */
 export async function tellStory(input: StoryInput, code: ReaderCode = {}): Promise<Story> {
   const { note = () => {} } = host;
   const gaps: string[] = [];
@@ -56,31 +58,34 @@ export async function tellStory(input: StoryInput, code: ReaderCode = {}): Promi
 
 /** @param gaps grows by a sentence whenever the engine meets something that it doesn't simulate */
 async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]): Promise<Story> {
-  const pasted = input.manifest === undefined ? undefined : objectsOf(input.manifest);
+  const manifest = input.manifest === undefined ? undefined : readManifest(input.manifest);
+  const pasted = manifest?.objects;
   // `apply` needs a name.
   const verb = pasted?.some(({ metadata }) => !metadata.name && metadata.generateName) ? 'create' : 'apply';
   const command = pasted ? `kubectl ${verb} -f ${FILE}` : checkedCommand(input.command);
   checkReplicas(pasted ?? [], command);
+  const fit = fitCluster(pasted ?? namespaceNamedIn(command), { without: input.without });
   const cluster = new Cluster({
+    ...fit.options,
     etcd: { members: ETCD_MEMBERS.length },
     ...(code.webhook && { admission: { mutating: [code.webhook] } }),
     ...(code.plugin && { scheduler: { score: [{ plugin: code.plugin, weight: PLUGIN_WEIGHT }] } }),
   });
   const run = new RunIndex(cluster.trace);
-  const prepared = await prepare(cluster, pasted ?? [], command);
+  await prepare(cluster, fit);
   run.enter(cluster.now);
   const { stdout, stderr, exitCode } = await cluster.kubectl(command, {
-    files: { [FILE]: input.manifest ?? '' },
+    files: { [FILE]: manifest?.text ?? '' },
     interruptAfter: '2m',
   });
   const printed = { text: (stdout + stderr).trimEnd(), exitCode, at: run.since(cluster.now) };
   const gapsInFields = gaps.length;
   const attempts = attemptsOf(run, pasted ?? builtObjects(run), stderr);
   const followed = attempts[input.follow ?? -1] ?? mostTelling(attempts);
-  if (!followed) throw new NoStory("kubectl didn't send anything to the cluster.", printed.text);
+  if (!followed) throw new BadInput("kubectl didn't send anything to the cluster.", printed.text);
 
   if (followed.sent && followed.outcome === 'created' && !followed.stored)
-    throw new NoStory(
+    throw new BadInput(
       "Nothing was stored, so there's no story to tell. If this is a dry run, leave out `--dry-run`.",
     );
 
@@ -106,7 +111,12 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   // Judging takes time on the cluster's clock, in which the Pods could change.
   const table = tableOf(family.pods, cluster.now);
   const verdict = await judge(outcome, code.webhook?.name, gaps.slice(gapsInFields));
-  const notes = [...prepared, ...waited, ...(await notesOn(outcome)), ...gaps.slice(0, GAPS_MAX)];
+  const notes = [
+    ...fit.assumptions.map(({ text }) => text),
+    ...waited,
+    ...(await notesOn(outcome)),
+    ...gaps.slice(0, GAPS_MAX),
+  ];
   const story = {
     command,
     printed,
@@ -117,25 +127,11 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   return read(outcome, story, code);
 }
 
-function checkedCommand(typed: string): string {
-  const line = typed
-    .replace(/\\\r?\n/g, ' ')
-    .trim()
-    .replace(/^(?:\$\s*)?(?:(?:kubectl|k)\s+)?/, '');
-  if (/^(?:apply|create)\b.*\s(?:-f|--filename|-k)\b/.test(line.split(' -- ')[0] ?? ''))
-    throw new NoStory("This page can't read your files. Paste the YAML, or drop the file here.");
-  if (!/^(?:-\S+\s+(?:[^-\s]\S*\s+)?)*(?:run|create)(?:\s|$)/.test(line))
-    throw new NoStory(
-      'The story starts with `kubectl run` or `kubectl create`. For other commands, open the Playground.',
-    );
-  return `kubectl ${line}`;
-}
-
 function checkReplicas(objects: readonly Workload[], command: string): void {
   const typed = Number(/\s(?:--replicas|-r)[= ]+(\d+)/.exec(command)?.[1] ?? 0);
   const counts = objects.filter(makesPods).map((object) => Number(wantedBy(object)) || 0);
   if (counts.reduce((sum, each) => sum + each, typed) > REPLICAS_MAX)
-    throw new NoStory(
+    throw new BadInput(
       `That asks for more than ${REPLICAS_MAX} Pods, which is the limit. Try fewer replicas.`,
     );
 }

@@ -13,7 +13,5 @@ export interface StoryVerdict {
   readonly reason: string;
   readonly fix: string;
   readonly container?: string;
-  /** YAML with empty stand-ins for the objects that the Pod needs. */
-  readonly standIns?: string;
   readonly at: number;
 }

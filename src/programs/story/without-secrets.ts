@@ -2,8 +2,9 @@
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import { isJsonObject } from '../../engine/api/object.ts';
 import { shellWords } from '../../engine/kubectl/command-line/shell-words.ts';
-import { NoStory, type StoryInput } from './input.ts';
-import { partsOf } from './manifest.ts';
+import { BadInput } from '../manifest/bad-input.ts';
+import { partsOf } from '../manifest/read.ts';
+import type { StoryInput } from './input.ts';
 
 /** Valid for every type of Secret, including those that have to be JSON. */
 const PLACEHOLDER = '{}';
@@ -20,7 +21,7 @@ export function withoutSecrets(input: StoryInput): Cleaned {
     const command = cleanCommand(input.command);
     return { input: { ...input, command }, hadSecrets: command !== input.command };
   }
-  const values = partsOf(input.manifest).flatMap(({ value }) => (value === null ? [] : [value]));
+  const values = partsOf(input.manifest).parts.flatMap(({ value }) => (value === null ? [] : [value]));
   const secrets: unknown[] = [];
   const manifest = values.map((value) => toYaml(clean(value, false, secrets))).join('---\n');
   return { input: { ...input, command: '', manifest }, hadSecrets: secrets.length > 0 };
@@ -56,7 +57,8 @@ const withoutCopies = (annotations: Record<string, unknown>): Record<string, unk
 function cleanCommand(command: string): string {
   if (!/--from-literal|--docker-password/.test(command) || !/\bsecret\b/.test(command)) return command;
   const words = shellWords(command);
-  if (!words) throw new NoStory("Couldn't take the Secret's values out of this command, so there's no link.");
+  if (!words)
+    throw new BadInput("Couldn't take the Secret's values out of this command, so there's no link.");
   return words
     .map((word, index) => {
       const [flag = '', value = ''] = /^--from-literal$|^--docker-password$/.test(words[index - 1] ?? '')

@@ -1,7 +1,7 @@
 /** The two dialogs: one takes a manifest, and one shows the followed document with each line's author. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { checkSize, MANIFEST_CHARS_MAX, NoStory } from '../../../programs/story/input.ts';
+import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../programs/manifest/bad-input.ts';
 import { type Author, documentAt } from '../../../programs/story/story.ts';
 import { textOfFiles } from './file-text.ts';
 import { begin, openManifest } from './first-screen.tsx';
@@ -31,7 +31,7 @@ async function orProblem(page: StoryPage, work: () => Promise<void>): Promise<vo
   try {
     await work();
   } catch (error) {
-    page.telling.problem.value = error instanceof NoStory ? error : { message: "Couldn't read that file." };
+    page.telling.problem.value = error instanceof BadInput ? error : { message: "Couldn't read that file." };
   }
 }
 

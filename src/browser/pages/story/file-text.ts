@@ -1,7 +1,7 @@
 /** The text of dropped or chosen files, as one manifest. */
-import { checkSize, NoStory } from '../../../programs/story/input.ts';
+import { BadInput, checkSize } from '../../../programs/manifest/bad-input.ts';
 
-/** Rejects with NoStory if they're too large, or aren't text. */
+/** Rejects with BadInput if they're too large, or aren't text. */
 export async function textOfFiles(files: readonly Blob[]): Promise<string> {
   // In UTF-16, a character takes two bytes.
   checkSize(files.reduce((sum, { size }) => sum + size, 0) / 2);
@@ -10,7 +10,7 @@ export async function textOfFiles(files: readonly Blob[]): Promise<string> {
   );
   const text = texts.join('\n---\n').replace(/\r\n?/g, '\n');
   checkSize(text.length);
-  if (text.includes('\0')) throw new NoStory("That file isn't text. Choose a YAML or JSON file.");
+  if (text.includes('\0')) throw new BadInput("That file isn't text. Choose a YAML or JSON file.");
   return text;
 }
 

@@ -40,12 +40,13 @@ export async function linkIn(fragment: string, originals: Sources['originals']):
   if (Number(version) > VERSION)
     throw new LinkError('This link is from a newer version of the book. Reload the page.');
   const fields = parsed(await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'));
-  const { command, manifest, follow, scene } = fields;
+  const { command, manifest, follow, without, scene } = fields;
   if (typeof command !== 'string' || typeof scene !== 'string') throw new LinkError(broken);
   const input: StoryInput = {
     command,
     ...(typeof manifest === 'string' && { manifest }),
     ...(typeof follow === 'number' && { follow }),
+    ...(Array.isArray(without) && { without: without.map(String) }),
   };
   const programs = switchNames.flatMap((name) => {
     const source = fields[name] === true ? originals[name] : fields[name];

@@ -67,13 +67,6 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
   const { telling } = page;
   const { input } = telling.premise.value;
   const mend = verdict.obstacle !== 'rejection' && exampleOf(input)?.mend;
-  const { standIns } = verdict;
-  const addStandIns = (): void => {
-    const manifest = standIns + (input.manifest ?? '');
-    const follow = telling.story.peek().followed + (standIns?.match(/^---$/gm)?.length ?? 0);
-    page.manifest.set(manifest);
-    void telling.retell({ input: { ...input, manifest, follow } });
-  };
   return (
     <>
       <p>
@@ -84,17 +77,10 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
         <Words text={`${verdict.reason} ${verdict.fix}`} />
       </p>
       <p class="actions">
-        {mend ? (
+        {mend && (
           <button type="button" class="action" onClick={() => telling.retell({ input: plainPod.input })}>
             {mend}
           </button>
-        ) : (
-          standIns &&
-          input.manifest !== undefined && (
-            <button type="button" class="action" onClick={addStandIns}>
-              {telling.pending.value ? 'Running…' : 'Add empty stand-ins'}
-            </button>
-          )
         )}
         {input.manifest !== undefined && !exampleOf(input) && (
           <button type="button" onClick={() => openManifest(page, input.manifest)}>

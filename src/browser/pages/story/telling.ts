@@ -1,6 +1,7 @@
 /** The title page's state: what the story is about, the story itself, and the scene on the screen. */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { Problem, StoryInput } from '../../../programs/story/input.ts';
+import type { Problem } from '../../../programs/manifest/bad-input.ts';
+import type { StoryInput } from '../../../programs/story/input.ts';
 import type { Told } from '../../../programs/story/show.ts';
 import type { Story } from '../../../programs/story/story.ts';
 import { builtName, exampleOf, plainPod, type SwitchName, switchNames } from './examples.ts';

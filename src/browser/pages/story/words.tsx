@@ -1,6 +1,6 @@
 /** A sentence with `code` in backticks. It may quote a reader's text, so nothing else in it is markup. */
 import type { ComponentChildren } from 'preact';
-import type { Problem } from '../../../programs/story/input.ts';
+import type { Problem } from '../../../programs/manifest/bad-input.ts';
 
 export const Words = ({ text }: { readonly text: string }): ComponentChildren =>
   text

@@ -14,6 +14,7 @@ import { ParseError } from '../../api/go-json/json-values.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { PatchOperation } from '../../api/patch/json-patch.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
 import { TYPE_META_STRUCT } from '../decoding/wrong-kind.ts';
 import type { ReviewResponse } from './hooks.ts';
 import { CallFailed, TIMEOUT_SECONDS_DEFAULT, type Webhook } from './webhook.ts';
@@ -39,6 +40,7 @@ export function webhooksOf(configuration: KubeObject, servers: readonly WebhookS
     configuration: configuration.metadata.name ?? '',
     sideEffects: stored.sideEffects ?? 'Unknown',
     async call(request, context) {
+      if (standInsOf(context.server.sim).options.webhooks) return { allowed: true };
       const { timeoutSeconds = TIMEOUT_SECONDS_DEFAULT } = stored;
       const review = reviewBody(request, reviewVersion(stored));
       const answer = await postReview({ ...stored, timeoutSeconds, review }, servers, context.server, fail);

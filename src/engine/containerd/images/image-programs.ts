@@ -1,10 +1,10 @@
 /** The programs in an image, as far as the engine knows them. Source: the Dockerfiles of the official images. */
-import type { ImageReference } from '../../api/image-reference.ts';
+import { type ImageReference, imageReference, parseReference } from '../../api/image-reference.ts';
 import { type Distribution, systemPrograms } from '../../linux/distributions.ts';
 import { baseName } from '../../linux/files.ts';
 import { isApp } from '../../userland/servers/apps.ts';
 import { standInPrograms } from '../../userland/servers/unknown-server.ts';
-import { originalOf, type RegistryImage } from './registry.ts';
+import { isInCatalog, originalOf, type RegistryImage } from './registry.ts';
 import { typosOf } from './typos.ts';
 
 /** The images whose programs are all known, with those that they add to their system's. */
@@ -72,6 +72,15 @@ export function programsOf({ reference, settings }: RegistryImage): ImageProgram
 
 /** Whether the image is one of the tutorials' web servers, whose answers the engine knows. */
 export const isKnownApp = ({ repository }: ImageReference): boolean => isApp(repository);
+
+/** Whether the engine only imitates the image, or runs another one in its place. */
+export function isStandIn(image: string): boolean {
+  if (!imageReference.test(image)) return false;
+  const reference = parseReference(image);
+  return !(isInCatalog(reference)
+    ? originalOf(reference).repository === reference.repository
+    : isKnownApp(reference));
+}
 
 /** Whether the engine knows the image's files, but can't run its own program. */
 export const hasStandInProgram = (reference: ImageReference): boolean =>

@@ -9,7 +9,7 @@
 
 import { hexadecimal, sha256 } from '../../api/encoding/sha256.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
-import { formatReference, type ImageReference } from '../../api/image-reference.ts';
+import { formatReference, type ImageReference, parseReference } from '../../api/image-reference.ts';
 import { memoized } from '../../sim/memoized.ts';
 import { nginxVersion } from '../../userland/servers/nginx-version.ts';
 
@@ -147,11 +147,19 @@ export class Registry {
   readonly images: Map<string, RegistryImage> = new Map();
   /** The content of each requested image (index, manifest, config and layers), by digest. */
   readonly blobs: Map<string, string> = new Map();
+  readonly #nonRoot: readonly string[];
+
+  /** @param nonRoot the images that have a user of their own, as a Pod names them */
+  constructor(nonRoot: readonly string[] = []) {
+    this.#nonRoot = nonRoot.map((name) => repositoryOf(parseReference(name)));
+  }
 
   /** Generates and stores an image for any name. The same name always gets the same digests. */
   image(reference: ImageReference): RegistryImage {
     const name = formatReference(reference);
-    const { image, blobs } = built.get(name) ?? build(name, reference);
+    const { image: plain, blobs } = built.get(name) ?? build(name, reference);
+    const isNonRoot = this.#nonRoot.includes(repositoryOf(reference));
+    const image = isNonRoot ? { ...plain, settings: { ...plain.settings, user: '65532' } } : plain;
     if (!this.images.has(name)) for (const [digest, text] of blobs) this.blobs.set(digest, text);
     this.images.set(name, image);
     return image;

@@ -23,6 +23,7 @@ import { podNetwork } from '../node/pod-network.ts';
 import { isStopped } from '../node/units.ts';
 import { exitContainer, pauseEnded } from './container-exit.ts';
 import { ContainerLog } from './container-log.ts';
+import { healthyApp, runAsHealthy } from './healthy-stand-in.ts';
 import { rootFilesystem } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, nodeNameOf, type Sandbox, type Task, tasksIn } from './task.ts';
 
@@ -35,6 +36,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   if (task.processes) return task.processes;
   const { sim } = node;
   const group = (task.processes = processGroup(node, task, (task.files ??= rootFilesystem(node, task))));
+  group.app = healthyApp(node, task);
   task.writtenBytes = () => bytesIn(writtenBy(task));
   let inFiles = 0;
   group.files.charge = (bytes) => {
@@ -106,7 +108,7 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
   const began = group.now;
   const timeLeft = () => micros(Math.max(0, began + LIFE_MICROS_MIN - group.now));
   const exitCode = await process.runAlone(async () => {
-    const status = await executeOrComplain(process);
+    const status = await runAsHealthy(process, () => executeOrComplain(process));
     if (process === group.main) await process.sleep(timeLeft());
     return status;
   });

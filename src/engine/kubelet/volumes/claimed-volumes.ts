@@ -44,7 +44,7 @@ export async function setUpClaim(
   if (containersOf(pod).some((container) => container[wrongList]?.some(({ name }) => name === volume.name)))
     throw refusal(context, pod, volume, wrongMode);
   // The cluster's provisioner stands in for the drivers of the volumes that it creates.
-  if (!metadata.annotations?.['pv.kubernetes.io/provisioned-by']) requireDriver(spec);
+  if (!metadata.annotations?.['pv.kubernetes.io/provisioned-by']) requireDriver(sim, spec);
   await waitForAttach(context, pod, bound);
   if (spec.hostPath && mode !== 'Block') setUpHostPath(context, spec.hostPath);
   if (spec.local && mode !== 'Block' && !nodeAt(systemDisk(sim, nodeName), spec.local.path))

@@ -16,8 +16,10 @@ const wanted: Readonly<Record<string, string>> = {
   BlockDevice: 'block device',
 };
 
-const kindOf = (node: FileNode): string =>
-  node.kind === 'device' ? `${node.block ? 'block' : 'character'} device` : node.kind;
+function kindOf(node: FileNode): string {
+  if (node.kind === 'device') return `${node.block ? 'block' : 'character'} device`;
+  return node.kind === 'file' && node.isSocket ? 'socket file' : node.kind;
+}
 
 /** With a type, what's at the path has to be that. Without one, anything is fine. */
 export function setUpHostPath(

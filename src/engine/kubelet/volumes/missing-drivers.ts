@@ -6,6 +6,8 @@
 import type { PersistentVolumeSpec, Volume } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { migratedVolume } from '../../plugin-api/scheduling/csi-migration.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
 import { MountError } from './mount-error.ts';
 
 /** A real node can mount these, if it reaches their server and has the right programs. */
@@ -24,8 +26,12 @@ const REMOVED = [
 ];
 
 /** Throws a MountError if the node can't mount a volume from this source. */
-export function requireDriver(source: DeepReadonly<Volume> | DeepReadonly<PersistentVolumeSpec>): void {
+export function requireDriver(
+  sim: Simulation,
+  source: DeepReadonly<Volume> | DeepReadonly<PersistentVolumeSpec>,
+): void {
   const driver = csiDriverOf(source);
+  if (standInsOf(sim).options.volumes && needsDriver(source)) return;
   if (driver)
     throw new MountError(
       `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name ${driver} not found in the list of registered CSI drivers`,
@@ -39,6 +45,9 @@ export function requireDriver(source: DeepReadonly<Volume> | DeepReadonly<Persis
       throw new MountError(`no volume plugin matched: Kubernetes no longer supports ${type} volumes`);
   }
 }
+
+export const needsDriver = (source: DeepReadonly<Volume> | DeepReadonly<PersistentVolumeSpec>): boolean =>
+  NOT_SIMULATED.some((type) => type in source) || csiDriverOf(source) !== undefined;
 
 function csiDriverOf(source: DeepReadonly<Volume> | DeepReadonly<PersistentVolumeSpec>): string | undefined {
   if (source.azureFile) return 'file.csi.azure.com';

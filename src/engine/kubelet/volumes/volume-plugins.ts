@@ -41,7 +41,7 @@ export async function setUpVolume(
   const { disk } = context;
   const path = volumePath(pod, volume.name);
   if (volume.hostPath) return setUpHostPath(context, volume.hostPath);
-  requireDriver(volume);
+  requireDriver(context.sim, volume);
   const sources = sourcesOf(volume);
   if (sources) await project(context, pod, volume, makeDirectories(disk, path), sources);
   else if (volume.persistentVolumeClaim ?? volume.ephemeral) await setUpClaim(context, pod, volume);

@@ -1,10 +1,11 @@
 /** The verdict if there's no Pod: kubectl gave up, the API server said no, or a controller had no reason to act. */
+
+import { templateOf } from '../../manifest/workloads.ts';
 import { type Cause, cause } from '../../why/causes/cause.ts';
 import { causeOfRejection } from '../../why/causes/messages.ts';
 import type { Outcome } from '../outcome.ts';
 import { answerTo } from '../read/passage.ts';
 import type { SentDocument } from '../story.ts';
-import { templateOf } from '../workloads.ts';
 import type { Finding, TimedFinding } from './finding.ts';
 
 export async function beforeThePod(

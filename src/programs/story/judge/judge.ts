@@ -7,7 +7,6 @@ import { keepsRestarting } from '../settle.ts';
 import type { StoryVerdict } from '../verdict.ts';
 import { beforeThePod } from './before-the-pod.ts';
 import { failedRequest } from './failed-request.ts';
-import { standInsFor } from './stand-ins.ts';
 import { stuckPod } from './stuck-pod.ts';
 
 /** `webhook` is the name of the reader's. `gaps` says what the Pods' programs used, and the engine doesn't simulate. */
@@ -27,7 +26,6 @@ export async function judge(
   const isGap = gap && isInProgram && (found.at(-1)?.blame ?? 'mistake') === 'mistake';
   const causes = isGap ? [...found, cause('engine gap', { value: gap })] : found;
   const blame = causes.at(-1)?.blame ?? 'mistake';
-  const standIns = blame !== 'mistake' && standInsFor(outcome, causes);
   const words = causes.map(causeWords);
   return {
     ...facts,
@@ -35,6 +33,5 @@ export async function judge(
     blame,
     reason: [text, ...words.map(([each]) => each)].filter(Boolean).join(' '),
     fix: words.findLast(([, fix]) => fix)?.[1] ?? hint ?? '',
-    ...(standIns && { standIns }),
   };
 }

@@ -1,10 +1,11 @@
 /** Whose problem it is if a Pod is stuck on its node. `why` finds the cause, and this cluster may add to it. */
 import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
-import { parseReference } from '../../../engine/api/image-reference.ts';
-import { objectKey } from '../../../engine/api/object.ts';
-import { exists } from '../../../engine/containerd/images/image-names.ts';
-import { isInCatalog } from '../../../engine/containerd/images/registry.ts';
-import { typosOf } from '../../../engine/containerd/images/typos.ts';
+import { type KubeObject, objectKey } from '../../../engine/api/object.ts';
+import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
+import { referencesOf, refersTo } from '../../manifest/references.ts';
+import { isMistyped } from '../../manifest/stand-in-programs.ts';
+import { templatesOf } from '../../manifest/templates.ts';
+import { templateOf } from '../../manifest/workloads.ts';
 import { type Cause, cause } from '../../why/causes/cause.ts';
 import { diagnose } from '../../why/causes/diagnose.ts';
 import { guessFromLog } from '../../why/causes/messages.ts';
@@ -13,10 +14,7 @@ import { stageWords } from '../../why/causes/words.ts';
 import type { ClusterExport } from '../../why/cluster-export.ts';
 import { containerOf } from '../../why/pods.ts';
 import type { Outcome } from '../outcome.ts';
-import { isStandIn } from '../read/pods.ts';
-import { templateOf } from '../workloads.ts';
 import type { Finding } from './finding.ts';
-import { emptySourceOf } from './stand-ins.ts';
 
 /** The other volumes need a driver, or a server outside the cluster. */
 const simulatedVolumes = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'hostPath', 'image'];
@@ -92,14 +90,23 @@ function ofStandIn({ run }: Outcome, pod: Pod, value: string, found: Diagnosis):
   return [...(first ? [first] : []), cause('stand-in', { value, ...(field && { field }) })];
 }
 
-/** Whether the image has other tags, or its name is nearly that of a well-known one. */
-function isMistyped(image: string): boolean {
-  const reference = { ...parseReference(image), tag: 'latest' };
-  const [, folder = '', name = ''] = /^(.*\/)?(.*)$/.exec(reference.repository) ?? [];
-  return (
-    exists(reference) ||
-    typosOf(name).some((meant) => isInCatalog({ ...reference, repository: folder + meant }))
+/** A ConfigMap or a Secret that the container reads, and that has no values. */
+function emptySourceOf({ run }: Outcome, pod: Pod, container: Container): KubeObject | undefined {
+  const volumes = pod.spec.volumes?.filter(({ name }) =>
+    container.volumeMounts?.some((mount) => mount.name === name),
   );
+  const alone = { ...pod, spec: { containers: [container], volumes: volumes ?? [] } };
+  const references = templatesOf([alone])
+    .flatMap(referencesOf)
+    .filter(({ isOptional }) => !isOptional);
+  return run
+    .current()
+    .find(
+      (object: KubeObject & { data?: object; binaryData?: object }) =>
+        (object.kind === 'ConfigMap' || object.kind === 'Secret') &&
+        references.some((each) => refersTo(each, object)) &&
+        !Object.values({ ...object.data, ...object.binaryData }).some(Boolean),
+    );
 }
 
 function statusMessage({ status }: Pod, container: string | undefined): string {

@@ -1,7 +1,7 @@
 /** What became of each object that kubectl tried to create. */
 import type { KubeObject } from '../../../engine/api/object.ts';
+import { makesPods } from '../../manifest/workloads.ts';
 import type { SentDocument } from '../story.ts';
-import { makesPods } from '../workloads.ts';
 import { answerTo, bodyOf, isRejected, type Sent } from './passage.ts';
 import { definedOnly } from './pods.ts';
 import type { RunIndex, Stored } from './run.ts';

@@ -1,8 +1,8 @@
 /** The followed document, the objects that controllers made from it, and its Pods. */
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
+import { ownerKinds, type Workload, wantedBy } from '../../manifest/workloads.ts';
 import { conditionOf, isReady } from '../../questions/pod-state.ts';
 import type { Owner } from '../story.ts';
-import { ownerKinds, type Workload, wantedBy } from '../workloads.ts';
 import type { RunIndex, Stored } from './run.ts';
 
 export interface Family {

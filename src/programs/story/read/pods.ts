@@ -2,11 +2,10 @@
 
 import type { TraceEvent } from '#engine';
 import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
-import { fullImageName, imageReference, parseReference } from '../../../engine/api/image-reference.ts';
+import { fullImageName } from '../../../engine/api/image-reference.ts';
 import { objectKey } from '../../../engine/api/object.ts';
 import { podTable } from '../../../engine/apiserver/resources/pods/pod-table.ts';
-import { isKnownApp } from '../../../engine/containerd/images/image-programs.ts';
-import { isInCatalog, originalOf } from '../../../engine/containerd/images/registry.ts';
+import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { sandboxOf } from '../../questions/containers.ts';
 import { columnsOf } from '../../questions/pod-columns.ts';
@@ -133,17 +132,10 @@ function containerOf(
       passed: data.result === 'success',
     })),
     hasReadinessProbe: container.readinessProbe !== undefined,
-    hasMemoryLimit: container.resources?.limits?.['memory'] !== undefined,
+    hasMemoryLimit: [container, pod.spec].some(
+      ({ resources }) => resources?.limits?.['memory'] !== undefined,
+    ),
   });
-}
-
-/** Whether the engine only imitates the image, or runs another one in its place. */
-export function isStandIn(image: string): boolean {
-  if (!imageReference.test(image)) return false;
-  const reference = parseReference(image);
-  return !(isInCatalog(reference)
-    ? originalOf(reference).repository === reference.repository
-    : isKnownApp(reference));
 }
 
 function pullOf(run: RunIndex, pod: Pod, image: string): StoryContainer['pull'] {

@@ -1,7 +1,8 @@
 /** Divides a story into its scenes. Each one starts where the one before it ended. */
+
+import { ownerKinds } from '../../manifest/workloads.ts';
 import type { SceneKind, Story, StoryScene } from '../story.ts';
 import type { StoryVerdict } from '../verdict.ts';
-import { ownerKinds } from '../workloads.ts';
 
 type Facts = Omit<Story, 'scenes'>;
 

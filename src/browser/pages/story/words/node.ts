@@ -76,6 +76,6 @@ export function request({ request: sent, pods }: Story): string {
   return sentences(
     `We connected from ${sent.fromNode} to the Service ${code(sent.service)}, at ${sent.address}:${sent.port}.`,
     `The rules there picked ${code(sent.pod)}, which accepted the connection on port ${sent.targetPort}.`,
-    isStandIn && 'A stand-in does that on any port, so check yours.',
+    isStandIn && 'That was a stand-in, so check that your app listens there.',
   );
 }

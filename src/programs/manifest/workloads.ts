@@ -1,5 +1,5 @@
 /** The kinds that lead to Pods. */
-import type { Pod } from '../../engine/api/generated/core-v1.ts';
+import type { PersistentVolumeClaim, Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 
 /** For each owner, its controller's service account and the kind that the controller creates. */
@@ -27,7 +27,7 @@ export interface Workload extends KubeObject {
   readonly spec?: {
     readonly template?: PodTemplate;
     readonly jobTemplate?: Workload;
-    readonly volumeClaimTemplates?: readonly { readonly spec?: { readonly storageClassName?: string } }[];
+    readonly volumeClaimTemplates?: readonly Partial<PersistentVolumeClaim>[];
     readonly replicas?: number;
     readonly parallelism?: number;
     readonly completions?: number;
@@ -52,4 +52,10 @@ export function wantedBy({ kind, spec, status }: Workload): number | undefined {
   if (kind === 'DaemonSet') return status?.desiredNumberScheduled;
   if (kind === 'Job') return Math.min(spec?.parallelism ?? 1, spec?.completions ?? Infinity);
   return spec?.replicas;
+}
+
+/** Where `templateOf` finds it. */
+export function templatePath({ kind }: KubeObject): readonly string[] {
+  if (kind === 'Pod') return [];
+  return kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template'] : ['spec', 'template'];
 }

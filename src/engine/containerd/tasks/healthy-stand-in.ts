@@ -1,0 +1,48 @@
+/**
+ * With the option `standIns.healthy`, a container whose image we don't have behaves like a healthy app of its kind.
+ * Its command still runs, so that a `sleep` takes its time and a file gets written. But the image's own files are
+ * missing, so if the command fails, that proves nothing, and the stand-in takes over.
+ */
+import { declaredPorts } from '../../api/declared-ports.ts';
+import type { Pod } from '../../api/generated/core-v1.ts';
+import type { HealthyApp, LinuxProcess } from '../../linux/process.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
+import { unknownServer } from '../../userland/servers/unknown-server.ts';
+import { isStandIn } from '../images/image-programs.ts';
+import { type Node, podKey, type Task } from './task.ts';
+
+export function healthyApp({ sim }: Node, { sandbox, config }: Task): HealthyApp | undefined {
+  const { options, pod } = standInsOf(sim);
+  const spec = options.healthy ? (pod(podKey(sandbox.config)) as Pod | undefined)?.spec : undefined;
+  const { initContainers = [], containers = [], restartPolicy } = spec ?? {};
+  const container = [...initContainers, ...containers].find(({ name }) => name === config.metadata.name);
+  if (!container) return undefined;
+  const { name, image = '', ports = [] } = container;
+  const isInit = initContainers.includes(container);
+  // A bare Pod with `restartPolicy: Never` may well be a server.
+  const isServer = restartPolicy === 'Always' || (ports.length > 0 && !sandbox.config.labels?.['job-name']);
+  const isReplaced = options.replaced?.includes(`${name}=${image}`) === true;
+  return {
+    finishes: isInit ? container.restartPolicy !== 'Always' : !isServer,
+    ports: ports.length > 0 ? declaredPorts(container) : [],
+    command: isReplaced ? 'skipped' : isStandIn(image) ? 'tried' : 'run',
+  };
+}
+
+/** A script that ends like this is meant to fail. */
+const FAILS = /(?:^|[;\n]|&&|-c)\s*(?:exit [1-9]\d*|(?:\/bin\/)?false)[\s;]*$/;
+
+/** Runs a container's command, or that of a probe or a hook. Returns its exit code. */
+export async function runAsHealthy(process: LinuxProcess, run: () => Promise<number>): Promise<number> {
+  const { app, main } = process.group;
+  const isOwn = process === main || process.isProbe;
+  const line = process.argv.join(' ');
+  if (!app || !isOwn || FAILS.test(line)) return run();
+  const isSkipped = app.command === 'skipped' && !(process.isProbe && /\bsleep\b/.test(line));
+  const exitCode = isSkipped ? 1 : await run();
+  if (app.command === 'run' && !app.hasSkipped) return exitCode;
+  if (process.isProbe || app.finishes) return 0;
+  // A server has been stopped, or a script has only used the shell.
+  if (exitCode === 0 && (app.hasServed || !app.hasSkipped)) return 0;
+  return unknownServer(process, []);
+}

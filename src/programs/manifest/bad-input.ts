@@ -1,0 +1,28 @@
+/** The largest manifest, in characters. It leaves room for a Helm chart with all its definitions. */
+export const MANIFEST_CHARS_MAX = 10_000_000;
+export const DOCUMENTS_MAX = 1_000;
+export const REPLICAS_MAX = 200;
+
+/** Why input can't be used. */
+export interface Problem {
+  /** For the reader, with `code` in backticks. */
+  readonly message: string;
+  /** What kubectl or the parser said. */
+  readonly quote?: string | undefined;
+}
+
+export class BadInput extends Error implements Problem {
+  readonly quote: string | undefined;
+
+  constructor(message: string, quote?: string) {
+    super(message);
+    this.quote = quote;
+  }
+}
+
+export function checkSize(characters: number): void {
+  if (characters > MANIFEST_CHARS_MAX)
+    throw new BadInput(
+      `That's more than ${MANIFEST_CHARS_MAX / 1e6} MB, which is the limit. Leave out the documents that don't belong to your workload.`,
+    );
+}

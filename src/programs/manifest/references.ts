@@ -1,0 +1,147 @@
+/** The objects that a manifest's Pods need by name, and whether a missing one looks like a mistake. */
+import type { KubeObject } from '../../engine/api/object.ts';
+import type { Place } from './lines.ts';
+import { distance, isNear } from './near-names.ts';
+import type { Path } from './read.ts';
+import { namespaceOf, type Template } from './templates.ts';
+
+export interface Reference {
+  readonly kind: string;
+  readonly name: string;
+  /** Missing for a kind without namespaces. */
+  readonly namespace?: string;
+  /** The keys of a Secret or a ConfigMap that are read. */
+  readonly keys: readonly string[];
+  /** Whether the Pod starts without it. */
+  readonly isOptional: boolean;
+  /** The containers that read all of it, as files or as variables. */
+  readonly readers: readonly { readonly name: string; readonly as: 'files' | 'variables' }[];
+  readonly place: Place;
+}
+
+interface Source {
+  readonly name?: string;
+  readonly secretName?: string;
+  readonly key?: string;
+  readonly items?: readonly { readonly key: string }[];
+  readonly optional?: boolean;
+}
+
+const sourceKinds = { secret: 'Secret', configMap: 'ConfigMap' } as const;
+
+export function referencesOf(template: Template): Reference[] {
+  const { spec, namespace, containers, at } = template;
+  const found: Reference[] = [];
+  const add = (kind: string, name: unknown, place: Place, rest: Partial<Reference> = {}): void => {
+    const scope = kind.endsWith('Class') ? {} : { namespace };
+    if (name && typeof name === 'string')
+      found.push({ kind, name, ...scope, keys: [], isOptional: false, readers: [], place, ...rest });
+  };
+  const account = spec.serviceAccountName ? 'serviceAccountName' : 'serviceAccount';
+  if (spec[account] !== 'default') add('ServiceAccount', spec[account], at(account));
+  if (!String(spec.priorityClassName).startsWith('system-'))
+    add('PriorityClass', spec.priorityClassName, at('priorityClassName'));
+  add('RuntimeClass', spec.runtimeClassName, at('runtimeClassName'));
+  for (const [index, { name }] of (spec.imagePullSecrets ?? []).entries())
+    add('Secret', name, at('imagePullSecrets', index), { isOptional: true });
+  const fromTemplates = template.workload.spec?.volumeClaimTemplates?.map(({ metadata }) => metadata?.name);
+  for (const [index, { name, persistentVolumeClaim: claim }] of (spec.volumes ?? []).entries())
+    if (!fromTemplates?.includes(name))
+      add(
+        'PersistentVolumeClaim',
+        claim?.claimName,
+        at('volumes', index, 'persistentVolumeClaim', 'claimName'),
+      );
+
+  for (const field of ['secret', 'configMap'] as const) {
+    const read = (
+      source: Source | undefined,
+      path: Path,
+      readers: Reference['readers'],
+      files: string[] = [],
+    ) => {
+      const { secretName, name = secretName, key, items, optional } = source ?? {};
+      if (name === 'kube-root-ca.crt') return;
+      const keys = key ? [key] : (items?.map((item) => item.key) ?? files);
+      const place = { document: template.document, path: [...path, secretName ? 'secretName' : 'name'] };
+      add(sourceKinds[field], name, place, { keys, isOptional: optional === true, readers });
+    };
+    for (const { container, place } of containers) {
+      for (const [index, { valueFrom }] of (container.env ?? []).entries())
+        read(valueFrom?.[`${field}KeyRef`], [...place.path, 'env', index, 'valueFrom', `${field}KeyRef`], []);
+      for (const [index, source] of (container.envFrom ?? []).entries())
+        read(
+          source[`${field}Ref`],
+          [...place.path, 'envFrom', index, `${field}Ref`],
+          [{ name: container.name, as: 'variables' }],
+        );
+    }
+    for (const [index, volume] of (spec.volumes ?? []).entries()) {
+      const { names, files } = usesOf(template, volume.name);
+      const readers = names.map((name) => ({ name, as: 'files' as const }));
+      const { path } = at('volumes', index);
+      read(volume[field], [...path, field], readers, files);
+      for (const [inner, source] of (volume.projected?.sources ?? []).entries())
+        read(source[field], [...path, 'projected', 'sources', inner, field], readers, files);
+    }
+  }
+  return found;
+}
+
+/** The containers that mount a volume, and the files in it that a `subPath` or a command names. */
+function usesOf({ containers }: Template, volume: string): { names: string[]; files: string[] } {
+  const uses = containers.flatMap(({ container }) =>
+    (container.volumeMounts ?? [])
+      .filter(({ name }) => name === volume)
+      .map((mount) => ({ container, mount })),
+  );
+  const files = uses.flatMap(
+    ({ container: { command = [], args = [] }, mount: { subPath, mountPath = '' } }) => {
+      const folder = mountPath.replace(/\/?$/, '/');
+      const words = [...command, ...args].flatMap((each) => each.split(/[\s=;]+/));
+      return (
+        subPath ?? words.filter((word) => word.startsWith(folder)).map((word) => word.slice(folder.length))
+      );
+    },
+  );
+  return {
+    names: uses.map(({ container }) => container.name),
+    files: files.filter((file) => /^[\w.-]+$/.test(file)),
+  };
+}
+
+export const refersTo = ({ kind, name, namespace }: Reference, object: KubeObject): boolean =>
+  object.kind === kind && object.metadata.name === name && (!namespace || namespaceOf(object) === namespace);
+
+/**
+ * The object that a reference was probably meant for: one with nearly that name, or with that name in another
+ * namespace or of the other kind. An object that's already in use is less likely to be meant.
+ */
+export function meantBy(
+  reference: Reference,
+  objects: readonly KubeObject[],
+  all: readonly Reference[],
+): KubeObject | undefined {
+  const { kind, name, namespace, place } = reference;
+  const holdsData = (each: string): boolean => each === 'Secret' || each === 'ConfigMap';
+  return objects.find((object) => {
+    const other = String(object.metadata.name);
+    const isHere = !namespace || namespaceOf(object) === namespace;
+    if (object.kind !== kind && !(holdsData(kind) && holdsData(object.kind) && other === name)) return false;
+    const users = all.filter((each) => refersTo(each, object));
+    if (other === name) return users.length === 0 && (isHere || object.kind === kind);
+    if (!isHere) return false;
+    if (users.length === 0)
+      return isNear(name, other) || (distance(name, other) <= 3 && sharesStart(name, other));
+    // `db-1` and `db-2` are two things, and so are `tls-a` and `tls-b`.
+    const stem = (each: string): string => each.replace(/\d+|-\w$/g, '');
+    const isSibling =
+      stem(name) === stem(other) ||
+      users.some((each) => each.place.document === place.document && name.length === other.length);
+    return distance(name, other) <= 1 && !isSibling;
+  });
+}
+
+/** `app-config` and `app-configmap`, but not `app` and `app-db`. */
+const sharesStart = (a: string, b: string): boolean =>
+  a.length > b.length ? sharesStart(b, a) : b.startsWith(a) && /^[a-z]+$/.test(b.slice(a.length));

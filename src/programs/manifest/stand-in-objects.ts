@@ -1,0 +1,167 @@
+/** The objects that a manifest takes for granted: namespaces, classes, accounts, configuration and claims. */
+import { isDefaultClass } from '../../engine/api/default-class.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '../../engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../engine/api/object.ts';
+import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
+import { code, series } from '../why/words.ts';
+import type { Assume, AssumptionId } from './assumption.ts';
+import { isNear } from './near-names.ts';
+import type { Reference } from './references.ts';
+import { type Template, wellFormed } from './templates.ts';
+
+export type StandIn = KubeObject & Record<string, unknown>;
+
+const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
+const DEFAULT_CLASS = 'standard';
+const SHARED_CLASS = 'stand-in';
+/** Its volumes are folders that any number of nodes can mount. */
+const SHARED_FOLDERS = 'nfs.csi.k8s.io';
+
+/** "The Secrets `a` and `b` exist" */
+const exist = (kind: string, names: readonly string[]): string =>
+  names.length === 1
+    ? `The ${kind} ${code(names[0])} exists`
+    : `The ${kind}${kind.endsWith('s') ? 'es' : 's'} ${series(names.map(code))} exist`;
+
+/** The namespaces that the manifest uses before it creates them. One that's nearly a created one is a likely mistake. */
+export function namespacesFor(objects: readonly KubeObject[], assume: Assume): StandIn[] {
+  const defined = [...BUILT_IN_NAMESPACES];
+  const missing = new Map<string, number>();
+  for (const [document, { kind, metadata }] of objects.entries())
+    if (kind === 'Namespace') defined.push(String(metadata.name));
+    else if (
+      typeof metadata.namespace === 'string' &&
+      metadata.namespace &&
+      !defined.includes(metadata.namespace)
+    )
+      if (!missing.has(metadata.namespace) && !meantNamespace(metadata.namespace, objects))
+        missing.set(metadata.namespace, document);
+  const [document] = missing.values();
+  const names = [...missing.keys()];
+  if (document === undefined) return [];
+  if (!assume('Namespace', `${exist('namespace', names)}.`, { document, path: ['metadata', 'namespace'] }))
+    return [];
+  return names.map(
+    (name) => namespaceIn(objects, name) ?? { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+  );
+}
+
+export const namespaceIn = (objects: readonly KubeObject[], name: string | undefined): StandIn | undefined =>
+  objects.find(({ kind, metadata }) => kind === 'Namespace' && metadata.name === name) as StandIn | undefined;
+
+export function meantNamespace(name: string, objects: readonly KubeObject[]): string | undefined {
+  if (namespaceIn(objects, name) || BUILT_IN_NAMESPACES.includes(name)) return undefined;
+  const stem = (each: string): string => each.replace(/\d+|-\w$/g, '');
+  return objects
+    .flatMap(({ kind, metadata }) => (kind === 'Namespace' ? String(metadata.name) : []))
+    .find((each) => isNear(name, each) && stem(name) !== stem(each));
+}
+
+/** The classes that claims name, and a default one. A claim that a volume in the manifest is meant for needs none. */
+export function classesFor(
+  objects: readonly KubeObject[],
+  templates: readonly Template[],
+  provisioner: string,
+  assume: Assume,
+): StandIn[] {
+  const classes = wellFormed<StorageClass>(objects, 'StorageClass').map(([each]) => each);
+  const volumes = wellFormed<PersistentVolume>(objects, 'PersistentVolume');
+  const claims = [
+    ...wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').map(([{ spec }, document]) => ({
+      spec,
+      document,
+    })),
+    ...templates.flatMap(({ workload, spec: { volumes = [] }, document }) =>
+      [
+        ...(workload.spec?.volumeClaimTemplates ?? []),
+        ...volumes.flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate ?? []),
+      ].map(({ spec }) => ({ spec, document })),
+    ),
+  ].filter(({ spec: { storageClassName: name, volumeName } = {} }) => {
+    if (
+      volumeName ||
+      name === '' ||
+      volumes.some(([{ spec }]) => (spec?.storageClassName || undefined) === name)
+    )
+      return false;
+    const meant = name ?? DEFAULT_CLASS;
+    return !classes.some(
+      (each) =>
+        (!name && isDefaultClass(each)) ||
+        each.metadata.name === meant ||
+        isNear(meant, String(each.metadata.name)),
+    );
+  });
+  const nameOfClass = ({ spec }: (typeof claims)[number]): string => spec?.storageClassName ?? DEFAULT_CLASS;
+  const names = [...new Set(claims.map(nameOfClass))];
+  const needsDefault = claims.some(({ spec }) => spec?.storageClassName === undefined);
+  const isDefault =
+    names.length === 1 ? ', and is the default' : `, and ${code(DEFAULT_CLASS)} is the default`;
+  const text = `${exist('StorageClass', names)}${needsDefault ? isDefault : ''}.`;
+  if (
+    !claims[0] ||
+    !assume('StorageClass', text, { document: claims[0].document, path: ['spec', 'volumeClaimTemplates'] })
+  )
+    return [];
+  return names.map((name) => {
+    const isShared = claims.some(
+      (claim) =>
+        nameOfClass(claim) === name && claim.spec?.accessModes?.some((mode) => mode.endsWith('Many')),
+    );
+    return storageClass(
+      name,
+      isShared ? SHARED_FOLDERS : provisioner,
+      needsDefault && name === DEFAULT_CLASS,
+    );
+  });
+}
+
+const storageClass = (name: string, provisioner: string, isDefault = false): StandIn => ({
+  apiVersion: 'storage.k8s.io/v1',
+  kind: 'StorageClass',
+  metadata: {
+    name,
+    ...(isDefault && { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } }),
+  },
+  provisioner,
+  volumeBindingMode: 'WaitForFirstConsumer',
+});
+
+const dataOf = (keys: readonly string[]): Record<string, string> =>
+  Object.fromEntries(keys.map((key) => [key, 'stand-in']));
+
+/** What each kind needs besides its name. */
+const bodies: Readonly<Partial<Record<AssumptionId, (keys: readonly string[]) => object>>> = {
+  PriorityClass: () => ({ apiVersion: 'scheduling.k8s.io/v1', value: 0 }),
+  RuntimeClass: () => ({ apiVersion: 'node.k8s.io/v1', handler: 'runc' }),
+  ServiceAccount: () => ({}),
+  ConfigMap: (keys) => ({ data: dataOf(keys) }),
+  Secret: (keys) => ({ stringData: dataOf(keys) }),
+  PersistentVolumeClaim: () => ({
+    spec: {
+      storageClassName: SHARED_CLASS,
+      accessModes: ['ReadWriteMany'],
+      resources: { requests: { storage: '1Gi' } },
+    },
+  }),
+};
+
+/** An object for each of the references that lead nowhere, with all the keys that Pods read from it. */
+export function objectsFor(missing: readonly Reference[], assume: Assume): StandIn[] {
+  return Object.entries(bodies).flatMap(([kind, body]) => {
+    const own = missing.filter((each) => each.kind === kind);
+    const names = [...new Set(own.map(({ name }) => name))];
+    const keys = own.some((each) => each.keys.length > 0) ? ', with the keys that your Pods read' : '';
+    if (!own[0] || !assume(kind as AssumptionId, `${exist(kind, names)}${keys}.`, own[0].place)) return [];
+    const objects = new Map<string, StandIn>();
+    for (const { name, namespace } of own) {
+      const keys = own.flatMap((each) =>
+        each.name === name && each.namespace === namespace ? each.keys : [],
+      );
+      const metadata = { name, ...(namespace && { namespace }) };
+      objects.set(`${namespace}/${name}`, { apiVersion: 'v1', kind, metadata, ...body(keys) });
+    }
+    const classes = kind === 'PersistentVolumeClaim' ? [storageClass(SHARED_CLASS, SHARED_FOLDERS)] : [];
+    return [...classes, ...objects.values()];
+  });
+}

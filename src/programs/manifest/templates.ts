@@ -1,0 +1,91 @@
+/** The Pods that a manifest asks for, before any cluster has seen it. */
+import type { Container, PodSpec } from '../../engine/api/generated/core-v1.ts';
+import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
+import type { Place } from './lines.ts';
+import type { Path } from './read.ts';
+import { makesPods, templateOf, templatePath, type Workload, wantedBy } from './workloads.ts';
+
+export interface Template {
+  readonly document: number;
+  readonly workload: Workload;
+  readonly namespace: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly spec: PodSpec;
+  /** For a DaemonSet, that's on each node. */
+  readonly replicas: number;
+  /** Init containers first. */
+  readonly containers: readonly {
+    readonly container: Container;
+    readonly isInit: boolean;
+    readonly place: Place;
+  }[];
+  /** The place of a field in the Pod's `spec`. */
+  at(...path: Path): Place;
+}
+
+export const namespaceOf = ({ metadata }: KubeObject): string => String(metadata.namespace || 'default');
+
+export function templatesOf(objects: readonly KubeObject[]): Template[] {
+  return wellFormed<Workload>(objects, makesPods).flatMap(([workload, document]) => {
+    const { metadata, spec } = templateOf(workload) ?? {};
+    if (!spec?.containers) return [];
+    const at = (...path: Path): Place => ({ document, path: [...templatePath(workload), 'spec', ...path] });
+    const containers = (['initContainers', 'containers'] as const).flatMap((list) =>
+      (spec[list] ?? []).map((container, index) => ({
+        container,
+        isInit: list === 'initContainers',
+        place: at(list, index),
+      })),
+    );
+    const replicas = Number(wantedBy(workload) ?? 1) || 0;
+    const labels = metadata?.labels ?? {};
+    return [{ document, workload, namespace: namespaceOf(workload), labels, spec, replicas, containers, at }];
+  });
+}
+
+/**
+ * The objects of a kind without their null fields, each with its index. It leaves out those that have the wrong type
+ * where we look, which the API server is going to reject.
+ */
+export function wellFormed<T = KubeObject>(
+  objects: readonly KubeObject[],
+  wanted: string | ((object: KubeObject) => boolean),
+): [object: T, document: number][] {
+  return objects.flatMap((object, document): [T, number][] => {
+    const isBuiltIn = /^[^.]*$|\.k8s\.io\/v/.test(String(object.apiVersion));
+    if (typeof wanted === 'string' ? object.kind !== wanted || !isBuiltIn : !wanted(object)) return [];
+    const clean = withoutNulls(object);
+    return hasRightTypes(clean) ? [[clean as T, document]] : [];
+  });
+}
+
+const fieldsLike = (names: string): Set<string> => new Set(names.split(' '));
+const listsOfObjects = fieldsLike(
+  'containers initContainers volumes volumeMounts env envFrom ports items sources imagePullSecrets topologySpreadConstraints nodeSelectorTerms matchExpressions volumeClaimTemplates rules paths webhooks',
+);
+const listsOfText = fieldsLike('command args values accessModes');
+const texts = fieldsLike(
+  'name image mountPath subPath path secretName claimName key topologyKey storageClassName',
+);
+/** The keys of these maps are the reader's own. */
+const maps = fieldsLike(
+  'labels annotations data stringData matchLabels selector nodeSelector volumeAttributes',
+);
+
+function hasRightTypes(value: unknown): boolean {
+  if (typeof value !== 'object') return true;
+  return Object.entries(value ?? {}).every(([key, field]) => {
+    if (maps.has(key)) return isJsonObject(field);
+    if (texts.has(key)) return typeof field === 'string';
+    if (listsOfText.has(key)) return Array.isArray(field) && field.every((each) => typeof each === 'string');
+    if (listsOfObjects.has(key) && !(Array.isArray(field) && field.every(isJsonObject))) return false;
+    return hasRightTypes(field);
+  });
+}
+
+function withoutNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutNulls);
+  if (!isJsonObject(value)) return value;
+  const fields = Object.entries(value).filter(([, field]) => field !== null);
+  return Object.fromEntries(fields.map(([key, field]) => [key, withoutNulls(field)]));
+}

@@ -1,0 +1,30 @@
+/** The command lines that a story can start with. */
+import type { KubeObject } from '../../engine/api/object.ts';
+import { BadInput } from '../manifest/bad-input.ts';
+
+/** The end of `kubectl create … --dry-run=client -o yaml | kubectl apply -f -`. */
+const PIPED = /\s*\|\s*(?:kubectl|k)\s+((?:[^\s|]+\s+)*?(?:-f|--filename)[= ]?\s*-(?:\s+[^|]*)?)$/;
+
+/** With `kubectl`, and on one line. Throws BadInput if it isn't `run` or `create`. */
+export function checkedCommand(typed: string): string {
+  const whole = typed
+    .replace(/\\\r?\n/g, ' ')
+    .trim()
+    .replace(/^(?:\$\s*)?(?:(?:kubectl|k)\s+)?/, '');
+  const [end = '', second] = PIPED.exec(whole) ?? [];
+  const line = whole.slice(0, whole.length - end.length);
+  if (/^(?:apply|create)\b.*\s(?:-f|--filename|-k)\b/.test(line.split(' -- ')[0] ?? ''))
+    throw new BadInput("This page can't read your files. Paste the YAML, or drop the file here.");
+  if (!/^(?:-\S+\s+(?:[^-\s]\S*\s+)?)*(?:run|create)(?:\s|$)/.test(line))
+    throw new BadInput(
+      'The story starts with `kubectl run` or `kubectl create`. For other commands, open the Playground.',
+    );
+  return `kubectl ${line}${second ? ` | kubectl ${second}` : ''}`;
+}
+
+/** Before a command has run, all that we know about its objects is their namespace. */
+export function namespaceNamedIn(command: string): KubeObject[] {
+  const flags = command.replace(/ -- .*?(?=\| kubectl |$)/, ' ');
+  const namespace = /\s(?:-n|--namespace)[= ]+([\w-]+)/.exec(flags)?.[1];
+  return namespace ? [{ apiVersion: '', kind: '', metadata: { namespace } }] : [];
+}
