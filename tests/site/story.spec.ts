@@ -81,7 +81,6 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   const buffer = Buffer.from(`\ufeff${manifest.replaceAll('\n', '\r\n')}`, 'utf16le');
   await page.getByLabel('Choose files').setInputFiles({ name: 'shop.yaml', mimeType: 'text/yaml', buffer });
   await at(page, 'send');
-  await button(page, 'Add empty stand-ins').click();
   await expect(scene(page, 'report')).toContainText(/shop +1\/1 +Running/);
   await scene(page, 'bind').evaluate((section) => section.scrollIntoView());
   await at(page, 'bind');
@@ -101,7 +100,7 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
 test('a Pod that fits no node gets the scheduler’s reasons from the engine’s own copy', async ({ page }) => {
   await page.goto('');
   await button(page, 'Paste your own YAML').click();
-  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
+  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 60}}}]}';
   await page
     .getByRole('dialog')
     .getByRole('textbox')

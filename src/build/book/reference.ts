@@ -32,6 +32,7 @@ const groups: readonly Group[] = [
       'display/',
       'etcd/',
       'kubectl/',
+      'sim/stand-ins.ts',
     ],
     first: ['Cluster', 'ClusterOptions', 'NodeOptions', 'Fault', 'display'],
   },
