@@ -19,7 +19,7 @@ claims:
     - { ledger: m16 }
     - { recording: story/nginx.json, at: [e0061, e0068, e0075, e0076] }
   longest-part:
-    - { cell: node/where-time-goes.ts, holds: [341 ms, 313 ms] }
+    - { cell: steps/sync-pod.ts, holds: [341 ms, 313 ms] }
   how-far:
     - { recording: story/timings.json, at: results.uncached.phases, holds: [240.4, 104.8, 162.6, 306.1] }
     - { recording: story/timings.json, at: about, holds: [registry on the same machine, image of 6.4 MB] }

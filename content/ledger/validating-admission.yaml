@@ -9,11 +9,11 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
   levels:
     - { recording: api/pod-security.json, holds: [enforce, restricted, baseline] }
-    - { cell: gate/gates.ts, holds: pod/risky created }
+    - { cell: steps/validating-admission.ts, holds: pod/risky created }
   rule-and-binding:
     - { recording: api/policies.json, holds: [Deny, Warn] }
   slips-past:
-    - { cell: gate/no-privileged.ts, holds: pod/risky created }
+    - { cell: steps/validating-admission.ts, holds: pod/risky created }
   debug-list:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, function: Matcher.Matches }
   naive-policy:

@@ -27,18 +27,18 @@ test('the book’s run: redis is turned away while etcd still has room', async (
     ['scheduler nginx', 'server nginx', 'bad redis'],
   ]);
   expect(at('Refuse').caption).toBe('redis doesn’t fit, although etcd still shows room.');
-  expect(caption).toBe('The API server stores nginx’s node 4\u00a0ms later.');
+  expect(caption).toBe('The scheduler’s list counted nginx 4\u00a0ms before etcd.');
 });
 
 test('coming later doesn’t help redis', async () => {
   const { stops, caption, hint } = await play(closeUp, { redisAfter: '10ms' });
   expect(stops).toEqual(['Pods', 'Assume', 'Store', 'Refuse']);
-  expect(caption).toBe('redis doesn’t fit, because node-1 has too little CPU left.');
+  expect(caption).toBe('redis doesn’t fit, because the list has too little CPU left.');
   expect(hint).toBe('Waiting isn’t enough: nginx keeps its spot.');
 });
 
 test('a failed binding frees the spot, but only for the next try', async () => {
-  const { at, hint, isGoalMet } = await play(closeUp, { fails: true });
+  const { at, hint, isGoalMet } = await play(closeUp, { fails: true }, 1);
   expect(at('Undo').caption).toBe('The binding fails, so nginx comes off the list.');
   expect(blocksIn(at('Undo'))).toEqual([]);
   expect(at('Assume 2').caption).toBe('redis gets the spot on its next try.');
@@ -55,7 +55,7 @@ test('making room for both Pods doesn’t reach the goal', async () => {
 
 test('the headline run', async () => {
   expect(draw(closeUp, await runWith('')).caption).toBe(
-    'The API server stores nginx’s node 4\u00a0ms later.',
+    'The scheduler’s list counted nginx 4\u00a0ms before etcd.',
   );
 });
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/created.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/created.tsx';
 import { play } from './play.ts';
 
 test('kubectl is done long before nginx starts', async () => {
@@ -13,16 +14,28 @@ test('kubectl is done long before nginx starts', async () => {
 });
 
 test.each([
-  [{ request: 'typo' }, 'Status', 'The kubelet writes ErrImagePull into nginx’s record.'],
-  [{ request: 'dryRun' }, 'Record', 'A dry run doesn’t store anything.'],
-  [{ request: 'node' }, 'Scheduler', 'The scheduler has nothing to do.'],
-  [{ stopped: ['kube-scheduler'] }, 'Kubelet', 'Without a node, no kubelet gets a copy.'],
-  [{ stopped: ['kubelet/node-1'] }, 'Kubelet', 'The kubelet is stopped, so nothing starts.'],
+  [
+    { image: 'ngnix' },
+    'Status',
+    'kubectl only created a record. Now the kubelet writes ErrImagePull into it.',
+  ],
+  [{ nodeName: 'node-1' }, 'Scheduler', 'The scheduler has nothing to do.'],
+  [
+    { stopped: ['kube-scheduler'] },
+    'Kubelet',
+    'Without a node, no kubelet gets a copy. There’s only the record.',
+  ],
+  [{ stopped: ['kubelet/node-1'] }, 'Kubelet', 'The kubelet is stopped, so there’s only the record.'],
 ])('%j', async (settings, stop, caption) => {
-  const { at, text, isGoalMet } = await play(closeUp, settings);
+  const { at, text, isGoalMet } = await play(closeUp, settings, 1);
   expect(at(stop).caption).toBe(caption);
   expect(text).toContain('pod/nginx created');
   expect(isGoalMet).toBe(false);
+});
+
+test('version 1 has a dry run', async () => {
+  const { at } = await play(version1, { request: 'dryRun' });
+  expect(at('Record').caption).toBe('A dry run doesn’t store anything.');
 });
 
 test('each stop shows the record as it was then', async () => {
@@ -33,7 +46,7 @@ test('each stop shows the record as it was then', async () => {
 });
 
 test('stopping the scheduler is a near miss', async () => {
-  expect((await play(closeUp, { stopped: ['kube-scheduler'] })).hint).toBe(
+  expect((await play(closeUp, { stopped: ['kube-scheduler'] }, 1)).hint).toBe(
     'What would the scheduler have written?',
   );
 });

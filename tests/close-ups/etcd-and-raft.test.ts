@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/etcd-and-raft.tsx';
 import { draw, play, runText, runWith } from './play.ts';
 
 const two = ['etcd-3', 'etcd-2'];
 
 test('two of three disks are enough', async () => {
-  const { facts, at } = await play(closeUp);
+  const { facts, at, caption } = await play(closeUp, { stopped: ['etcd-3'] });
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([2200, 2500, undefined]);
   expect(at('Majority').caption).toBe('nginx is on 2 of 3 disks, so it’s stored.');
+  expect(caption).toBe('With a majority, nothing hangs: the answer takes 3.2\u00a0ms.');
 });
 
 test('nothing is ticked until a majority has the Pod, even if the error comes first', async () => {
@@ -24,14 +26,15 @@ test('the headline run has one member', async () => {
 });
 
 test('one disk is too few', async () => {
-  const { facts, caption, hint } = await play(closeUp, { stopped: two });
+  const { facts, caption, text, at } = await play(closeUp);
   expect(facts.members.map(({ savedAt }) => savedAt !== undefined)).toEqual([true, false, false]);
-  expect(caption).toBe('The request fails after 7\u00a0s, without a majority.');
-  expect(hint).toBe('One disk has it. What if a second did?');
+  expect(caption).toBe('One disk isn’t a majority, so etcd waits 7\u00a0s for another, and then gives up.');
+  expect(at('Start').text).toContain('needs 2 disks, has 0');
+  expect(text).toContain('etcdserver: request timed out needs 2 disks, has 1 7 s');
 });
 
 test('a member that’s back in time saves the request', async () => {
-  const { facts, isGoalMet, hint } = await play(closeUp, { stopped: two, backAfter: 3 });
+  const { facts, isGoalMet, hint } = await play(closeUp, { stopped: two, backAfter: 3 }, 1);
   expect([facts.answer?.error, isGoalMet, hint]).toEqual([
     undefined,
     false,
@@ -40,19 +43,20 @@ test('a member that’s back in time saves the request', async () => {
 });
 
 test('it doesn’t matter which two members stop', async () => {
-  expect((await play(closeUp, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 })).isGoalMet).toBe(true);
+  expect((await play(closeUp, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 1)).isGoalMet).toBe(true);
 });
 
 test('in a quiet namespace, the Pod reaches no log', async () => {
-  const { facts } = await play(closeUp, { stopped: two, hasRecentPod: false });
+  const { facts } = await play(version1, { stopped: two, hasRecentPod: false });
   expect(facts.isStuckInRead).toBe(true);
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([undefined, undefined, undefined]);
 });
 
 test('with every member stopped, there’s no leader', async () => {
-  const { caption, at } = await play(closeUp, { stopped: [...two, 'etcd-1'], backAfter: 3 });
+  const { caption, text, at } = await play(closeUp, { stopped: [...two, 'etcd-1'], backAfter: 3 });
   expect(at('Stuck').caption).toBe('There’s no leader to take nginx.');
   expect(caption).toContain('34\u00a0s');
+  expect(text).toContain('deadline exceeded');
 });
 
 test('a new leader overwrites what the old one couldn’t commit', async () => {

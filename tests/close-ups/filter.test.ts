@@ -6,12 +6,12 @@ import { closeUp } from '../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { read as readScore } from '../../src/browser/pictures/close-ups/steps/score/facts.ts';
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { ofKind } from '../../src/programs/questions/run.ts';
-import { draw, play, runText, runWith } from './play.ts';
+import { draw, play, programOf, runText, runWith } from './play.ts';
 
 const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);
 
-test('the book’s run leaves the nodes that the next step scores', async () => {
-  const { facts, caption, stops } = await play(closeUp);
+test('a plain Pod leaves the nodes that the next step scores', async () => {
+  const { facts, caption, stops } = await play(closeUp, { isCordoned: false, disk: '', cpu: '0' });
   const scored = (await play(score)).facts.nodes;
   expect(fatesOf(facts)).toEqual([
     ['control-plane', 'TaintToleration'],
@@ -22,15 +22,15 @@ test('the book’s run leaves the nodes that the next step scores', async () => 
     ['none', 'ssd', 1000],
     ['soft', 'hdd', 2000],
   ]);
-  expect(stops).toEqual(['Nodes', 'Cordon', 'Taint', 'Labels', 'Room', 'Result']);
+  expect(stops).toEqual(['Nodes', 'Yours', 'Cordon', 'Taint', 'Labels', 'Room', 'Result']);
   expect(facts.plugins.filter(({ isSkipped }) => isSkipped).map(({ name }) => name)).toEqual([
     'NodeAffinity',
   ]);
-  expect(caption).toBe('3 of 4 nodes could run nginx.');
+  expect(caption).toBe('3 of 4 nodes pass every filter, and could run nginx.');
 });
 
 test('the event in the step’s text', async () => {
-  const { facts, text, at } = await play(closeUp, { isCordoned: true, disk: 'ssd', cpu: '1500m' });
+  const { facts, text, caption, at } = await play(closeUp);
   expect(fatesOf(facts)).toEqual([
     ['control-plane', 'TaintToleration'],
     ['node-1', 'NodeUnschedulable'],
@@ -41,17 +41,31 @@ test('the event in the step’s text', async () => {
     '0/4 nodes are available 1 Insufficient cpu 1 wrong affinity/selector 1 untolerated taint(s) 1 unschedulable',
   );
   expect(at('Room').caption).toBe('node-2 has less than 1.5\u00a0CPUs left.');
-  // Neither the event nor the labels have come up yet.
+  expect(caption).toBe('Each node failed a different filter. Only its first failure counts.');
   expect(at('Taint').caption).toBe('control-plane has a taint, which keeps Pods away.');
-  expect(at('Taint').text).not.toMatch(/available|node-3 hdd/);
+  expect(at('Taint').text).not.toMatch(/available/);
   expect(at('Labels').text).toContain('node-3 hdd');
 });
 
-test('ruling out every node isn’t enough for the goal', async () => {
-  const { caption, isGoalMet, hint } = await play(closeUp, { disk: 'ssd', cpu: '3' });
-  expect(caption).toBe('No node is left, so nginx stays Pending.');
-  expect(hint).toBe('2 stop at Labels. Catch one earlier.');
-  expect(isGoalMet).toBe(false);
+test('uncordoning node-1 shows its next reason', async () => {
+  const { facts, caption, hint } = await play(closeUp, { isCordoned: false }, 1);
+  expect(fatesOf(facts)).toContainEqual(['node-1', 'NodeAffinity']);
+  expect(caption).toBe('No node is left for nginx. Only each one’s first failure counts.');
+  expect(hint).toBe('Its first reason hid another one.');
+});
+
+test('typing in the plugin changes a node’s reason, and each call plays', async () => {
+  const reason = 'node(s) had a disk that was much too slow for a web server with this many visitors';
+  const program = programOf(closeUp).replace("'floppy'", "'hdd'").replace('node(s) had a slow disk', reason);
+  const { facts, text, at } = draw(closeUp, await runText(program), { program });
+  expect(fatesOf(facts)).toContainEqual(['node-3', 'Yours']);
+  expect([0.1, 0.4, 0.6, 1].map((time) => /\S+ → \w+/.exec(at(time).text)?.[0])).toEqual([
+    'control-plane → passes',
+    'node-1 → passes',
+    'node-2 → passes',
+    'node-3 → no',
+  ]);
+  expect(text).toContain(reason);
 });
 
 test('the CPU that’s left counts a Pod that’s only assumed', async () => {
@@ -75,7 +89,7 @@ test('a reader’s plugin comes last, and isn’t asked about a node that’s ou
   const answers = [...html.matchAll(/data-answer="(\w+)"/g)].map(([, answer]) => answer);
   expect(answers.slice(-4)).toEqual(['unasked', 'no', 'yes', 'no']);
   expect(at('Mine').caption).toBe('Mine stops 2 nodes: “<i>no</i>”');
-  expect(caption).toBe('1 of 4 nodes could run nginx.');
+  expect(caption).toBe('1 of 4 nodes passes every filter, and could run nginx.');
 });
 
 test('of 50 nodes, those that get equally far share a lane', async () => {
@@ -89,7 +103,7 @@ test('of 50 nodes, those that get equally far share a lane', async () => {
     ['5 nodes', 'passes'],
   ]);
   expect(at('Mine').caption).toBe('Mine stops 45 nodes: “had no 7”');
-  expect(caption).toBe('5 of 51 nodes could run nginx.');
+  expect(caption).toBe('5 of 51 nodes pass every filter, and could run nginx.');
 });
 
 test('a plugin that names its nodes in PreFilter comes first', async () => {
@@ -110,7 +124,7 @@ test('a plugin that skips the Pod is switched off', async () => {
     "preFilter: () => Status.skip(), filter: () => Status.unschedulable('no')",
   );
   expect(at('Mine').caption).toBe('Mine has nothing to check for this Pod.');
-  expect(caption).toBe('3 of 4 nodes could run nginx.');
+  expect(caption).toBe('3 of 4 nodes pass every filter, and could run nginx.');
 });
 
 test.each([

@@ -20,23 +20,26 @@ export const solutions: Readonly<Record<string, readonly Settings[]>> = {
   // The API server: the object
   'mutating-admission': [{ disabled: ['ServiceAccount'] }, { unmount: true, optOut: true }],
   'defaulting-and-validation': [{ memory: ['limit'] }],
-  'validating-admission': [{ level: 'baseline' }],
+  'validating-admission': [{ lists: ['containers', 'initContainers'] }, { level: 'baseline' }],
 
   // etcd, the answer, and watches
-  'etcd-and-raft': [{ stopped: ['etcd-3', 'etcd-2'], backAfter: 10 }],
-  created: [{ stopped: ['kube-scheduler'], request: 'node' }],
-  'watch-fan-out': [{ fieldSelector: 'status.phase=Pending', connection: 'resumes' }],
+  'etcd-and-raft': [{ backAfter: 3 }, { backAfter: 10 }],
+  created: [{ stopped: ['kube-scheduler'] }, { stopped: ['kube-scheduler'], nodeName: 'node-1' }],
+  'watch-fan-out': [
+    { fieldSelector: 'spec.nodeName=' },
+    { fieldSelector: 'status.phase=Pending', breaks: true, resumes: true },
+  ],
 
   // The scheduler
-  filter: [{ isCordoned: true, disk: 'ssd', cpu: '1500m' }],
+  filter: [{ cpu: '1' }, { isCordoned: false, disk: '' }],
   score: [
     { favorite: 'node-3', yourWeight: 4 },
     { favorite: 'node-3', yourWeight: 2, taintWeight: 1 },
   ],
-  bind: [{ fails: true, redisAfter: '8ms' }],
+  bind: [{ fails: true }, { fails: true, redisAfter: '8ms' }],
 
   // The kubelet
-  'sync-pod': [{ automount: false }],
+  'sync-pod': [{ automount: false }, { automount: false, dirs: ['scratch'] }],
 
   // The runtime
   'run-pod-sandbox': [{ hostNetwork: true, victim: 'pause' }],

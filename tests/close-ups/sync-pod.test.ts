@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { millisOf } from '../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
-import { draw, play, runWith } from './play.ts';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/sync-pod.tsx';
+import { runText } from '../content/run-cell.ts';
+import { draw, play, programOf, runWith } from './play.ts';
 
 test('the book’s run has the times of the headline run', async () => {
   const { facts, caption } = await play(closeUp);
@@ -12,18 +15,20 @@ test('the book’s run has the times of the headline run', async () => {
     ['container', 109],
   ]);
   expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
-  expect(caption).toBe('After 992 ms, nginx has started.');
+  expect(caption).toBe(
+    'nginx starts after 992 ms. The longest part, 341 ms, is the wait for the token’s volume.',
+  );
 });
 
 test('at the volumes’ stop, the stopwatch has only counted the wait', async () => {
   const { text, caption } = (await play(closeUp)).at('Volumes');
-  expect(caption).toBe('First, it waits 341 ms for the token’s volume.');
+  expect(caption).toBe('One loop has mounted the token’s volume by 247 ms. The other notices at 341 ms.');
   expect(text).not.toMatch(/229|313|992/);
 });
 
 test.each([
-  [{ isCached: true }, 716, 'Close. Which slice is still the largest?'],
-  [{ isCached: true, automount: false }, 379, 'That’s two changes. One is enough.'],
+  [{ cached: ['nginx'] }, 716, 'Close. Which slice is still the largest?'],
+  [{ cached: ['nginx'], automount: false }, 379, 'That’s two changes. One is enough.'],
   [{ automount: false }, 655, undefined],
 ])('%j takes %d ms', async (settings, millis, expected) => {
   const { facts, hint } = await play(closeUp, settings);
@@ -35,14 +40,14 @@ test.each([
   ['450ms', 'The sandbox is still missing: ContainerCreating.'],
   ['700ms', 'The image is still missing: ContainerCreating.'],
 ])('after %s: %s', async (stopAfter, expected) => {
-  const { caption, isGoalMet } = await play(closeUp, { stopAfter, nodeName: 'node-2' });
+  const { caption, isGoalMet } = await play(version1, { stopAfter, nodeName: 'node-2' });
   expect([caption, isGoalMet]).toEqual([expected, false]);
 });
 
 test('a missing ConfigMap only matters if a container mounts it', async () => {
-  const listed = (await play(closeUp, { configMap: 'listed' })).facts;
+  const listed = (await play(version1, { configMap: 'listed' })).facts;
   expect([listed.status, listed.volumes[0]?.state]).toEqual(['Running', 'unused']);
-  expect((await play(closeUp, { configMap: 'mounted' })).facts).toMatchObject({
+  expect((await play(version1, { configMap: 'mounted' })).facts).toMatchObject({
     status: 'ContainerCreating',
     hasSandbox: false,
     mountError: 'configmap "pages" not found',
@@ -50,7 +55,16 @@ test('a missing ConfigMap only matters if a container mounts it', async () => {
 });
 
 test('no kubelet hears of a Pod on a node that doesn’t exist', async () => {
-  const { facts, caption } = await play(closeUp, { nodeName: 'node-9' });
+  const { facts, caption } = await play(version1, { nodeName: 'node-9' });
   expect(facts).toMatchObject({ status: 'Pending', isHeard: false, phases: [] });
   expect(caption).toBe('There’s no node-9, so no kubelet gets nginx.');
 });
+
+test.each([{}, { automount: false }, { cached: ['nginx'], dirs: ['scratch'] }])(
+  'with %j, the program prints the picture’s times',
+  async (settings) => {
+    const run = await runText(withSettings(programOf(closeUp), settings));
+    const printed = run.shown.join().match(/\d+/g)?.map(Number);
+    expect(printed).toEqual(draw(closeUp, run).facts.phases.map(({ millis }) => millis));
+  },
+);

@@ -4,12 +4,13 @@ import {
   isClosed,
 } from '../../src/browser/pictures/close-ups/steps/validating-admission/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
-import { draw, play, runText } from './play.ts';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/validating-admission.tsx';
+import { draw, play, programOf, runText } from './play.ts';
 
 const gatesOf = ({ gates }: Facts): string[] => gates.map(({ name, outcome }) => `${name} ${outcome}`);
 
 test('the policy only reads the main containers, so a privileged init container gets in', async () => {
-  const { facts, at } = await play(closeUp);
+  const { facts, caption, at } = await play(closeUp);
   expect(facts.gates).toEqual([
     { name: 'PodSecurity', kind: 'plugin', outcome: 'allowed', reads: [] },
     { name: 'no-privileged', kind: 'policy', outcome: 'allowed', reads: ['containers'] },
@@ -17,6 +18,29 @@ test('the policy only reads the main containers, so a privileged init container 
   expect(facts.lists.initContainers).toEqual([{ name: 'sysctl', isPrivileged: true }]);
   expect([facts.isStored, facts.earlier]).toEqual([true, { pod: 'nginx' }]);
   expect(at('Policy').caption).toBe('no-privileged reads only “containers”, and opens.');
+  expect(caption).toBe('The policy only read “containers”. The privileged one was in “initContainers”.');
+  expect(at('First').text).toContain('nginx → allowed');
+  expect(at('Policy').text).toContain('risky → allowed');
+});
+
+test('a rule for both lists stops only the risky Pod', async () => {
+  const { facts, caption, text } = await play(closeUp, { lists: ['containers', 'initContainers'] });
+  expect(facts.earlier).toEqual({ pod: 'nginx' });
+  expect(caption).toBe('no-privileged reads “initContainers”, and rejects risky.');
+  expect(text).toContain('risky → rejected No privileged containers.');
+});
+
+test('a policy that names no list reads none', async () => {
+  const { caption } = await play(closeUp, { lists: [] });
+  expect(caption).toBe('The policy read no containers. The privileged one was in “initContainers”.');
+});
+
+test('typing in the rule changes the picture, and its error is shown in full', async () => {
+  const program = programOf(closeUp).replace('?privileged.orValue(false)', '?privileged.value()');
+  const { facts, text, hint } = draw(closeUp, await runText(program), { program });
+  expect([facts.earlier?.stoppedBy, hint]).toEqual(['no-privileged', 'Your rule rejects plain nginx, too.']);
+  expect(text).toContain('resulted in error');
+  expect(text).not.toContain('…');
 });
 
 test('the gates after a closed one are never reached, and the error only appears at that gate', async () => {
@@ -33,8 +57,8 @@ test.each([
     'no-privileged',
     'nginx has no initContainers, so the rule errors.',
   ],
-])('%j stops nginx, too', async (settings, stoppedBy, hint) => {
-  expect(await play(closeUp, settings)).toMatchObject({
+])('in version 1, %j stops nginx, too', async (settings, stoppedBy, hint) => {
+  expect(await play(version1, settings)).toMatchObject({
     facts: { earlier: { stoppedBy } },
     hint,
     isGoalMet: false,
@@ -46,7 +70,7 @@ test.each([
   [{ bound: ['no-latest', 'with-colon'] }, 'with-colon rejected'],
   [{ bound: ['no-latest', 'with-colon'], image: 'localhost:5000/nginx' }, 'with-colon allowed'],
 ])('the released settings %j still work', async (settings, gate) => {
-  expect(gatesOf((await play(closeUp, settings)).facts)).toContain(gate);
+  expect(gatesOf((await play(version1, settings)).facts)).toContain(gate);
 });
 
 const allows = '() => ({ allowed: true })';

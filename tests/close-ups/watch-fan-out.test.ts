@@ -14,12 +14,12 @@ test('the scheduler, two kubelets and the reader each hear what matches', async 
 });
 
 test.each([
-  ['spec.nodeName=', 'stays', 'AD---'],
-  ['', 'restarts', 'AMM(-)(A)'],
-  ['status.phase=Pending', 'restarts', 'AMM(-)(-)'],
-  ['status.phase=Pending', 'resumes', 'AMM(M)(D)'],
-])('a watch for %j that %s', async (fieldSelector, connection, messages) => {
-  expect((await heard({ fieldSelector, connection })).at(-1)).toBe(messages);
+  ['spec.nodeName=', {}, 'AD---'],
+  ['', { breaks: true }, 'AMM(-)(A)'],
+  ['status.phase=Pending', { breaks: true }, 'AMM(-)(-)'],
+  ['status.phase=Pending', { breaks: true, resumes: true }, 'AMM(M)(D)'],
+])('a watch for %j with %j', async (fieldSelector, connection, messages) => {
+  expect((await heard({ fieldSelector, ...connection })).at(-1)).toBe(messages);
 });
 
 test('a kubelet first hears about the Pod when it’s bound', async () => {
@@ -30,9 +30,16 @@ test('a kubelet first hears about the Pod when it’s bound', async () => {
 });
 
 test.each([
-  ['spec.nodeName=', 'resumes', 'nginx left that filter before the break.'],
-  ['status.phase=Pending', 'restarts', 'A restart skips what you missed.'],
-  ['', 'resumes', 'Which filter will nginx stop matching?'],
-])('a watch for %j that %s is a near miss', async (fieldSelector, connection, hint) => {
-  expect((await play(closeUp, { fieldSelector, connection })).hint).toBe(hint);
+  ['spec.nodeName=', { breaks: true, resumes: true }, 'nginx left that filter before the break.'],
+  ['status.phase=Pending', { breaks: true }, 'A new watch skips what you missed.'],
+  ['', { breaks: true, resumes: true }, 'Which filter will nginx stop matching?'],
+])('a watch for %j with %j is a near miss', async (fieldSelector, connection, hint) => {
+  expect((await play(closeUp, { fieldSelector, ...connection }, 1)).hint).toBe(hint);
+});
+
+test('the messages are spelled out as they arrive', async () => {
+  const { text, at } = await play(closeUp, { fieldSelector: 'spec.nodeName=' });
+  expect(at('Stored').text).not.toMatch(/MODIFIED/);
+  expect(text).toContain('not finished scheduler ADDED MODIFIED×4');
+  expect(text).toContain('no node you ADDED DELETED');
 });

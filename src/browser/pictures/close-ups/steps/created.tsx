@@ -5,15 +5,15 @@ import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
 import { stops } from './created/stops.tsx';
 
-const requests: readonly Option[] = [
-  ['plain', 'plain'],
-  ['typo', 'bad image'],
-  ['dryRun', 'dry run'],
-  ['node', 'with nodeName'],
+const images = ['nginx', 'ngnix'].map((image): Option => [image, image]);
+const nodes: readonly Option[] = [
+  ['', 'none'],
+  ['node-1', 'node-1'],
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'gate/only-a-record.ts',
+  program: 'steps/created.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'quiet',
@@ -21,13 +21,21 @@ export const closeUp: CloseUp<Facts> = {
     'The API server stands between a laptop, etcd, the scheduler and a kubelet. Pipes carry copies of the Pod out, and roads carry writes back.',
   Controls: () => (
     <>
-      <Choice setting="request" label="Pod" options={requests} />
+      <Choice setting="image" label="Image" options={images} />
+      <Choice setting="nodeName" label="Node" options={nodes} />
       <Switch setting="stopped" item="kube-scheduler" label="scheduler" inverted />
       <Switch setting="stopped" item="kubelet/node-1" label="kubelet" inverted />
     </>
   ),
   Drawing,
   goals: [
+    {
+      text: 'Get “created” for a Pod that gets no node.',
+      isMet: ({ stored, bound }) => stored !== undefined && !stored.node && !bound,
+      finding: '“created” only means that it’s stored.',
+      hint: ({ bound, startedAt }) =>
+        bound && startedAt === undefined ? 'It still got a node. Who picked it?' : undefined,
+    },
     {
       text: 'Start nginx with one program off.',
       isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,

@@ -3,7 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
 import { copiesOf, type Facts, read } from './etcd-and-raft/facts.ts';
-import { stops } from './etcd-and-raft/stops.tsx';
+import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
 
 const delays: readonly Option[] = [
   [0, 'never'],
@@ -12,12 +12,13 @@ const delays: readonly Option[] = [
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'gate/majority.ts',
+  program: 'steps/etcd-and-raft.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'server',
   description:
-    'The Pod lands on the leader’s disk, and crosses to the other members. A chart counts the disks that have it.',
+    'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',
   Controls: () => (
     <>
       <Group label="Stop">
@@ -30,6 +31,15 @@ export const closeUp: CloseUp<Facts> = {
   ),
   Drawing,
   goals: [
+    {
+      text: 'Make kubectl hang, and then succeed.',
+      isMet: ({ answer }) => answer !== undefined && !answer.error && answer.at >= HANG_MICROS,
+      finding: 'The request waits in case etcd recovers.',
+      hint({ answer, storedAt }) {
+        if (storedAt === undefined) return undefined;
+        return answer?.error ? 'It came back too late.' : 'With a majority, there’s no wait.';
+      },
+    },
     {
       text: 'Store nginx, but get an error.',
       isMet: ({ answer, storedAt }) => answer?.error !== undefined && storedAt !== undefined,

@@ -3,9 +3,9 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
-import { shortNameOf, stops } from './filter/stops.tsx';
+import { stops } from './filter/stops.tsx';
 
-const disks = ['any', 'ssd', 'hdd'].map((disk): Option => [disk, disk]);
+const disks = ['', 'ssd', 'hdd'].map((disk): Option => [disk, disk || 'any']);
 const requests: readonly Option[] = [
   ['0', '0'],
   ['500m', '0.5'],
@@ -16,7 +16,8 @@ const requests: readonly Option[] = [
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'handoff/rule-out.ts',
+  program: 'steps/filter.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'scheduler',
@@ -26,26 +27,35 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Switch setting="isCordoned" label="Cordon node-1" />
       <Choice setting="disk" label="Disk" options={disks} />
-      <Slider setting="cpu" label="CPU request" options={requests} />
+      <Slider setting="cpu" label="CPUs" options={requests} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Make each plugin stop one node.',
+      text: 'Get nginx onto node-2 with one change.',
       isMet: (facts) =>
-        new Set(facts.lanes.flatMap(({ stoppedBy }) => stoppedBy ?? [])).size === countNodes(facts),
-      finding: 'Only a node’s first “no” is reported.',
-      hint({ plugins, lanes }) {
-        const stoppedAt = (name: string): number =>
-          lanes.filter(({ stoppedBy }) => stoppedBy === name).length;
-        const crowded = plugins.find(({ name }) => stoppedAt(name) > 1);
-        if (crowded) return `${stoppedAt(crowded.name)} stop at ${shortNameOf(crowded)}. Catch one earlier.`;
-        const [passing, ...others] = lanes.filter(({ result }) => result === 'passes');
-        return passing && others.length === 0
-          ? `${passing.name} gets through. What does it lack?`
-          : undefined;
+        fateOf('node-2', facts) === 'passes' &&
+        fateOf('node-1', facts) === 'NodeUnschedulable' &&
+        facts.selects === 'ssd',
+      finding: 'node-2 only lacked room.',
+      hint(facts) {
+        if (fateOf('node-2', facts) === 'passes') return 'That’s more than one change.';
+        return countNodes(facts, 'passes') > 0 ? 'That’s another node. What stops node-2?' : undefined;
       },
+    },
+    {
+      text: 'Let node-1 pass every filter.',
+      isMet: (facts) => fateOf('node-1', facts) === 'passes',
+      finding: 'Only a node’s first “no” is reported.',
+      hint: (facts) =>
+        fateOf('node-1', facts) === 'NodeUnschedulable' ? undefined : 'Its first reason hid another one.',
     },
   ],
 };
+
+/** The plugin that stopped a node, or else its result. */
+function fateOf(node: string, { lanes }: Facts): string | undefined {
+  const lane = lanes.find(({ name }) => name === node);
+  return lane?.stoppedBy ?? lane?.result;
+}

@@ -1,21 +1,17 @@
 /** Step 16: a stopwatch shows where the kubelet's time goes. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Group, Switch } from '../kit/controls.tsx';
 import { Drawing, GOAL_MILLIS } from './sync-pod/drawing.tsx';
-import { type Facts, gapOf, read } from './sync-pod/facts.ts';
+import { type Facts, gapOf, isToken, read } from './sync-pod/facts.ts';
 import { millisOf } from './sync-pod/phases.ts';
 import { stops } from './sync-pod/stops.tsx';
-
-const configMaps: readonly Option[] = [
-  ['none', 'none'],
-  ['mounted', 'missing ConfigMap'],
-];
 
 const isFast = (facts: Facts): boolean =>
   facts.isHeard && !gapOf(facts) && millisOf(facts.phases) < GOAL_MILLIS;
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'node/one-kubelet.ts',
+  program: 'steps/sync-pod.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'kubelet',
@@ -23,9 +19,11 @@ export const closeUp: CloseUp<Facts> = {
     'A stopwatch starts when the kubelet gets the Pod. Its hand leaves a slice each for the volumes, the sandbox, the image and the container.',
   Controls: () => (
     <>
-      <Switch setting="isCached" label="image cached" />
-      <Switch setting="automount" label="token volume" />
-      <Choice setting="configMap" label="extra volume" options={configMaps} />
+      <Switch setting="cached" item="nginx" label="image cached" />
+      <Group label="Volumes">
+        <Switch setting="automount" label="token" />
+        <Switch setting="dirs" item="scratch" label="emptyDir" />
+      </Group>
     </>
   ),
   Drawing,
@@ -41,6 +39,12 @@ export const closeUp: CloseUp<Facts> = {
           ? 'That’s two changes. One is enough.'
           : 'Close. Which slice is still the largest?';
       },
+    },
+    {
+      text: 'Lose the token, but keep the wait.',
+      isMet: ({ volumes, mountedAfter }) => mountedAfter !== undefined && !volumes.some(isToken),
+      finding: 'Even an empty volume waits for the loops.',
+      hint: ({ volumes }) => (volumes.length === 0 ? 'Is it only the token that’s slow?' : undefined),
     },
   ],
 };

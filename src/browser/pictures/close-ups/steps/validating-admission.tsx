@@ -2,7 +2,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
-import { type Facts, isClosed, read } from './validating-admission/facts.ts';
+import { type Facts, type Gate, isClosed, read } from './validating-admission/facts.ts';
 import { stops } from './validating-admission/stops.tsx';
 
 const levels: readonly Option[] = [
@@ -12,7 +12,8 @@ const levels: readonly Option[] = [
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'gate/gates.ts',
+  program: 'steps/validating-admission.ts',
+  subject: 'risky',
   read,
   stops,
   ground: 'server',
@@ -29,17 +30,31 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Stop the risky Pod, but let nginx in.',
-      isMet: ({ gates, earlier }) =>
-        gates.some(isClosed) && earlier !== undefined && earlier.stoppedBy === undefined,
+      text: 'Make your policy stop only risky.',
+      isMet: (facts) => stopsOnlyRisky(facts, 'policy'),
+      finding: 'A rule only checks the lists it names.',
+      hint: (facts) =>
+        nginxHint(facts) ??
+        (stopsOnlyRisky(facts, 'plugin')
+          ? 'That was PodSecurity. Which list does your policy skip?'
+          : undefined),
+    },
+    {
+      text: 'Stop only risky, without your policy.',
+      isMet: (facts) => stopsOnlyRisky(facts, 'plugin'),
       finding: 'baseline checks init containers, too.',
-      hint: ({ earlier, gates }) => {
-        const gate = gates.find(({ name }) => name === earlier?.stoppedBy);
-        if (gate?.name === 'PodSecurity') return 'That level is too strict for plain nginx.';
-        return gate?.reads?.includes('initContainers')
-          ? 'nginx has no initContainers, so the rule errors.'
-          : undefined;
-      },
+      hint: nginxHint,
     },
   ],
 };
+
+function stopsOnlyRisky({ gates, earlier }: Facts, kind: Gate['kind']): boolean {
+  return gates.find(isClosed)?.kind === kind && earlier !== undefined && earlier.stoppedBy === undefined;
+}
+
+function nginxHint({ earlier }: Facts): string | undefined {
+  if (earlier?.stoppedBy === undefined) return undefined;
+  return earlier.stoppedBy === 'PodSecurity'
+    ? 'That level is too strict for plain nginx.'
+    : 'Your rule rejects plain nginx, too.';
+}

@@ -2,8 +2,14 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { type Facts, readerOf } from '../steps/watch-fan-out/facts.ts';
-import { selectors } from '../steps/watch-fan-out/filters.ts';
 import { closeUp as current } from '../steps/watch-fan-out.tsx';
+
+const selectors: readonly Option[] = [
+  ['', 'all'],
+  ['spec.nodeName=', 'no node'],
+  ['spec.nodeName=node-1', 'node-1'],
+  ['status.phase=Pending', 'Pending'],
+];
 
 const connections: readonly Option[] = [
   ['stays', 'stays open'],

@@ -17,11 +17,11 @@ const ROAD = HEIGHT - 26;
 const DISKS = 140;
 
 export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
-  const [side, binWidth, scale] = width === WIDE ? [60, 120, 1] : [38, 84, 0.75];
+  const [side, binWidth, scale] = width === WIDE ? [60, 120, 0.85] : [38, 84, 0.75];
   const listX = width === WIDE ? 186 : 126;
-  const ground = ROAD - 34;
+  const ground = ROAD - 54;
   const moments = milestonesOf(facts);
-  const [serverX, serverScale] = [width - side - 4, 0.8 * scale];
+  const [serverX, serverScale] = [width - side - 4, 0.85 * scale];
   const road: Layout['road'] = [
     [side, ROAD],
     [serverX - 50 * serverScale, ROAD],
@@ -39,7 +39,15 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <At spot={[0.75 * width - 2, HEIGHT / 2]}>
         <Box tone="server" width={width / 2 - 4} height={HEIGHT - 8} fill="var(--wash)" />
       </At>
-      <Wire way={[[side, ground], road[0], [serverX - 16, ROAD]]} tone="scheduler" width={24} isPale />
+      <Wire
+        way={[
+          [side - 12, ROAD],
+          [serverX - 16, ROAD],
+        ]}
+        tone="scheduler"
+        width={24}
+        isPale
+      />
       <Line
         d={repeated(
           Math.floor((width - 2 * side) / 36),
@@ -66,6 +74,9 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <At spot={[side, ground]} scale={scale}>
         <Tower tone="scheduler" awake={1} />
       </At>
+      <Text x={side} y={ROAD - 24} tone="scheduler">
+        scheduler
+      </Text>
       <At spot={[serverX, DISKS]} scale={scale}>
         <Disks />
       </At>

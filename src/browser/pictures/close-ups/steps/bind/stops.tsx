@@ -52,7 +52,7 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
   if (kind === 'Store')
     return (
       <>
-        The API server stores {pod}’s node {inMs(at - decided)} later.
+        The scheduler’s {list} counted {pod} {inMs(at - decided)} before {etcd}.
       </>
     );
   if (kind === 'Refuse') {
@@ -64,7 +64,9 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
         {pod} doesn’t fit, although {etcd} still shows room.
       </>
     ) : (
-      `${pod} doesn’t fit, because ${node} has too little CPU left.`
+      <>
+        {pod} doesn’t fit, because the {list} has too little CPU left.
+      </>
     );
   }
   if (attempt.node !== node) return `The scheduler picks ${attempt.node} for ${pod}.`;

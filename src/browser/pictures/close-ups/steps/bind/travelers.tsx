@@ -34,6 +34,15 @@ const listedBefore = (attempt: Attempt, { attempts, node }: Facts): Attempt[] =>
       (other) => other.node === node && (other.forgotten === undefined || other.forgotten > attempt.started),
     );
 
+/** How far a request has come off the list. One that didn't fit leaves with the Pod that was in its way. */
+const undoneOf = (layout: Layout, attempt: Attempt): number =>
+  Math.max(
+    0,
+    ...(attempt.node ? [attempt] : listedBefore(attempt, layout.facts)).map((each) =>
+      shareOf(layout, each, 'Undo'),
+    ),
+  );
+
 /** A request drops into the scheduler's bin. One that doesn't fit sticks out, and stays as a trace. */
 export function InList({ layout, attempt }: AttemptProps): ComponentChildren {
   const { facts, listX, binWidth } = layout;
@@ -41,8 +50,7 @@ export function InList({ layout, attempt }: AttemptProps): ComponentChildren {
   if (!fits && (attempt.node !== undefined || !lacksCpu(attempt))) return null;
   const below = listedBefore(attempt, facts);
   const share = shareOf(layout, attempt, fits ? 'Assume' : 'Refuse');
-  const undone = Math.max(0, ...(fits ? [attempt] : below).map((each) => shareOf(layout, each, 'Undo')));
-  const gone = during(undone, 0.4, 0.8);
+  const gone = during(undoneOf(layout, attempt), 0.4, 0.8);
   const level = Math.min(levelOf(below, facts), BIN_HEIGHT);
   const height = Math.min(blockHeightOf(attempt, facts), MOST_HEIGHT - level);
   const drop = (1 - during(share, 0.55, 0.8)) * Math.max(0, BIN_HEIGHT - level - height / 2);
@@ -152,7 +160,7 @@ export function Binding({ layout, attempt }: AttemptProps): ComponentChildren {
   );
 }
 
-/** A Pod waits above the scheduler, goes over its roof into the bin, and comes back if it gets no node. */
+/** A Pod waits above the scheduler, goes over its roof into the bin, and comes back when its request leaves the bin. */
 export function WaitingPod({
   layout,
   pod,
@@ -163,7 +171,7 @@ export function WaitingPod({
   place: number;
 }): ComponentChildren {
   const { facts, time, moments, roof, listX } = layout;
-  const queue: Spot = [roof[0], place === 1 ? 146 : 78];
+  const queue: Spot = [roof[0], place === 1 ? 136 : 72];
   const own = facts.attempts.filter((attempt) => attempt.pod === pod);
   const attempt =
     own.findLast((each) => shareOf(layout, each, each.node ? 'Assume' : 'Refuse') > 0) ?? own[0];
@@ -171,7 +179,8 @@ export function WaitingPod({
   // A Pod for another node leaves the drawing.
   const rim: Spot = [listX, (attempt.node ?? facts.node) === facts.node ? BOTTOM - BIN_HEIGHT + 30 : -10];
   const share = shareOf(layout, attempt, attempt.node ? 'Assume' : 'Refuse');
-  const back = attempt.node ? during(shareOf(layout, attempt, 'Undo'), 0.5, 1) : during(share, 0.8, 1);
+  const back =
+    attempt.node || lacksCpu(attempt) ? during(undoneOf(layout, attempt), 0.5, 1) : during(share, 0.8, 1);
   const isCreated = [0, ...moments.map(({ at }) => at)].map((at) => Number(attempt.created <= at));
   const start = attempt === facts.attempts[0] ? roof : thrown(queue, roof, during(share, 0, 0.2));
   const spot = back > 0 ? thrown(rim, queue, back, 20) : thrown(start, rim, during(share, 0.25, 0.55), 50);

@@ -2,9 +2,9 @@
 import type { Point } from '../../../shapes/projection.ts';
 import { type Way, wayThrough } from '../../../world/way.ts';
 
-const PIPE_HEIGHT = 26;
+const PIPE_HEIGHT = 40;
 /** A pipe and a road run side by side, this far from the middle. */
-const LANE = 19;
+const LANE = 24;
 const WALL = 36;
 
 export interface Arm {

@@ -11,7 +11,7 @@ import { LitRoad, Pipe, Roads } from '../../../world/scenery/lanes.tsx';
 import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
-import { At, type Spot } from '../../kit/place.tsx';
+import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, Sheet, Tag, Tower } from '../../kit/things.tsx';
 import { type Arm, crossroads } from './crossroads.ts';
@@ -41,6 +41,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const [binding, report] = [bound ? between(deciding, 0.5, 1) : 0, progress('Status')];
   const started = startedAt === undefined ? 0 : between(progress('Kubelet'), 0.72, 1);
   const [disk, grown] = [onScreen(etcd, 0, -32), during(sent, 0.86, 1)];
+  const record: Spot = [isWide ? disk[0] - RECORD.width - 44 : width - RECORD.width - 5, 7];
   const ball = shifted(kubelet.at, 72, 6);
 
   /** A write goes down its road, through the API server, and on to etcd. */
@@ -110,7 +111,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <Label spot={onScreen(kubelet.at, -62, 34)} tone="kubelet">
         kubelet
       </Label>
-      <Label spot={onScreen([0, 0, 0], 0, -86)} tone="server">
+      <Label spot={onScreen([0, 0, 0], 12, -88)} tone="server">
         API server
       </Label>
       <Label spot={onScreen(etcd, 0, 32)} tone="server">
@@ -134,11 +135,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </Tag>
       </At>
       {stored && (
+        <Wire way={[disk, [disk[0], 38], [record[0] + RECORD.width / 2, 38]]} tone="server" drawn={grown} />
+      )}
+      {stored && (
         <At
-          spot={[
-            mix(disk[0] - 14, Math.min(disk[0] - RECORD.width / 2, width - RECORD.width - 5), grown),
-            disk[1] - RECORD.height * mix(0.25, 1, grown),
-          ]}
+          spot={thrown([disk[0] - 14, disk[1] - 16], record, grown)}
           scale={mix(0.25, 1, grown)}
           opacity={8 * grown}
         >

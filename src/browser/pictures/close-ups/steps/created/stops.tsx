@@ -8,14 +8,15 @@ const scheduler = <Name tone="scheduler">scheduler</Name>;
 const kubelet = <Name tone="kubelet">kubelet</Name>;
 
 export function stops(facts: Facts): Stop[] {
-  const { pod, client, done, stored, bound, reported, startedAt, isSchedulerStopped, isKubeletStopped } =
-    facts;
+  const { client, done, stored, bound, reported, startedAt, isSchedulerStopped, isKubeletStopped } = facts;
   const who = <Name tone="kubectl">{client}</Name>;
   return [
     { name: 'Start', caption: <>{who} has a Pod to send.</> },
     {
       name: 'Record',
-      caption: stored ? 'etcd now has a record. Nothing is running.' : 'A dry run doesn’t store anything.',
+      caption: stored
+        ? 'The API server stores a record in etcd. Nothing is running.'
+        : 'A dry run doesn’t store anything.',
       shows: stored && [stored.image, stored.node],
       seconds: 1.8,
     },
@@ -49,7 +50,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Status',
       caption: (
         <>
-          The {kubelet} writes {reported?.reason ?? reported?.phase} into {pod}’s record.
+          {who} only created a record. Now the {kubelet} writes {reported?.reason ?? reported?.phase} into it.
         </>
       ),
       shows: reported?.reason,
@@ -89,8 +90,9 @@ function kubeletCaption({
         The {kubelet} starts {pod} after {unbrokenTime(startedAt)}.
       </>
     );
-  if (!(bound ?? stored)?.node) return <>Without a node, no {kubelet} gets a copy.</>;
-  if (isKubeletStopped) return <>The {kubelet} is stopped, so nothing starts.</>;
+  if (!(bound ?? stored)?.node)
+    return <>Without a node, no {kubelet} gets a copy. There’s only the record.</>;
+  if (isKubeletStopped) return <>The {kubelet} is stopped, so there’s only the record.</>;
   return (
     <>
       The {kubelet} gets a copy, but {reported ? 'hasn’t started' : 'hasn’t acted on'} {pod}.

@@ -7,13 +7,13 @@ import { Badge } from '../../../shapes/process.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { ApiServer, DISKS_ROOF, Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, along, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
-import { Text, widthOf } from '../../kit/text.tsx';
-import { PassOrFail, Tag } from '../../kit/things.tsx';
-import { Copies } from './copies.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
+import { PassOrFail, Reason, Tag } from '../../kit/things.tsx';
 import type { Facts, Member } from './facts.ts';
 import { stopOf } from './stops.tsx';
+import { Tally, WAITED } from './tally.tsx';
 
-const GROUND = 208;
+const GROUND = 216;
 const SERVER: Spot = [44, 72];
 /** A copy that no member takes gets this far. */
 const DEAD_END = 0.8;
@@ -33,8 +33,10 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const from = roofOf(first);
   const door: Spot = [SERVER[0] + 58, SERVER[1] + 14];
   const sent = leader ? during(progress('Leader'), 0, 0.85) : 0.5 * during(progress('Stuck'), 0, 0.85);
-  const answered = during(progress('Answer'), 0.3, 1);
-  const words = answer?.error?.split(/ - | within /)[0] ?? 'stored';
+  const answered = during(progress('Answer'), WAITED, 1);
+  const words = answer?.error ?? 'stored';
+  const noteWidth = Math.min(widthOf(words) + 20, width - 94);
+  const noteY = answer?.error ? 38 + LINE_HEIGHT * wrapped(words, noteWidth - 16, 9).length : 42;
 
   return (
     <>
@@ -62,20 +64,14 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       </At>
       {answer && (
         <At
-          spot={thrown(
-            [from[0], from[1] - 60],
-            [SERVER[0] + 42 + Math.min(widthOf(words) + 16, width - 100) / 2, 42],
-            answered,
-          )}
+          spot={thrown([from[0], from[1] - 60], [SERVER[0] + 42 + noteWidth / 2, noteY], answered)}
           opacity={4 * answered}
         >
-          <Tag tone={answer.error ? 'bad' : 'good'} width={width - 100}>
-            {words}
-          </Tag>
+          {answer.error ? <Reason width={noteWidth}>{words}</Reason> : <Tag tone="good">{words}</Tag>}
         </At>
       )}
-      <At spot={[16, HEIGHT - 26]}>
-        <Copies {...props} width={width - 32} />
+      <At spot={[width / 2, HEIGHT - 36]}>
+        <Tally {...props} width={Math.min(width, 420)} />
       </At>
     </>
   );
@@ -87,7 +83,7 @@ interface MemberProps extends DrawingProps<Facts> {
 
 function Machine({ member, size, facts, progress }: MemberProps & { size: number }): ComponentChildren {
   const { name, isStopped, backAt } = member;
-  const isBack = backAt !== undefined && progress(stopOf(member, facts)) > 0.15;
+  const isBack = backAt !== undefined && progress(stopOf(member, facts)) > WAITED;
   const isOff = isStopped && !isBack;
   return (
     <>
@@ -130,7 +126,11 @@ function Crossing({
   const spotAt = (share: number): Spot => thrown(from, to, share, height);
   const isPrompt = stopOf(member, facts) === 'Copy' && member.savedAt !== undefined;
   const tried = during(progress('Copy'), 0, 0.75);
-  const arrived = isPrompt ? tried : member.savedAt === undefined ? 0 : during(progress('Back'), 0.25, 0.9);
+  const arrived = isPrompt
+    ? tried
+    : member.savedAt === undefined
+      ? 0
+      : during(progress('Back'), WAITED + 0.05, 0.9);
   const fallen = between(progress('Copy'), 0.75, 1);
   const reach = isPrompt ? tried : Math.max(DEAD_END * tried, arrived);
   const above = (share: number): Spot => [spotAt(share)[0], spotAt(share)[1] - 40];

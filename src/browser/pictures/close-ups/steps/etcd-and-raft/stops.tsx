@@ -10,6 +10,9 @@ export interface TimedStop extends Stop {
   readonly at: number;
 }
 
+/** A wait that a person would notice. */
+export const HANG_MICROS = 1_000_000;
+
 /** The stop at which a member saves the Pod, if it ever does. */
 export function stopOf({ name, isStopped, isCutOff }: Member, { leader }: Facts): string {
   return name === leader ? 'Leader' : isStopped || isCutOff ? 'Back' : 'Copy';
@@ -29,9 +32,9 @@ export function stops(facts: Facts): TimedStop[] {
     late && {
       name: 'Back',
       at: late.savedAt ?? 0,
-      caption: `${late.name} is back, and gets its copy.`,
+      caption: `After ${unbrokenTime(late.savedAt ?? 0)}, ${late.name} is back, and gets its copy.`,
       shows: late.savedAt,
-      seconds: 2,
+      seconds: 3,
     },
     storedAt !== undefined && {
       name: 'Majority',
@@ -39,7 +42,7 @@ export function stops(facts: Facts): TimedStop[] {
       caption: (
         <>
           {pod} is on {share}, so <Name tone="good">it’s stored</Name>
-          {answer?.error && ' after all'}.
+          {answer?.error && ' after all, despite the error'}.
         </>
       ),
       shows: storedAt,
@@ -47,15 +50,9 @@ export function stops(facts: Facts): TimedStop[] {
     answer && {
       name: 'Answer',
       at: answer.at,
-      caption: answer.error ? (
-        <>
-          <Name tone="bad">The request fails</Name> after {unbrokenTime(answer.at)}, without a majority.
-        </>
-      ) : (
-        `The API server gets its answer after ${unbrokenTime(answer.at)}.`
-      ),
+      caption: answerCaption(facts, answer),
       shows: answer,
-      seconds: 1.8,
+      seconds: answer.at < HANG_MICROS ? 1.8 : 3.4,
     },
   ];
   const ending = later.filter((stop) => !!stop).sort((a, b) => a.at - b.at);
@@ -80,6 +77,28 @@ export function stops(facts: Facts): TimedStop[] {
     ...(isLost ? [{ name: 'Lost', at: last, caption: `A new leader overwrites ${pod}.` }] : []),
     ...(storedAt === undefined ? [{ name: 'Majority', at: last, caption: '', isMissed: true }] : []),
   ];
+}
+
+function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
+  const time = unbrokenTime(at);
+  if (!error)
+    return at < HANG_MICROS
+      ? `With a majority, nothing hangs: the answer takes ${time}.`
+      : `The request waited ${time} for a majority, and now it succeeds.`;
+  const givesUp = <Name tone="bad">gives up</Name>;
+  const disks = copiesOf(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;
+  if (disks === 0)
+    return (
+      <>
+        The API server waits {time} for a majority, and then {givesUp}.
+      </>
+    );
+  return (
+    <>
+      {disks === 1 ? 'One disk isn’t' : `${disks} disks aren’t`} a majority, so etcd waits {time} for another,
+      and then {givesUp}.
+    </>
+  );
 }
 
 function copyCaption(facts: Facts): ComponentChildren {

@@ -4,14 +4,14 @@ import { arrival, between, during, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
+import { Box, CallPill, PassOrFail, Tower } from '../../kit/things.tsx';
 import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { FailedEvent } from './event.tsx';
 import { countNodes, depthOf, type Facts, type Lane } from './facts.ts';
-import { type Column, columnsOf, LAST_SHELF, levelOf, STANDING } from './layout.ts';
+import { type Column, columnsOf, levelOf, STANDING } from './layout.ts';
 import { Shelf } from './shelf.tsx';
 import { askedIn } from './stops.tsx';
-import { traitAt } from './trait.tsx';
+import { labelOn, traitAt } from './trait.tsx';
 
 /** The parts of the move to a plugin's stop, each from 0 to 1. The floor has such a move, too. */
 interface Turn {
@@ -22,12 +22,15 @@ interface Turn {
   readonly answered: number;
 }
 
-function turnAt(depth: number, facts: Facts, time: number): Turn {
+function turnAt(depth: number, facts: Facts, time: number, lane?: Lane): Turn {
   const isReached = depth < askedIn(facts) || countNodes(facts, 'passes') > 0;
   const share = isReached ? arrival(time, depth + 1) : 0;
-  // The nodes start on the first shelf, so its whole move is for the answer.
-  if (depth === 0)
-    return { opened: 1, fallen: 1, checked: during(share, 0, 0.3), answered: between(share, 0.1, 1) };
+  // The nodes start on the first shelf, so its whole move is for the answers. A reader's plugin gives them one by one.
+  if (depth === 0) {
+    const own =
+      lane && facts.plugins[0]?.isReaders ? share * facts.lanes.length - facts.lanes.indexOf(lane) : share;
+    return { opened: 1, fallen: 1, checked: during(share, 0, 0.3), answered: between(own, 0.1, 1) };
+  }
   return {
     opened: during(share, 0, 0.25),
     fallen: between(share, 0.1, 0.5) ** 2,
@@ -36,11 +39,13 @@ function turnAt(depth: number, facts: Facts, time: number): Turn {
   };
 }
 
-export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, failure } = facts;
   const [left, right] = [width === WIDE ? 112 : 74, width - 5];
   const columns = columnsOf(facts, left, right);
   const broken = plugins.findIndex(({ name }) => name === failure?.plugin);
+  const caller = plugins.findIndex(({ name }) => name === call?.callee);
+  const asked = columns.find(({ lane }) => lane.name === call?.input);
   const sourceOf = (lane: Lane | undefined): Spot => [
     columns.find((column) => column.lane === lane)?.x ?? left,
     levelOf(lane ? depthOf(lane, facts) : Math.max(0, broken), facts) - STANDING,
@@ -55,7 +60,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
           key={plugin.name}
           {...{ facts, plugin, columns, left, right }}
           isBusy={depth < askedIn(facts) && Math.ceil(time) === depth + 1}
-          answered={turnAt(depth, facts, time).answered}
+          answered={(lane) => turnAt(depth, facts, time, lane).answered}
           opened={turnAt(depth + 1, facts, time).opened}
           failed={depth === broken ? progress('Error') : 0}
         />
@@ -72,10 +77,13 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       {columns.map((column, index) => (
         <FallingNode key={index} {...column} facts={facts} time={time} />
       ))}
+      <At spot={[Math.min(width - 90, Math.max(left + 104, asked?.x ?? left)), levelOf(caller, facts) + 32]}>
+        <CallPill call={call} />
+      </At>
       {countNodes(facts, 'passes') === 0 && (
         <FailedEvent
           facts={facts}
-          spot={[(left + right) / 2, LAST_SHELF + 17]}
+          spot={[(left + right) / 2, HEIGHT - 3]}
           width={Math.min(380, right - left - 12)}
           written={progress('Result')}
           sourceOf={sourceOf}
@@ -101,7 +109,7 @@ function placeOf({ lane, facts, time }: NodeProps): { shelf: number; fall: numbe
   return { shelf, fall, y: mix(levelOf(shelf, facts), levelOf(shelf + 1, facts), fall) - STANDING };
 }
 
-/** The way that a node has come, with what each plugin saw on it. */
+/** The way that a node has come. It leaves an outline wherever a plugin saw something on it. */
 function Trail(props: NodeProps): ComponentChildren {
   const { lane, x, width, facts } = props;
   const { shelf, fall, y } = placeOf(props);
@@ -111,11 +119,25 @@ function Trail(props: NodeProps): ComponentChildren {
       <At spot={[x, (top + y) / 2]}>
         <Box width={width} height={y - top + MACHINE_HEIGHT} radius={7} fill="var(--glint)" />
       </At>
-      {facts.plugins.slice(0, shelf + Math.ceil(fall)).map(({ name }, depth) => (
-        <At key={name} spot={[x, levelOf(depth, facts) - STANDING + 9]}>
-          {traitAt({ plugin: name, lane, facts, width, checked: 1 })}
-        </At>
-      ))}
+      {facts.plugins.slice(0, shelf + Math.ceil(fall)).map(({ name }, depth) => {
+        const trait = traitAt({ plugin: name, lane, facts, width, checked: 1 });
+        return (
+          trait && (
+            <At key={name} spot={[x, levelOf(depth, facts) - STANDING + 2]} opacity={0.75}>
+              <Box
+                tone="quiet"
+                width={width - 4}
+                height={32}
+                radius={7}
+                fill="none"
+                stroke="var(--solid)"
+                isDashed
+              />
+              {trait}
+            </At>
+          )
+        );
+      })}
     </>
   );
 }
@@ -124,7 +146,7 @@ function Trail(props: NodeProps): ComponentChildren {
 function FallingNode(props: NodeProps): ComponentChildren {
   const { lane, x, width, facts, time } = props;
   const { shelf, fall, y } = placeOf(props);
-  const { checked, answered } = turnAt(shelf, facts, time);
+  const { checked, answered } = turnAt(shelf, facts, time, lane);
   const plugin = facts.plugins[shelf];
   const isStopped = lane.result === 'out' && shelf === depthOf(lane, facts);
   const leaving = isStopped ? 0 : turnAt(shelf + 1, facts, time).opened;
@@ -139,7 +161,8 @@ function FallingNode(props: NodeProps): ComponentChildren {
       )}
       <At spot={[x, y]}>
         <Machine name={lane.name} width={width} tone={tone}>
-          {fall > 0 ? undefined : traitAt({ plugin: plugin?.name, lane, facts, width, checked })}
+          {(fall > 0 ? undefined : traitAt({ plugin: plugin?.name, lane, facts, width, checked })) ??
+            labelOn(lane, width)}
         </Machine>
         <At spot={[0, plugin ? STANDING + 4 : -STANDING - 5]} scale={hasAnswer ? 1 - leaving : 0}>
           <PassOrFail isGood={!isStopped} shown={answered} />

@@ -6,7 +6,9 @@ import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
 import { Box, Sheet } from '../../kit/things.tsx';
 import { countNodes, type Facts, type Lane } from './facts.ts';
 
-const MOST_LINES = 4;
+const FEWEST_LINES = 4;
+/** For one reason or error. The sheet grows upward. */
+const MOST_LINES = 18;
 
 /** The words that tell the longest reasons apart. */
 const gists: ReadonlyMap<string, string> = new Map([
@@ -35,7 +37,7 @@ function linesOf({ lanes }: Facts): Line[] {
 
 interface EventProps {
   readonly facts: Facts;
-  /** The middle of the sheet's top edge. */
+  /** The middle of the sheet's bottom edge. */
   readonly spot: Spot;
   readonly width: number;
   readonly written: number;
@@ -45,24 +47,21 @@ interface EventProps {
 
 export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProps): ComponentChildren {
   const { failure } = facts;
-  const all = failure
-    ? wrapped(failure.error, width - 16, MOST_LINES).map((text) => ({ text, from: [] }))
-    : linesOf(facts);
-  const lines =
-    all.length > MOST_LINES
-      ? [...all.slice(0, MOST_LINES - 1), { text: `+${all.length - MOST_LINES + 1} more reasons`, from: [] }]
-      : all;
-  const [left, top] = [spot[0] - width / 2, spot[1]];
+  const lines = (failure ? [{ text: failure.error, from: [] }] : linesOf(facts)).flatMap(({ text, from }) =>
+    wrapped(text, width - 16, MOST_LINES).map((part) => ({ text: part, from })),
+  );
+  const height = (Math.max(FEWEST_LINES, lines.length) + 1) * LINE_HEIGHT + 8;
+  const [left, top] = [spot[0] - width / 2, spot[1] - height];
   return (
     <>
-      <At spot={[left, top + 100 * (1 - during(written, 0, 0.25))]} opacity={written > 0 ? 1 : 0}>
-        <Sheet width={width} height={(MOST_LINES + 1) * LINE_HEIGHT + 8} />
+      <At spot={[left, top + (height + 12) * (1 - during(written, 0, 0.25))]} opacity={written > 0 ? 1 : 0}>
+        <Sheet width={width} height={height} />
         <Text x={10} y={12} anchor="start" color="var(--ink)" isBold>
           {failure ? 'FailedScheduling' : `0/${countNodes(facts)} nodes are available`}
         </Text>
       </At>
       {lines.map(({ text, from }, row) => {
-        const flown = during(written, 0.2 + 0.1 * row, 0.7 + 0.1 * row);
+        const flown = during(written - (0.4 * row) / lines.length, 0.2, 0.6);
         const [x, y] = sourceOf(from[0]);
         const home: Spot = [left + 10, top + 12 + (row + 1) * LINE_HEIGHT];
         const length = Math.min(widthOf(text), width - 16);

@@ -5,8 +5,8 @@ import { widthOf } from '../../kit/text.tsx';
 import { MACHINE_HEIGHT } from '../scheduling/shapes.tsx';
 import type { Facts, Lane } from './facts.ts';
 
-const FIRST_SHELF = 54;
-export const LAST_SHELF = 232;
+const FIRST_SHELF = 50;
+const LAST_SHELF = 234;
 const FLOOR = HEIGHT - 5;
 export const SHELF_HEIGHT = 6;
 /** From the middle of a shelf to the middle of a node that stands on it. */

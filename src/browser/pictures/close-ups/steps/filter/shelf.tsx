@@ -7,7 +7,7 @@ import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail } from '../../kit/things.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
-import { depthOf, type Facts, type Plugin } from './facts.ts';
+import { depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 import { type Column, levelOf, SHELF_HEIGHT } from './layout.ts';
 import { shortNameOf, toneOf } from './stops.tsx';
 
@@ -20,7 +20,7 @@ interface ShelfProps {
   readonly right: number;
   readonly isBusy: boolean;
   /** How far the plugin has come with its answers, with opening its trapdoors, and with failing. */
-  readonly answered: number;
+  answered(lane: Lane): number;
   readonly opened: number;
   readonly failed: number;
 }
@@ -46,7 +46,7 @@ export function Shelf(props: ShelfProps): ComponentChildren {
             <g
               key={index}
               data-answer={answer}
-              data-tone={answer === 'no' && answered > 0 ? 'bad' : undefined}
+              data-tone={answer === 'no' && answered(lane) > 0 ? 'bad' : undefined}
             >
               <Trapdoor x={x} width={width + 6} opened={answer === 'yes' ? opened : 0} />
             </g>
@@ -63,12 +63,13 @@ export function Shelf(props: ShelfProps): ComponentChildren {
   );
 }
 
-/** Two flaps, which swing down and fold up. */
+/** Two flaps, which swing down on their hinges. */
 function Trapdoor({ x, width, opened }: { x: number; width: number; opened: number }): ComponentChildren {
-  const length = mix(width / 2 - 3, 10, opened ** 2);
+  const length = mix(width / 2 - 3, 20, opened ** 2);
   return [-1, 1].map((side) => (
-    <At key={side} spot={[x + (side * width) / 2, 0]} turn={-side * 70 * opened}>
+    <At key={side} spot={[x + (side * width) / 2, 0]} turn={-side * 84 * opened}>
       <Line d={`M0 0h${rounded(-side * length)}`} color="var(--solid)" width={3.5} />
+      <circle r="3.5" fill="var(--card)" stroke="var(--solid)" stroke-width="2" />
     </At>
   ));
 }

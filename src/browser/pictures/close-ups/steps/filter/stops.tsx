@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
-import { fitted, Name } from '../../kit/text.tsx';
+import { Name } from '../../kit/text.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
 import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 
@@ -46,22 +46,23 @@ export function stops(facts: Facts): Stop[] {
   }
   return [
     first,
-    ...plugins.slice(0, asked).map((plugin) => {
+    ...plugins.slice(0, asked).map((plugin): Stop => {
       const stopped = lanes.filter(({ stoppedBy }) => stoppedBy === plugin.name);
       const request = plugin.name === 'NodeResourcesFit' && facts.requestMillis;
       return {
         name: shortNameOf(plugin),
         caption: answerOf(plugin, stopped, facts),
         shows: [plugin.isSkipped, stopped.map(({ name }) => name), request],
-        seconds: 1.3,
+        plays: ({ kind, callee, object }) => kind === 'filter' && callee === plugin.name && object === pod,
+        seconds: plugin.isReaders ? 2.6 : 1.3,
       };
     }),
     { name: 'Result', caption: resultOf(facts), seconds: 1.4 },
   ];
 }
 
-/** A plugin's reason is cut at this width, so that the caption stays short. */
-const REASON_WIDTH = 250;
+/** A longer reason is left to the event and the program's card, so that the caption stays short. */
+const REASON_LENGTH = 50;
 
 function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): ComponentChildren {
   const name = <Name tone={toneOf(plugin)}>{plugin.name}</Name>;
@@ -107,7 +108,8 @@ function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): Compo
     );
   return (
     <>
-      {name} stops {nodes}: “{fitted(reason, REASON_WIDTH)}”
+      {name} stops {nodes}
+      {reason.length > REASON_LENGTH ? '.' : `: “${reason}”`}
     </>
   );
 }
@@ -117,13 +119,17 @@ export const lacksCpu = ({ reasons }: Lane): boolean =>
 
 function resultOf(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
-  if (left === 0) return `No node is left, so ${facts.pod} stays Pending.`;
+  const stoppers = new Set(facts.lanes.map(({ stoppedBy }) => stoppedBy));
+  if (left === 0)
+    return stoppers.size > 1 && stoppers.size === countNodes(facts)
+      ? 'Each node failed a different filter. Only its first failure counts.'
+      : `No node is left for ${facts.pod}. Only each one’s first failure counts.`;
   return (
     <>
       <Name tone="good">
         {left} of {counted(countNodes(facts), 'node')}
       </Name>{' '}
-      could run {facts.pod}.
+      {left === 1 ? 'passes' : 'pass'} every filter, and could run {facts.pod}.
     </>
   );
 }

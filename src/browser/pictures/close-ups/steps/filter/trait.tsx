@@ -37,6 +37,10 @@ export function traitAt(props: TraitProps): ComponentChildren {
   return <Text width={width}>{inCpus(Math.max(0, cpuMillis - takenMillis))}</Text>;
 }
 
+/** A node wears its label wherever there's nothing else to see. */
+export const labelOn = ({ traits: { labels } }: Lane, width: number): ComponentChildren =>
+  labels ? <Label text={fitted(labels, width - 22)} /> : undefined;
+
 const STRIPE = 14;
 
 const Tape = ({ width }: { width: number }): ComponentChildren => (

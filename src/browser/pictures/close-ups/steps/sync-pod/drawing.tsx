@@ -8,7 +8,8 @@ import { At, along, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Tower } from '../../kit/things.tsx';
 import { Floor } from '../node/scenery.tsx';
-import { type Facts, gapOf } from './facts.ts';
+import { type Facts, gapOf, waitOf } from './facts.ts';
+import { Loops } from './loops.tsx';
 import { Parts } from './parts.tsx';
 import { millisOf, type Phase, phaseNames } from './phases.ts';
 import { stopNames, timeOf } from './stops.tsx';
@@ -34,7 +35,7 @@ const looks: Readonly<Record<Phase['name'], { label: string; tone: Tone; color: 
   volumes: { label: 'volumes', tone: 'kubelet', color: 'var(--body-front)' },
   sandbox: { label: 'sandbox', tone: 'runtime', color: 'var(--body-left)' },
   image: { label: 'image', tone: 'runtime', color: 'var(--body-front)' },
-  container: { label: 'container', tone: 'good', color: 'var(--pen)' },
+  container: { label: 'start', tone: 'good', color: 'var(--pen)' },
 };
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
@@ -63,8 +64,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     };
   });
   const elapsed = timed.reduce((sum, { millis }) => sum + millis, 0);
-  const wait = timed[0]?.to ?? 0;
-  const waitLabel = onDial(Math.min(wait, 0.4) / 2 + 0.02, 62);
+  const wait = waitOf(facts);
+  const isLooping = during(progress('Volumes'), 0, 0.08) - during(progress('Sandbox'), 0, 0.2);
 
   return (
     <>
@@ -85,11 +86,6 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             </Text>
           </At>
         )}
-        <At spot={waitLabel} opacity={between(wait, 0.26, 0.32)}>
-          <Text color="#fff" isBold>
-            volumes
-          </Text>
-        </At>
       </At>
       {timed.map(({ name, move, millis, from, to, isFault, label, tone }, index) => {
         const place: Spot = [slot(index, timed.length, width * 0.02, width * 0.98), SHELF];
@@ -116,7 +112,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 </Text>
               )}
             </At>
-            {hasResult && made > 0 && (
+            {hasResult && made > 0 && !(wait && name === 'volumes' && made < 1) && (
               <At spot={thrown([dial[0] + x, dial[1] + y], place, made, 30)} scale={mix(0.3, 1, made)}>
                 <Parts facts={facts} phase={name} isMade />
               </At>
@@ -124,6 +120,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           </g>
         );
       })}
+      {wait && (
+        <At spot={[width / 2, SHELF - 2]} opacity={isLooping}>
+          <Loops {...wait} now={timed[0]?.millis ?? 0} width={width - 12} />
+        </At>
+      )}
     </>
   );
 }

@@ -22,6 +22,8 @@ export interface Facts {
   /** Why a container is waiting, or else the Pod's phase. */
   readonly status: string;
   readonly volumes: readonly Part[];
+  /** Milliseconds from getting the Pod to mounting its last volume. */
+  readonly mountedAfter?: number | undefined;
   readonly hasSandbox: boolean;
   readonly containers: readonly Part[];
   /** Why a volume can't be mounted. */
@@ -32,6 +34,8 @@ export interface Facts {
   /** The node had to download one of the Pod's images. */
   readonly hasDownloaded: boolean;
 }
+
+const PLAIN_WAIT_MILLIS = 600;
 
 export function read(whole: Run, key: string): Facts | undefined {
   const run = untilDeleted(whole, key);
@@ -46,6 +50,7 @@ export function read(whole: Run, key: string): Facts | undefined {
   const waiting = waitingOf(pod);
   const failures = mountFailuresOf(run, pod);
   const volumes = volumesOf(pod, events, failures);
+  const mounted = ofKind(events, 'volume.mounted').at(-1);
   return {
     pod: nameOf(key),
     node,
@@ -53,6 +58,7 @@ export function read(whole: Run, key: string): Facts | undefined {
     isHeard: heard !== undefined,
     status: waiting?.reason ?? phase,
     volumes,
+    mountedAfter: heard && mounted && Math.round((mounted.at - heard.at) / 1000),
     ...runtimeOf(pod, events),
     mountError: failures.get(volumes.find(({ state }) => state === 'failed')?.name ?? ''),
     unusedClaim: pod.spec.volumes?.find(
@@ -65,6 +71,8 @@ export function read(whole: Run, key: string): Facts | undefined {
   };
 }
 
+export const isToken = ({ name }: Part): boolean => name.startsWith('kube-api-access-');
+
 export const isLacking = ({ state }: Part): boolean => state === 'missing' || state === 'failed';
 
 /** The first thing that the Pod still lacks, in the order in which the kubelet works. */
@@ -75,6 +83,16 @@ export function gapOf({ volumes, hasSandbox, containers, phases, status }: Facts
   if (open) return open.name;
   if (!hasSandbox && containers.every(({ state }) => state === 'missing')) return 'sandbox';
   return status.includes('Image') ? 'image' : 'container';
+}
+
+/** When the volumes were mounted, and when the kubelet noticed. Undefined if it didn't wait, or had to retry. */
+export function waitOf({
+  phases: [wait],
+  mountedAfter,
+}: Facts): { mounted: number; noticed: number } | undefined {
+  if (!wait || wait.isOpen || mountedAfter === undefined) return undefined;
+  const isPlain = mountedAfter <= wait.millis && wait.millis <= PLAIN_WAIT_MILLIS;
+  return isPlain ? { mounted: mountedAfter, noticed: wait.millis } : undefined;
 }
 
 /** The run up to the moment when the last Pod with this name is deleted. */

@@ -5,7 +5,7 @@ import { Process } from '../../../shapes/process.tsx';
 import { Slabs, Tray } from '../../kit/linux.tsx';
 import { At } from '../../kit/place.tsx';
 import { ballOutline, Missing } from '../node/scenery.tsx';
-import { type Facts, isLacking, type Part } from './facts.ts';
+import { type Facts, isLacking, isToken, type Part } from './facts.ts';
 import type { Phase } from './phases.ts';
 
 const MAX_PARTS = 3;
@@ -48,14 +48,14 @@ export function Parts({ facts, phase, isMade, isFault }: PartsProps): ComponentC
 
 const KEY = 'M-2-13a5 4 0 1 0 0 .1H12v4m-5-4v3';
 
-function Made({ part: { name, state }, isVolume }: { part: Part; isVolume: boolean }): ComponentChildren {
-  const hasFailed = state === 'failed';
+function Made({ part, isVolume }: { part: Part; isVolume: boolean }): ComponentChildren {
+  const hasFailed = part.state === 'failed';
   if (!isVolume)
     return <Process tone={hasFailed ? 'bad' : 'good'} radius={20} mark={hasFailed ? 'cross' : 'tick'} />;
   return (
     <g data-tone="kubelet" transform="translate(0 -13)">
       <Drum at={[0, 0, 0]} radius={19} height={16} />
-      {name.startsWith('kube-api-access-') && <Line d={KEY} color="var(--deep)" width={2.5} />}
+      {isToken(part) && <Line d={KEY} color="var(--deep)" width={2.5} />}
     </g>
   );
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { timeWords } from '../../../../../programs/time-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, gapOf, isLacking } from './facts.ts';
+import { type Facts, gapOf, isLacking, isToken, waitOf } from './facts.ts';
 import { millisOf, type Phase, phaseNames } from './phases.ts';
 
 export const stopNames: Readonly<Record<Phase['name'], string>> = {
@@ -38,7 +38,7 @@ export function stops(facts: Facts): Stop[] {
       caption: name === gap ? gapCaption(facts, gap) : phaseCaption(facts, name),
       shows: [phases.find((phase) => phase.name === name), name === gap],
       isMissed: !isHeard || (gap !== undefined && index > phaseNames.indexOf(gap)),
-      seconds: name === 'volumes' ? 2 : 1.4,
+      seconds: name === 'volumes' ? 4 : 1.4,
     })),
   ];
 }
@@ -47,17 +47,26 @@ function phaseCaption(facts: Facts, name: Phase['name']): string {
   const { phases, containers, volumes, hasDownloaded, unusedClaim } = facts;
   const time = timeOf(millisOf(phases.filter((phase) => phase.name === name)));
   const total = timeOf(millisOf(phases));
-  const isOnlyToken = volumes.every((volume) => volume.name.startsWith('kube-api-access-'));
+  const waitedFor = volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
+  const wait = waitOf(facts);
+  if (name === 'volumes' && wait)
+    return `One loop has mounted ${waitedFor} by ${timeOf(wait.mounted)}. The other notices at ${time}.`;
   if (name === 'volumes')
     return volumes.some(({ state }) => state === 'there')
-      ? `First, it waits ${time} for ${isOnlyToken ? 'the token’s volume' : 'the volumes'}.`
+      ? `First, it waits ${time} for ${waitedFor}.`
       : 'With no volume, there’s nothing to wait for.';
   if (name === 'sandbox') return `The sandbox, a place for containers, takes ${time}.`;
   if (name === 'image') return `${hasDownloaded ? 'Downloading' : 'Checking'} the image takes ${time}.`;
   if (unusedClaim) return `No container mounts the volume ${unusedClaim}, so nothing is saved in its claim.`;
-  return containers.length === 1
-    ? `After ${total}, ${containers[0]?.name} has started.`
-    : `After ${total}, the first containers have started.`;
+  const [longest] = phases.toSorted((a, b) => b.millis - a.millis);
+  const part = {
+    volumes: `the wait for ${waitedFor}`,
+    sandbox: 'the sandbox',
+    image: 'the image',
+    container: 'the start',
+  }[longest?.name ?? name];
+  const who = containers.length === 1 ? containers[0]?.name : 'The Pod';
+  return `${who} starts after ${total}. The longest part, ${timeOf(longest?.millis ?? 0)}, is ${part}.`;
 }
 
 function gapCaption({ mountError, containers, status }: Facts, gap: Phase['name']): ComponentChildren {

@@ -9,7 +9,9 @@ import { Box } from '../../kit/things.tsx';
 import { timeOf } from './stops.tsx';
 
 export const RADIUS = 104;
-const SLICE_RADIUS = RADIUS - 14;
+const SLICE_RADIUS = RADIUS - 12;
+/** In turns: a slice that has room for a level label, and one that has room for any. */
+const [WIDE_SLICE, THINNEST_SLICE] = [0.2, 0.03];
 
 export interface Slice {
   /** In turns of the hand. */
@@ -17,6 +19,7 @@ export interface Slice {
   readonly to: number;
   readonly tone: Tone;
   readonly color: string;
+  readonly label: string;
 }
 
 export const onDial = (turns: number, radius: number): Spot => [
@@ -67,6 +70,9 @@ export function Stopwatch({ slices, turns, mark, millis, pressed }: StopwatchPro
           stroke-width="1.5"
         />
       ))}
+      {slices.map((slice) => (
+        <SliceLabel key={slice.label} {...slice} />
+      ))}
       <Line d={ray(mark, RADIUS - 14, RADIUS + 12)} color="var(--ink)" width={4} />
       <At turn={360 * turns}>
         <path d={`M-5 0 0 ${4 - RADIUS} 5 0Z`} fill="var(--ink)" stroke="var(--card)" stroke-width="1" />
@@ -76,6 +82,19 @@ export function Stopwatch({ slices, turns, mark, millis, pressed }: StopwatchPro
         {timeOf(millis)}
       </Text>
     </g>
+  );
+}
+
+/** In a thin slice, the label runs from the middle to the rim. */
+function SliceLabel({ from, to, label }: Slice): ComponentChildren {
+  const middle = (from + to) / 2;
+  const turn = to - from > WIDE_SLICE ? 0 : 360 * middle + (middle < 0.5 ? -90 : 90);
+  return (
+    <At spot={onDial(middle, 62)} turn={turn} opacity={to - from > THINNEST_SLICE ? 1 : 0}>
+      <Text color="#fff" isBold>
+        {label}
+      </Text>
+    </At>
   );
 }
 

@@ -10,7 +10,7 @@ import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
+import { CallPill, PassOrFail, Reason } from '../../kit/things.tsx';
 import { type Facts, type Gate, isClosed, LISTS, type List } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { LIST_HEIGHT, PodLists, SHEET, topOf } from './pod-lists.tsx';
@@ -42,7 +42,7 @@ interface Rider {
   readonly refused: number;
 }
 
-export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const isWide = width === WIDE;
   const [origin, scale]: [Spot, number] = isWide ? [[100, 280], 1.06] : [[42, 258], 0.96];
   const onScreen = (point: Point): Spot => [
@@ -50,7 +50,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     origin[1] + scale * project(point)[1],
   ];
   const sheet: Spot = [width - SHEET.width - (isWide ? 16 : 6), HEIGHT - SHEET.height - 8];
-  const noteWidth = isWide ? 220 : 160;
+  const noteWidth = isWide ? 280 : 176;
   const gates = placed(facts.gates);
   const [first, own] = [earlierRider(facts, gates, progress('First')), ownRider(facts, gates, progress)];
   const riders = first ? [first, own] : [own];
@@ -154,12 +154,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           markOn={(list) => (reader && reach === 1 && checked.includes(list) ? toneOf(reader) : undefined)}
         />
       </At>
+      <At spot={[84, isWide ? 22 : 42]}>
+        <CallPill call={call} width={160} />
+      </At>
       {facts.rejection !== undefined && (
-        <At spot={[6 + noteWidth / 2, HEIGHT - 26]} opacity={Math.max(own.refused, progress('End'))}>
-          <Box tone="bad" width={noteWidth} height={40} fill="var(--card)" stroke="var(--solid)" />
-          <Text tone="bad" width={noteWidth - 10} lines={2}>
-            {reasonIn(facts.rejection)}
-          </Text>
+        <At spot={[6 + noteWidth / 2, HEIGHT - 6]} opacity={Math.max(own.refused, progress('End'))}>
+          <Reason width={noteWidth}>{reasonIn(facts.rejection)}</Reason>
         </At>
       )}
     </>
@@ -186,14 +186,14 @@ function toEtcd(from: number, share: number, side: number): Point {
   ];
 }
 
-/** The Pod that came first. If it's rejected, it goes back to the side of the road. */
+/** The Pod that came first. If it's rejected, it stays at that gate, and makes way for the other one. */
 function earlierRider({ earlier }: Facts, gates: readonly Placed[], share: number): Rider | undefined {
   if (!earlier) return undefined;
   const start = FIRST_GATE - GAP - 16;
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
   const aside = during(share, READ, 1);
   const at: Point = stopper
-    ? [mix(mix(start, stopper.u - GAP, during(share, 0, 0.5)), 44, aside), -72 * aside, 0]
+    ? [mix(start, stopper.u - GAP, during(share, 0, 0.5)), -58 * aside, 0]
     : toEtcd(start, share, 1);
   return {
     name: earlier.pod,
@@ -245,6 +245,8 @@ function cable([x, y]: Spot, [left, top]: Spot, list: List): Spot[] {
   return [[x, y], ...detour, [side, row], [left - 3, row]];
 }
 
-/** The end of an error, without the Pod's name and the details. */
-const reasonIn = (message: string): string =>
-  message.replace(/^.*(?:denied (?:the )?request|is forbidden): /s, '').replace(/:latest(?=")| \(.*/gs, '');
+/** An error without the Pod's name. PodSecurity's has each of its reasons, without the advice after it. */
+function reasonIn(message: string): string {
+  const reason = message.replace(/^.*(?:denied (?:the )?request|is forbidden): /s, '');
+  return reason.startsWith('violates PodSecurity') ? reason.replace(/:latest(?=")| \([^)]*\)/g, '') : reason;
+}

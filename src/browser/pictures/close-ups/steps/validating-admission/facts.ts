@@ -162,11 +162,10 @@ function outcomeOf(results: readonly Result[]): Gate['outcome'] | undefined {
 
 const listsAtLevel = (level = 'privileged'): readonly List[] => (level === 'privileged' ? [] : LISTS);
 
-/** Undefined for a policy that's about something else. */
-function listsIn({ spec }: Policy): List[] | undefined {
+/** A policy can only read a list that it names. */
+function listsIn({ spec }: Policy): List[] {
   const expressions = [...(spec?.validations ?? []), ...(spec?.variables ?? [])]
     .map(({ expression }) => expression)
     .join(' ');
-  const lists = LISTS.filter((list) => expressions.includes(list));
-  return lists.length > 0 ? lists : undefined;
+  return LISTS.filter((list) => expressions.includes(list));
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, type Gate, isClosed } from './facts.ts';
+import { type Facts, type Gate, isClosed, LISTS, type List } from './facts.ts';
 
 const stopNames: Readonly<Record<string, string>> = {
   PodSecurity: 'Security',
@@ -20,9 +20,7 @@ export const toneOf = ({ kind }: Gate): Tone => (kind === 'plugin' ? 'server' : 
 
 export function stops(facts: Facts): Stop[] {
   const { pod, lists, gates, earlier, isStored } = facts;
-  const hasPrivilege = [...lists.initContainers, ...lists.containers].some(
-    ({ isPrivileged }) => isPrivileged,
-  );
+  const privileged = LISTS.find((list) => lists[list].some(({ isPrivileged }) => isPrivileged));
   const first: Stop[] = earlier
     ? [
         {
@@ -35,6 +33,7 @@ export function stops(facts: Facts): Stop[] {
             `${earlier.pod} goes first, and passes every gate.`
           ),
           shows: earlier,
+          plays: ({ object }) => object === earlier.pod,
           seconds: 2.4,
         },
       ]
@@ -42,7 +41,7 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Start',
-      caption: hasPrivilege
+      caption: privileged
         ? `The Pod “${pod}” has a privileged container.`
         : `The Pod ${pod} waits at the last checks.`,
       shows: lists,
@@ -54,7 +53,8 @@ export function stops(facts: Facts): Stop[] {
         own.find(isClosed) ?? own.find(({ outcome }) => outcome !== 'not asked') ?? (own[0] as Gate);
       return {
         name,
-        caption: captionOf(gate, pod),
+        caption: captionOf(gate, pod, privileged),
+        plays: ({ callee, object }) => object === pod && own.some((each) => isCalled(each, callee)),
         shows: own,
         isMissed: gate.outcome === 'not reached',
         seconds: 1.8,
@@ -62,9 +62,7 @@ export function stops(facts: Facts): Stop[] {
     }),
     {
       name: 'End',
-      caption: isStored
-        ? `Every gate is open, so ${pod} is stored.`
-        : `Every gate is open, but ${pod} isn’t stored.`,
+      caption: answerOf(facts, privileged),
       shows: isStored,
       isMissed: gates.some(isClosed),
       seconds: 1.4,
@@ -72,18 +70,37 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function captionOf(gate: Gate, pod: string): ComponentChildren {
-  const { name, outcome, reads } = gate;
+/** A policy's call also names its binding, in parentheses. */
+const isCalled = ({ name }: Gate, callee: string): boolean => callee.split(' (')[0] === name;
+
+/** @param privileged the list that has a privileged container */
+function answerOf({ pod, gates, isStored }: Facts, privileged: List | undefined): string {
+  if (!isStored) return `Every gate is open, but ${pod} isn’t stored.`;
+  const policies = gates.filter(({ kind }) => kind === 'policy');
+  const read = policies.flatMap(({ reads = [] }) => reads);
+  if (!privileged || policies.length !== 1 || read.includes(privileged))
+    return `Every gate is open, so ${pod} is stored.`;
+  const did = read[0] ? `only read “${read[0]}”` : 'read no containers';
+  return `The policy ${did}. The privileged one was in “${privileged}”.`;
+}
+
+function captionOf(gate: Gate, pod: string, privileged: List | undefined): ComponentChildren {
+  const { name, kind, outcome, reads } = gate;
   const looks =
     reads?.length === 0
-      ? 'allows anything in this namespace'
+      ? kind === 'policy'
+        ? 'reads no containers, and opens'
+        : 'allows anything in this namespace'
       : reads?.length === 1
         ? `reads only “${reads[0]}”, and opens`
         : `lets ${pod} through`;
   const did = {
     allowed: looks,
     warned: 'only warns, and opens',
-    rejected: `rejects ${pod}, so it’s never stored`,
+    rejected:
+      privileged && reads?.includes(privileged)
+        ? `reads “${privileged}”, and rejects ${pod}`
+        : `rejects ${pod}, so it’s never stored`,
     failed: `fails, so ${pod} is never stored`,
     ignored: 'fails, and is ignored',
     'not asked': `doesn’t apply to ${pod}`,

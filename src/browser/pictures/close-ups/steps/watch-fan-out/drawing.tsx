@@ -16,17 +16,13 @@ import { Text } from '../../kit/text.tsx';
 import { Tower } from '../../kit/things.tsx';
 import type { Facts, Watcher, Write } from './facts.ts';
 import { filterOf } from './filters.ts';
+import { ARRIVED, cardsOf, Inbox } from './inbox.tsx';
 import { stopNames } from './stops.tsx';
 
 const PIPE_HEIGHT = 14;
 const SERVER_Y = 204;
 /** A message reaches the filter after this share of its way. */
 const AT_FILTER = 0.45;
-const signs: Readonly<Record<string, string>> = {
-  ADDED: 'M-4 0h8M0-4v8',
-  MODIFIED: 'M-4 1q2-4 4-1t4-1',
-  DELETED: 'M-4 0h8',
-};
 
 /** The point of the world that's seen at a spot, if it's as high as a pipe. */
 function behind([x, y]: Spot): Point {
@@ -47,7 +43,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   });
   const row = shares.findLastIndex((share) => share > 0);
   const write = writes[row];
-  const [x, size] = width === WIDE ? [62, 1] : [40, 0.76];
+  const [x, size] = width === WIDE ? [62, 1] : [42, 0.76];
   const roof = SERVER_Y - SERVER_ROOF * size;
   return (
     <>
@@ -113,7 +109,8 @@ interface WatchProps {
 
 function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchProps): ComponentChildren {
   const { role, deliveries, endsOpen } = watcher;
-  const [filter, end, pitch] = width === WIDE ? [186, width - 52, 42] : [134, width - 34, 28];
+  const [filter, end] = width === WIDE ? [186, width - 52] : [134, width - 34];
+  const cards = cardsOf(deliveries, filter + 8, [end - 28, y - 16]);
   const gap = filter + 22;
   const inside: Spot[] = [start, [bend, start[1]], [bend, y], [filter, y]];
   const firstAway = deliveries.findIndex(({ wasAway }) => wasAway);
@@ -130,7 +127,6 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
   const messages = deliveries.map(({ type, wasAway }, row) => ({
     type,
     row,
-    place: deliveries.slice(0, row).filter((each) => each.type).length,
     share: wasAway && type ? heldUp(row) : (shares[row] ?? 0),
   }));
   const lit = Math.max(0, ...messages.map(({ type, share }) => (type ? between(share, AT_FILTER, 1) : 0)));
@@ -162,28 +158,22 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
       <Text x={end - 26} y={y + 27} anchor="end" tone={role} isBold>
         {role === 'reader' ? 'you' : role}
       </Text>
-      {messages.map(({ type, row, place, share }) => {
+      <Inbox cards={cards} shares={messages.map(({ share }) => share)} />
+      {messages.map(({ type, row, share }) => {
+        const home = cards.find(({ rows }) => rows.includes(row))?.spot[0] ?? filter;
         const beyond = during(share, AT_FILTER, 1);
         const [x, height] =
-          share < AT_FILTER
-            ? along(inside, share / AT_FILTER)
-            : [mix(filter, end - 42 - place * pitch, type ? beyond : 0), y];
+          share < AT_FILTER ? along(inside, share / AT_FILTER) : [mix(filter, home, beyond), y];
         return (
           <At
             key={row}
             spot={[x - (type ? 0 : 16 * beyond), height - 4]}
             turn={type ? 0 : -70 * beyond}
-            opacity={Math.min(8 * share, type ? 1 : 1 - beyond)}
+            opacity={Math.min(8 * share, 1 - (type ? between(share, ARRIVED, 0.96) : beyond))}
           >
             <At scale={width === WIDE ? 0.74 : 0.64}>
               <Document bars={Array<Tone>(5).fill(toneOfRole(writes[row]?.author.role ?? 'server'))} isCopy />
             </At>
-            {type && signs[type] && (
-              <At spot={[8, -32]} scale={pop(beyond)}>
-                <circle r="8.5" fill="var(--deep)" stroke="#fff" stroke-width="1.5" />
-                <Line d={signs[type]} color="#fff" width={2.2} />
-              </At>
-            )}
           </At>
         );
       })}

@@ -4,6 +4,7 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, readerOf, type Write } from './facts.ts';
 
+const scheduler = <Name tone="scheduler">scheduler</Name>;
 const yours = <Name tone="reader">Your watch</Name>;
 
 /** The stop of each write. Writes that change neither the node nor the phase share one. */
@@ -47,7 +48,7 @@ export function stops(facts: Facts): Stop[] {
     seconds: 2,
   };
   return [
-    { name: 'Open', caption: 'Each watch is a pipe with a filter.' },
+    { name: 'Open', caption: 'Before you type, each watcher has a watch open, with its own filter.' },
     ...[...new Set(names)].map((name): Stop => {
       const rows = [...names.keys()].filter((row) => names[row] === name);
       return {
@@ -76,10 +77,21 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
   if (own.some(({ type }) => type === 'DELETED'))
     return (
       <>
-        {pod} leaves <Name tone="reader">your filter</Name>, so you get DELETED.
+        {pod} still exists, but it leaves <Name tone="reader">your filter</Name>, so you get DELETED.
       </>
     );
-  if (stop === 'Stored' && !node) return `${pod} has no node, so no kubelet gets it.`;
+  const isTold = watchers.some(
+    ({ role, deliveries }) =>
+      role === 'scheduler' && rows.some((row) => deliveries[row]?.type && !deliveries[row].wasAway),
+  );
+  if (stop === 'Stored' && !node)
+    return isTold ? (
+      <>
+        {pod} is ADDED for the {scheduler}. It has no node, so no kubelet gets it.
+      </>
+    ) : (
+      `${pod} has no node, so no kubelet gets it.`
+    );
   const isAdded = watchers.some(
     ({ role, deliveries }) =>
       role === 'kubelet' && rows.some((row) => deliveries[row]?.type === 'ADDED' && !deliveries[row].wasAway),
@@ -88,6 +100,12 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
     return (
       <>
         With a node, {pod} is ADDED for one <Name tone="kubelet">kubelet</Name>.
+      </>
+    );
+  if (stop === phase && isTold)
+    return (
+      <>
+        {pod} is {phase}. Again, the API server tells the {scheduler} through its open watch.
       </>
     );
   return stop === phase

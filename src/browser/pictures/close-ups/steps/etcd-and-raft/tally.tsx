@@ -1,0 +1,78 @@
+/** Two things race: the count of disks that have the Pod, and the time that the request has waited. */
+import type { ComponentChildren } from 'preact';
+import { timeWords } from '../../../../../programs/time-words.ts';
+import { counted } from '../../../../base/words/count-words.ts';
+import { between, track } from '../../../clock/motion.ts';
+import { Line } from '../../../shapes/block.tsx';
+import { rounded } from '../../../shapes/projection.ts';
+import type { DrawingProps } from '../../close-up.ts';
+import { At } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { Box, PassOrFail } from '../../kit/things.tsx';
+import { copiesOf, type Facts } from './facts.ts';
+import { stopOf, stops } from './stops.tsx';
+
+/** The time passes during this share of a stop's move. Then the stop's event happens. */
+export const WAITED = 0.45;
+const RADIUS = 24;
+/** One turn of the timer is the first of these that fits the run. */
+const DIAL_MICROS = [15e6, 60e6];
+
+/** It's centered on the origin. */
+export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+  const { majority, answer } = facts;
+  const times = stops(facts).flatMap(({ at, isMissed }) => (isMissed ? [] : at));
+  const now = track(time, times, 0, WAITED);
+  const longest = Math.max(...times);
+  const turns = now / (DIAL_MICROS.find((each) => each >= longest) ?? longest);
+  const saved = copiesOf(facts).filter(
+    (member) => progress(stopOf(member, facts)) > 0.85 && !(member.hasLostIt && progress('Lost') > 0.5),
+  ).length;
+  const pitch = Math.min(46, 120 / majority);
+  const hasFailed = answer?.error !== undefined && progress('Answer') > WAITED;
+  return (
+    <>
+      <At spot={[-width / 4, 0]}>
+        {Array.from({ length: majority }, (_, place) => (
+          <At key={place} spot={[(place - (majority - 1) / 2) * pitch, -12]}>
+            <Box
+              tone="server"
+              width={pitch - 6}
+              height={26}
+              radius={6}
+              fill={place < saved ? 'var(--solid)' : 'none'}
+              stroke="var(--solid)"
+              isDashed={place >= saved}
+            />
+          </At>
+        ))}
+        <At spot={[(majority * pitch) / 2 + 12, -12]}>
+          <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
+        </At>
+        <Text y={16} color="var(--ink)">
+          {`needs ${counted(majority, 'disk')}, has ${saved}`}
+        </Text>
+      </At>
+      <At spot={[width / 4 - 42, 0]}>
+        <g data-tone={hasFailed ? 'bad' : 'server'}>
+          <Line d={`M0 ${-RADIUS}v-7m-6 0h12`} color="var(--solid)" width={4} />
+          <circle r={RADIUS} fill="var(--card)" stroke="var(--solid)" stroke-width="4" />
+          <circle
+            r={RADIUS / 2 - 2}
+            transform="rotate(-90)"
+            fill="none"
+            stroke="var(--mid)"
+            stroke-width={RADIUS - 4}
+            stroke-dasharray={`${rounded(turns * Math.PI * (RADIUS - 4))} 999`}
+          />
+          <At turn={360 * turns}>
+            <Line d={`M0 0V${5 - RADIUS}`} color="var(--ink)" width={2.5} />
+          </At>
+        </g>
+        <Text x={RADIUS + 10} anchor="start" color="var(--ink)" size={22} isBold>
+          {timeWords(now)}
+        </Text>
+      </At>
+    </>
+  );
+}
