@@ -51,11 +51,15 @@ test('while the controls are ahead of the picture, it’s pending, and the goal 
 });
 
 test.each([
-  ['authorization', authorization as CloseUp],
-  ['watch-fan-out', watches as CloseUp],
+  ['authorization', authorization as CloseUp, ['run web --image nginx']],
+  [
+    'watch-fan-out',
+    watches as CloseUp,
+    ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx'],
+  ],
 ])(
   '%s: a command that reads leaves the picture alone, and one that writes is named',
-  async (name, closeUp) => {
+  async (name, closeUp, writes) => {
     const { store, state, bookScene } = await stepWith(closeUp);
     const kubectl = (line: string) => store.command({ kind: 'kubectl', line });
     await kubectl('get pods -o wide');
@@ -66,7 +70,7 @@ test.each([
     await kubectl('get pods');
     expect([state.scene.value.facts, state.isGoalMet.value]).toEqual([facts, true]);
 
-    await kubectl('run web --image nginx');
+    for (const line of writes) await kubectl(line);
     expect(state.label.value).toEqual({
       words: 'Showing the cluster after your commands.',
       isElsewhere: true,

@@ -23,7 +23,13 @@ test('while a control’s run is under way, the old verdict is gray, and the pic
   await expect(caption).toHaveCSS('opacity', '1');
 });
 
-for (const path of ['2-gate/authorization/', '3-handoff/watch-fan-out/'])
+for (const [path, writes] of [
+  ['2-gate/authorization/', 'run web --image nginx'],
+  [
+    '3-handoff/watch-fan-out/',
+    'delete pod nginx --now\nkubectl cordon node-1\nkubectl run nginx --image nginx',
+  ],
+] as const)
   test(`/${path}: a command doesn’t make the picture contradict its controls`, async ({ page }) => {
     await page.goto(path);
     const closeUp = await closeUpOf(page);
@@ -33,7 +39,7 @@ for (const path of ['2-gate/authorization/', '3-handoff/watch-fan-out/'])
     await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
     expect(await drawing.textContent()).toBe(before);
 
-    await kubectl(page, 'run web --image nginx');
+    await kubectl(page, writes);
     await expect(closeUp).toContainText('Showing the cluster after your commands.');
     await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
   });

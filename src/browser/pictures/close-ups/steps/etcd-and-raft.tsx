@@ -2,7 +2,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
-import { copiesOf, type Facts, read } from './etcd-and-raft/facts.ts';
+import { type Facts, read } from './etcd-and-raft/facts.ts';
 import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
 
 const delays: readonly Option[] = [
@@ -49,11 +49,9 @@ export const closeUp: CloseUp<Facts> = {
   ],
 };
 
-function hint(facts: Facts): string | undefined {
-  const { members, leader, storedAt } = facts;
+function hint({ members, leader, storedAt }: Facts): string | undefined {
   if (!leader) return 'nginx has to reach one disk first.';
-  if (storedAt === undefined)
-    return copiesOf(facts).length === 1 ? 'One disk has it. What if a second did?' : undefined;
+  if (storedAt === undefined) return undefined;
   const isLate = members.some(({ backAt = Number.POSITIVE_INFINITY }) => backAt < storedAt);
   return isLate ? 'It was back before etcd gave up.' : undefined;
 }

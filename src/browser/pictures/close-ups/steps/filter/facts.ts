@@ -43,6 +43,8 @@ export interface Facts {
   /** The best-known plugins, the reader's own, and any other that stopped a node. */
   readonly plugins: readonly Plugin[];
   readonly lanes: readonly Lane[];
+  /** The event with the nodes' results. The scheduler may have tried before. */
+  readonly event?: number;
   /** The plugin whose error ended the scheduling cycle. */
   readonly failure?: { readonly plugin: string; readonly error: string };
 }
@@ -89,6 +91,7 @@ export function read(run: Run, key: string): Facts | undefined {
       isReaders: custom.includes(name),
     })),
     lanes,
+    ...(filtered && { event: filtered.id }),
     ...(failed && { failure: { plugin: failed, error } }),
   };
 }

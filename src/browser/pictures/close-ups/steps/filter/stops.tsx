@@ -53,7 +53,7 @@ export function stops(facts: Facts): Stop[] {
         name: shortNameOf(plugin),
         caption: answerOf(plugin, stopped, facts),
         shows: [plugin.isSkipped, stopped.map(({ name }) => name), request],
-        plays: ({ kind, callee, object }) => kind === 'filter' && callee === plugin.name && object === pod,
+        plays: ({ callee, event }) => callee === plugin.name && event === facts.event,
         seconds: plugin.isReaders ? 2.6 : 1.3,
       };
     }),
