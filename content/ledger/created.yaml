@@ -1,4 +1,6 @@
 claims:
+  exit-code:
+    - { cell: gate/promise.ts, holds: exit code 0 }
   port-forward:
     - { source: staging/src/k8s.io/client-go/tools/portforward/portforward.go, function: PortForwarder.ForwardPorts }
   two-words:

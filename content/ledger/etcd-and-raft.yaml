@@ -1,4 +1,6 @@
 claims:
+  two-stopped:
+    - { cell: steps/etcd-and-raft.ts, holds: ['etcdserver: request timed out', Not stored] }
   only-key:
     - { recording: story/nginx.json, at: setup.flags, holds: '--etcd-servers=http://127.0.0.1:2379' }
   majority:

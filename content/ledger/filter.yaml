@@ -1,4 +1,6 @@
 claims:
+  yours-first:
+    - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:
     - { recording: story/nginx.json, at: [e0012, e0043], holds: [control-plane, 'evaluatedNodes: 4', 'feasibleNodes: 3'] }
   first-refusal:

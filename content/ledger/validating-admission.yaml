@@ -1,4 +1,6 @@
 claims:
+  two-pods:
+    - { cell: steps/validating-admission.ts, holds: [pod/nginx created, pod/risky created] }
   kubelet-adds-the-tag:
     - { recording: story/nginx.json, holds: ['nginx:latest'] }
     - { cell: prologue/headline.ts, holds: nginx }

@@ -32,6 +32,7 @@ for (const { at, data } of cluster.trace.ofKind('cri.called')) {
 }
 const lines = starts.map(({ part, at }, index) => {
   const end = (starts[index + 1] ?? done)?.at ?? cluster.now;
-  return `${part.padEnd(8)} ${Math.round((end - at) / 1000)} ms`;
+  const millis = Math.round((end - at) / 1000);
+  return `${part.padEnd(8)} ${millis} ms`;
 });
 display(lines.join('\n'));
