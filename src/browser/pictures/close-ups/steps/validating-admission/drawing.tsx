@@ -193,7 +193,7 @@ function earlierRider({ earlier }: Facts, gates: readonly Placed[], share: numbe
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
   const aside = during(share, READ, 1);
   const at: Point = stopper
-    ? [mix(start, stopper.u - GAP, during(share, 0, 0.5)), -58 * aside, 0]
+    ? [mix(start, stopper.u - GAP, during(share, 0, 0.5)) + 20 * aside, -66 * aside, 0]
     : toEtcd(start, share, 1);
   return {
     name: earlier.pod,
