@@ -40,7 +40,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   const drivers = watch<CSIDriver>('/apis/storage.k8s.io/v1/csidrivers', onAnyChange(enqueue));
   const volumes = watch<PersistentVolume>('/api/v1/persistentvolumes', onAnyChange(enqueue));
   const claims = watch<PersistentVolumeClaim>('/api/v1/persistentvolumeclaims', onAnyChange(enqueue));
-  watch<VolumeAttachment>(ATTACHMENTS, onAnyChange(enqueue));
+  const attachments = watch<VolumeAttachment>(ATTACHMENTS, onAnyChange(enqueue));
   const pods = watch<Pod>(
     '/api/v1/pods',
     onAnyChange((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume)) && enqueue()),
@@ -62,6 +62,8 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const wanted = wantedPlacements();
     for (const name of wanted.keys()) unwantedSince.delete(name);
     for (const name of lastEvents.keys()) if (!wanted.has(name)) lastEvents.delete(name);
+    const isReported = [...nodes.values()].some(({ status }) => status.volumesAttached);
+    if (wanted.size + attachments.size === 0 && !isReported) return;
     // The cache may lack an attachment that the last sync has created.
     const { items } = await client.list<VolumeAttachment>(ATTACHMENTS);
     const actual = items.flatMap(({ metadata, spec, status }) => {
