@@ -242,3 +242,17 @@ test.describe('without JavaScript', () => {
     await expect(page).toHaveURL(/3-handoff\/filter\/$/);
   });
 });
+
+test('a goal that is lost for good says so, and a reload keeps the login on a node', async ({ page }) => {
+  await page.goto('mysteries/play/#says-running/2');
+  await button(page, 'Start').click();
+  await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
+  await kubectl(page, 'delete pods -l app');
+  await expect(goal(page)).toContainText('the same Pod. This can’t be undone.');
+  await kubectl(page, 'ssh node-1');
+  await expect(page.getByLabel('Command on node-1')).toBeVisible();
+  await page.reload();
+  await page.getByLabel('Command on node-1').fill('hostname');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.answer').last()).toHaveText('node-1');
+});
