@@ -1,4 +1,6 @@
 claims:
+  own-args:
+    - { cell: steps/create-container.ts, holds: /docker-entrypoint.sh nginx -v }
   args:
     - { source: internal/cri/opts/spec_opts.go, function: WithProcessArgs, project: containerd }
   args-replace:

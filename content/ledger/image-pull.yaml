@@ -33,7 +33,10 @@ claims:
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
     - { recording: story/scenarios/image-never.json, at: e0105, holds: [ErrImageNeverPull] }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
+  full-name:
+    - { cell: steps/image-pull.ts, holds: docker.io/library/nginx:latest }
   pull-policy:
+    - { claim: image-pull/private-images }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
     - { cell: node/image-names.ts, holds: 'Always        nginx' }
   default-policy:

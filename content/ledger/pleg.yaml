@@ -43,6 +43,8 @@ claims:
     - { recording: story/scenarios/crash-exit1.json, at: e0562, holds: [exited, non-existent] }
   back-off:
     - { ledger: m32 }
+  script:
+    - { cell: steps/pleg.ts, holds: [CrashLoopBackOff, 'Last exit code: 1'] }
   crash-loop:
     - { ledger: m32 }
     - { cell: first-breath/crash-loop.ts, holds: CrashLoopBackOff }

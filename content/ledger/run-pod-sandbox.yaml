@@ -27,6 +27,8 @@ claims:
   pinned:
     - { ledger: m17 }
     - { source: pkg/kubelet/images/image_gc_manager.go, function: realImageGCManager.imagesInEvictionOrder }
+  pid-1:
+    - { cell: steps/run-pod-sandbox.ts, holds: 'PID 1 in the container: nginx' }
   kill-pause:
     - { cell: node/kill-pause.ts, holds: 'after:  10.244.1.2' }
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: PodSandboxChanged }
@@ -47,4 +49,4 @@ waived:
   direction:
     - On kind, each node
     - The last command lists
-    - If nginx crashes
+    - If nginx ends

@@ -22,6 +22,8 @@ claims:
   fifo:
     - { recording: story/runc.json, at: createAndStart, holds: [which blocks, writes one byte and calls execve] }
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
+  only-create:
+    - { cell: steps/runc.ts, holds: ['runc create: exit 1', executable file not found] }
   look-path:
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   four-processes:

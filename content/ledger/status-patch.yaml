@@ -1,6 +1,8 @@
 claims:
   slow-start:
     - { cell: first-breath/slow-start.ts, holds: ['1.8 s: ready, and the page works'] }
+  loads:
+    - { cell: steps/status-patch.ts, holds: ['From 1.8 s: Ready, no answer', 'From 4.8 s: Ready, answers'] }
   probed:
     - { cell: first-breath/probed.ts, holds: [1/1, 0/1] }
   no-probe:
@@ -42,7 +44,7 @@ waived:
     - kubectl get pods says 1/1
     - The first 1 means
     - With a readiness probe, the kubelet
-    - But a program that has to
+    - But the one in the picture
   direction:
     - They're still watching
     - In scripts, don't look

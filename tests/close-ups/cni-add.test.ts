@@ -18,19 +18,21 @@ test('the address is there before any process is', async () => {
 });
 
 test('curl to a Pod without a container is a near miss', async () => {
-  expect((await play(closeUp, { image: 'nginx:typo' })).hint).toBe('It got there, but curl needs a server.');
+  expect((await play(closeUp, { image: 'nginx:typo' }, 1)).hint).toBe(
+    'It got there, but curl needs a server.',
+  );
 });
 
 test.each([
   [{ image: 'nginx:typo' }, { port: 80, outcome: 'refused', isPluggedIn: true }],
-  [{ pluggedIn: false }, { port: 80, outcome: 'lost', isPluggedIn: false }],
+  [{ link: 'down' }, { port: 80, outcome: 'lost', isPluggedIn: false }],
   [
-    { pluggedIn: false, tool: 'ping' },
+    { link: 'down', tool: 'ping -c 1' },
     { outcome: 'lost', isPluggedIn: false },
   ],
-  [{ tool: 'ping' }, { outcome: 'answered', isPluggedIn: true }],
+  [{ tool: 'ping -c 1' }, { outcome: 'answered', isPluggedIn: true }],
 ])('%j changes what becomes of the packet', async (settings, packet) => {
-  const { facts, isGoalMet } = await play(closeUp, settings);
+  const { facts, isGoalMet } = await play(closeUp, settings, 1);
   expect(facts.packet).toEqual(packet);
   expect(isGoalMet).toBe(false);
 });

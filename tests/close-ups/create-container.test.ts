@@ -12,10 +12,19 @@ test.each<[Settings, string]>([
   [{ image: 'busybox' }, 'neither:  | image: sh'],
   [{ image: 'busybox', args: ['hello'] }, 'neither:  | pod: hello'],
 ])('where the command line of %j comes from', async (settings, halves) => {
-  const { facts, isGoalMet } = await play(closeUp, settings);
+  const { facts, isGoalMet } = await play(closeUp, { args: [], ...settings }, 1);
   const described = halvesOf(facts).map(({ source, words }) => `${source}: ${words.join(' ')}`);
   expect(described.join(' | ')).toBe(halves);
   expect(isGoalMet).toBe(false);
+});
+
+test.each<[Settings, string]>([
+  [{}, 'with your args in place of its CMD'],
+  [{ args: [] }, 'ENTRYPOINT, followed by its CMD'],
+  [{ command: ['echo'], args: [] }, 'your command alone'],
+  [{ image: 'busybox', args: [] }, 'the first word of the image’s CMD'],
+])('the last caption for %j', async (settings, words) => {
+  expect((await play(closeUp, settings)).caption).toContain(words);
 });
 
 test('the image’s words are in the slots until the Pod’s arrive, and then the result is written', async () => {

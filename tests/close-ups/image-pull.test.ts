@@ -10,6 +10,11 @@ test('the book’s run', async () => {
   expect(at('Download').caption).toBe('containerd downloads 7 layers from docker.io.');
 });
 
+test('the last caption says which server it was, and why', async () => {
+  expect((await play(closeUp)).caption).toContain('from Docker Hub, since the name has no server');
+  expect((await play(closeUp, { image: 'example.com/nginx' })).caption).toContain('from example.com, as');
+});
+
 test.each([
   ['nginx', 'docker.io/ containerd, library/ containerd, nginx you, :latest kubelet'],
   ['example/nginx:1', 'docker.io/ containerd, example/ you, nginx you, :1 you'],
@@ -20,7 +25,7 @@ test.each([
 });
 
 test('a node that has nginx:latest still asks', async () => {
-  const { facts, isGoalMet, hint } = await play(closeUp, { onNode: ['nginx:latest'] });
+  const { facts, isGoalMet, hint } = await play(closeUp, { onNode: ['nginx:latest'] }, 1);
   expect([facts.requests, isGoalMet]).toEqual([1, false]);
   expect(hint).toBe('No download, but it still asked. Why?');
   expect(facts.layers.map(({ fate }) => fate)).toEqual(Array(7).fill('already there'));

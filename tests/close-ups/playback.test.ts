@@ -28,7 +28,7 @@ async function playbackOf({ reducesMotion = false } = {}) {
 test.each([
   [{ memory: '64Mi' }, 'Process', 'Start'],
   [{ image: 'busybox' }, 'Namespaces', 'Start'],
-  [{ command: ['ngnix'] }, 'Privileges', 'Cleanup'],
+  [{ command: ['ngnix'] }, 'Privileges', 'Error'],
 ])('%j replays from %s, and gets to %s within two seconds', async (settings, from, to) => {
   const { scene, playback, stop, wait } = await playbackOf();
   scene.value = (await play(closeUp, settings)).scene;
@@ -52,5 +52,5 @@ test('it opens at its start, and the same run again plays on from where the cloc
 test('with reduced motion, it cuts to the result', async () => {
   const { scene, playback, stop } = await playbackOf({ reducesMotion: true });
   scene.value = (await play(closeUp, { command: ['ngnix'] })).scene;
-  expect([stop(), playback.hasEnded.value]).toEqual(['Cleanup', true]);
+  expect([stop(), playback.hasEnded.value]).toEqual(['Error', true]);
 });

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { stages } from '../../src/browser/pictures/close-ups/steps/runc/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/runc.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/runc.tsx';
 import { play } from './play.ts';
 
-test('the book’s run, with a memory limit', async () => {
-  expect((await play(closeUp, { memory: '64Mi' })).facts).toMatchObject({
+test('nginx’s own command, with a memory limit', async () => {
+  expect((await play(version1, { memory: '64Mi' })).facts).toMatchObject({
     program: '/docker-entrypoint.sh',
     joined: ['ipc', 'uts', 'network'],
     created: ['pid', 'mount', 'cgroup'],
@@ -15,20 +16,24 @@ test('the book’s run, with a memory limit', async () => {
 });
 
 test('a typo ends runc create at the search', async () => {
-  const { facts, at, stops, hint, isGoalMet } = await play(closeUp, { command: ['ngnix'] });
+  const { facts, at, stops, text, caption, isGoalMet } = await play(closeUp, {}, 1);
   expect(facts.failure).toEqual({
     stage: 'search',
     message: 'exec: "ngnix": executable file not found in $PATH',
   });
-  expect(stops.slice(-2)).toEqual(['Search', 'Cleanup']);
-  expect(at('Search').caption).toBe('No ngnix here, so runc create fails.');
+  expect(stops.slice(-2)).toEqual(['Search', 'Error']);
+  expect(caption).toBe('runc create searches $PATH for your program, and finds no ngnix to run.');
   expect([at('Files').text, at('Privileges').text]).toEqual([
     expect.stringContaining('41 privileges'),
     expect.stringContaining('14 privileges'),
   ]);
-  expect(at('Cleanup').text).not.toContain('PID 1');
-  expect(hint).toMatch(/^That’s the typo/);
+  expect(at('Error').text).not.toContain('PID 1');
+  expect(text).toMatch(/ngnix in \$PATH\? \/usr\/local\/sbin .* executable file not found in \$PATH/);
   expect(isGoalMet).toBe(false);
+});
+
+test('without the typo, the search ends at the folder that has nginx', async () => {
+  expect((await play(closeUp, { command: ['nginx', '-v'] })).facts.foundIn).toBe('/usr/sbin');
 });
 
 test('a typo in a script gets past runc', async () => {

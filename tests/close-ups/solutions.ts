@@ -42,15 +42,21 @@ export const solutions: Readonly<Record<string, readonly Settings[]>> = {
   'sync-pod': [{ automount: false }, { automount: false, dirs: ['scratch'] }],
 
   // The runtime
-  'run-pod-sandbox': [{ hostNetwork: true, victim: 'pause' }],
-  'cni-add': [{ image: 'nginx:typo', tool: 'ping' }],
-  'image-pull': [{ image: 'nginx:1.30', onNode: ['nginx:1.30'] }],
-  'create-container': [{ image: 'busybox', args: ['echo', 'hello'] }],
-  runc: [{ image: 'busybox', command: ['bash'] }],
+  'run-pod-sandbox': [{ victim: 'pause' }, { victim: 'pause', hostNetwork: true }],
+  'cni-add': [{ image: 'nginx:typo' }, { image: 'nginx:typo', tool: 'ping -c 1' }],
+  'image-pull': [{ image: 'example.com/nginx' }, { image: 'nginx:1.30', onNode: ['nginx:1.30'] }],
+  'create-container': [
+    { command: ['echo'], args: ['hello'] },
+    { command: [], image: 'busybox', args: ['echo', 'hello'] },
+  ],
+  runc: [{ command: ['sh', '-c', 'ngnix'] }, { image: 'busybox', command: ['nginx', '-v'] }],
 
   // The Pod's status
-  pleg: [{ trouble: 'slower', probe: 'liveness' }],
-  'status-patch': [{ startSeconds: 4, probe: true, periodSeconds: 1 }],
+  pleg: [
+    { script: 'nginx; sleep 5; exit 0', restartPolicy: 'OnFailure' },
+    { script: 'sleep 20; nginx; sleep 1h', restartPolicy: 'Always', probe: true },
+  ],
+  'status-patch': [{ probe: true }, { probe: true, periodSeconds: 1 }],
 
   // Part two
   'first-request': [{ withoutNginx: ['web-2'], hasProbe: false }],

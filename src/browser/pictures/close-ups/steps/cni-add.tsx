@@ -1,21 +1,26 @@
 /** Step 18: a CNI plugin lays a cable from the node's network into the Pod's, and a packet travels along it. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
 import { stops } from './cni-add/stops.tsx';
 
 const tools: readonly Option[] = [
-  ['curl', 'curl'],
-  ['ping', 'ping'],
+  ['curl -sSI', 'curl'],
+  ['ping -c 1', 'ping'],
 ];
 const images: readonly Option[] = [
   ['nginx', 'nginx'],
   ['nginx:typo', 'nginx:typo'],
 ];
+const links: readonly Option[] = [
+  ['up', 'in'],
+  ['down', 'out'],
+];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'node/cable.ts',
+  program: 'steps/cni-add.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'runtime',
@@ -24,14 +29,20 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />
+      <Choice setting="link" label="plug" options={links} />
       <Choice setting="tool" label="send" options={tools} />
-      <Switch setting="pluggedIn" label="plugged in" />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Get an answer without nginx.',
+      text: 'Get an address, but no container.',
+      isMet: ({ cable, container }) => cable !== undefined && container === undefined,
+      finding: 'The address comes before the image.',
+      hint: ({ packet }) => (packet?.outcome === 'lost' ? 'It’s cut off, but nginx still runs.' : undefined),
+    },
+    {
+      text: 'Get an answer from a Pod with no container.',
       isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
       finding: 'The address works without any container.',
       hint({ packet }) {

@@ -11,12 +11,16 @@ const images: readonly Option[] = [
 ];
 const argsOptions: readonly Option[] = [
   [[], 'unset'],
+  [['nginx', '-v'], 'nginx -v'],
   [['hello'], 'hello'],
   [['echo', 'hello'], 'echo hello'],
 ];
 
+const saysHello = ({ result }: Facts): boolean => result.join(' ') === 'echo hello';
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'node/command-line.ts',
+  program: 'steps/create-container.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'runtime',
@@ -32,15 +36,23 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get exactly “echo hello” from args.',
-      isMet: ({ command, result }) => command.length === 0 && result.join(' ') === 'echo hello',
+      text: 'Run exactly “echo hello”.',
+      isMet: saysHello,
+      finding: 'The first word is the program.',
+      hint({ command, entrypoint, result }) {
+        if (command.length > 0) return 'Your args come after your command.';
+        if (!result.includes('hello')) return undefined;
+        return entrypoint.length > 0 ? 'The image’s script still comes first.' : 'Which word is the program?';
+      },
+    },
+    {
+      text: 'Run “echo hello” without setting command.',
+      isMet: (facts) => facts.command.length === 0 && saysHello(facts),
       finding: 'With no ENTRYPOINT, args names the program.',
-      hint({ command, args, entrypoint }) {
+      hint({ command, entrypoint, result }) {
         if (command.length > 0) return 'That uses command. Can args do it alone?';
-        if (args.length === 0) return undefined;
-        return entrypoint.length > 0
-          ? 'The image’s script still comes first.'
-          : 'The first word is the program.';
+        if (!result.includes('hello')) return undefined;
+        return entrypoint.length > 0 ? 'The image’s script still comes first.' : 'Which word is the program?';
       },
     },
   ],

@@ -13,7 +13,8 @@ const stocks: readonly Option[] = [
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'node/find-the-image.ts',
+  program: 'steps/image-pull.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'runtime',
@@ -28,9 +29,18 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Start without asking a registry.',
+      text: 'Get nginx from another server.',
+      isMet: ({ server, requests, error }) => server !== 'docker.io' && requests > 0 && !error,
+      finding: 'The name’s first part picks the server.',
+      hint: ({ name }) =>
+        name.some(({ role, author }) => role !== 'name' && author === 'you')
+          ? 'It’s still docker.io. Name a server first.'
+          : undefined,
+    },
+    {
+      text: 'Start nginx without asking a registry.',
       isMet: ({ requests, error }) => requests === 0 && !error,
-      finding: 'Tags other than latest default to IfNotPresent.',
+      finding: 'Other tags default to IfNotPresent.',
       hint({ requests, policy, error }) {
         if (error) return undefined;
         if (requests === 1) return 'No download, but it still asked. Why?';

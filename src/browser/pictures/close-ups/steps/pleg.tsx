@@ -1,26 +1,23 @@
 /** Step 22: a container dies, the kubelet starts another, and the waits double. A probe can have the same effect. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, useSettings } from '../kit/controls.tsx';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, read } from './pleg/facts.ts';
 import { stops } from './pleg/stops.tsx';
 
-const troubles: readonly Option[] = [
-  ['crash', 'crashes'],
-  ['hang', 'hangs'],
-  ['slow', 'loads 10 s'],
-  ['slower', 'loads 20 s'],
+const scripts: readonly Option[] = [
+  ['nginx; sleep 5; exit 1', 'crashes'],
+  ['nginx; sleep 5; exit 0', 'succeeds'],
+  ['nginx; sleep 5; nginx -s stop; sleep 1h', 'hangs'],
+  ['sleep 20; nginx; sleep 1h', 'loads 20 s'],
 ];
-const probes: readonly Option[] = [
-  ['none', 'none'],
-  ['readiness', 'readiness'],
-  ['liveness', 'liveness'],
-];
+const policies = ['Always', 'OnFailure', 'Never'].map((policy): Option => [policy, policy]);
 
-const hasCrashed = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit && !exit.wasStopped);
+const exitsByItself = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit && !exit.wasStopped);
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'first-breath/who-knows.ts',
+  program: 'steps/pleg.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'kubelet',
@@ -28,26 +25,31 @@ export const closeUp: CloseUp<Facts> = {
     'The kubelet puts one container after another into the Pod. Each one that dies falls onto a time axis, where arches show the waits between them.',
   Controls: () => (
     <>
-      <Choice setting="trouble" label="nginx" options={troubles} />
-      <Choice
-        setting="probe"
-        label={`probe every ${useSettings()['periodSeconds'] ?? 5} s`}
-        options={probes}
-      />
+      <Choice setting="script" label="script" options={scripts} />
+      <Choice setting="restartPolicy" label="restart" options={policies} />
+      <Switch setting="probe" label="probe" />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Get CrashLoopBackOff without a crash.',
-      isMet: (facts) => !hasCrashed(facts) && facts.lives.some(({ wait }) => wait),
+      text: 'Exit for good, without using Never.',
+      isMet: (facts) => exitsByItself(facts) && facts.lives.length === 1 && facts.restartPolicy !== 'Never',
+      finding: 'OnFailure lets a success be the end.',
+      hint({ lives, restartPolicy }) {
+        if (restartPolicy === 'Never') return 'That’s Never. Try the other policy.';
+        if (lives[0]?.exit?.code === 0) return 'Always restarts a success, too.';
+        return restartPolicy === 'OnFailure' && lives.length > 1 ? 'That exit was a failure.' : undefined;
+      },
+    },
+    {
+      text: 'Get CrashLoopBackOff without exiting.',
+      isMet: (facts) => !exitsByItself(facts) && facts.lives.some(({ wait }) => wait),
       finding: 'Liveness can kill an nginx that’s loading.',
       hint(facts) {
-        const { probe, lives } = facts;
-        if (hasCrashed(facts)) return probe && 'That’s still a crash.';
-        if (lives.length > 1) return 'A restart cured that. What can’t it cure?';
-        if (probe !== 'liveness') return 'Nothing ended the container. What could?';
-        return 'Close. It takes three failures in a row.';
+        if (exitsByItself(facts)) return facts.probe && 'This script exits by itself.';
+        if (facts.lives.length > 1) return 'Each restart helps for a while. When wouldn’t it?';
+        return facts.probe ? undefined : 'Nothing ended the container. What could?';
       },
     },
   ],

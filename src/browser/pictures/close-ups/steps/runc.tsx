@@ -10,19 +10,24 @@ const images: readonly Option[] = [
   ['busybox', 'busybox'],
 ];
 const commands: readonly Option[] = [
-  [[], 'unset'],
-  [['ngnix'], 'ngnix (typo)'],
-  [['sh', '-c', 'bash'], 'sh -c bash'],
-  [['bash'], 'bash'],
+  [['ngnix', '-v'], 'ngnix (typo)'],
+  [['nginx', '-v'], 'nginx'],
+  [['sh', '-c', 'ngnix'], 'sh -c ngnix'],
 ];
 
+/** A shell's exit code for a command that it can't find. */
+const NOT_FOUND = 127;
+/** Programs that some image has, so their names aren't typos. */
+const realPrograms = ['nginx', 'bash', 'curl'];
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'first-breath/create-and-start.ts',
+  program: 'steps/runc.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'runtime',
   description:
-    'A process is put into a glass, its cgroup. The glass stands on the image, in six trays: its Linux namespaces.',
+    'A process is put into a glass, its cgroup. The glass stands on the image, in six trays: its Linux namespaces. Then it looks for the program in a list of folders.',
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />
@@ -32,13 +37,19 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Make runc fail, without a typo.',
-      isMet: ({ failure, program }) => failure !== undefined && program !== 'ngnix',
-      finding: 'runc only looks in the image.',
-      hint({ failure, program, exitCode }) {
-        if (failure) return 'That’s the typo. Where did runc look for it?';
+      text: 'Get the typo past runc create.',
+      isMet: ({ exitCode }) => exitCode === NOT_FOUND,
+      finding: 'runc only looks for the first word.',
+      hint: ({ exitCode }) => (exitCode === 0 ? 'It runs, but the typo is gone.' : undefined),
+    },
+    {
+      text: 'Make runc create fail without a typo.',
+      isMet: ({ failure, program }) =>
+        failure !== undefined && (failure.stage !== 'search' || realPrograms.includes(program)),
+      finding: 'runc only sees the container’s files.',
+      hint({ program, exitCode }) {
         if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';
-        return program === 'bash' ? 'This image has bash. Does every image?' : undefined;
+        return exitCode === 0 ? `This image has ${program}. Does every image?` : undefined;
       },
     },
   ],

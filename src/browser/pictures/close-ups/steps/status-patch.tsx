@@ -2,13 +2,23 @@
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './status-patch/drawing.tsx';
-import { type Facts, lostOf, read, unusedOf } from './status-patch/facts.ts';
+import { type Facts, lostOf, read } from './status-patch/facts.ts';
 import { stops } from './status-patch/stops.tsx';
 
 const inSeconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value} s`]);
 
+const SOON_MS = 6000;
+
+/** nginx was slow, and Ready still waited for it. */
+const isReadyWhenItWorks = (facts: Facts): boolean =>
+  facts.answers[0]?.works === false && facts.readyAt !== undefined && lostOf(facts).length === 0;
+
+const tooQuick = ({ answers }: Facts): string | undefined =>
+  answers[0]?.works ? 'nginx is so quick that none would fail. Slow it down.' : undefined;
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'first-breath/slow-start.ts',
+  program: 'steps/status-patch.ts',
+  subject: 'nginx',
   read,
   stops,
   ground: 'server',
@@ -24,17 +34,17 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get a slow nginx Ready on time.',
-      isMet: (facts) =>
-        facts.visits.some(({ wasReady }) => !wasReady) && lostOf(facts).length + unusedOf(facts).length === 0,
+      text: 'Make Ready wait until nginx can answer.',
+      isMet: isReadyWhenItWorks,
+      finding: 'Only a probe checks that it works.',
+      hint: tooQuick,
+    },
+    {
+      text: 'Make Ready wait, but under 6 seconds.',
+      isMet: (facts) => isReadyWhenItWorks(facts) && (facts.readyAt ?? 0) < SOON_MS,
       finding: 'Frequent probes keep Ready up to date.',
-      hint(facts) {
-        if (lostOf(facts).length > 0) return 'Ready came too early. What could check?';
-        if (unusedOf(facts).length > 0) return 'Ready came late. What did it wait for?';
-        return facts.hasProbe && facts.visits.length > 0
-          ? 'nginx is so quick that none would fail.'
-          : undefined;
-      },
+      hint: (facts) =>
+        isReadyWhenItWorks(facts) ? 'Ready came late. What did it wait for?' : tooQuick(facts),
     },
   ],
 };

@@ -28,7 +28,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make runc fail, without a typo.',
       isMet: ({ failure, program }) => failure !== undefined && program !== 'ngnix',
-      finding: 'runc only looks in the image.',
+      finding: 'runc only sees the container’s files.',
       hint({ failure, program, exitCode }) {
         if (failure) return 'That’s the typo. Where did runc look for it?';
         if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';

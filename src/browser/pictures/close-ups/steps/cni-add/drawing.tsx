@@ -7,7 +7,7 @@ import type { DrawingProps } from '../../close-up.ts';
 import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Tag } from '../../kit/things.tsx';
+import { Box, PassOrFail, Reason, Tag } from '../../kit/things.tsx';
 import { ballOutline, dropped, Missing } from '../node/scenery.tsx';
 import { Cable, cableBetween } from './cable.tsx';
 import type { Facts, Packet } from './facts.ts';
@@ -29,8 +29,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Residents facts={facts} started={progress('Start')} />
       </At>
     );
-  const [nodeWidth, podWidth] = [width * 0.34, width * 0.5];
-  const [nodeX, podX] = [width * 0.2, width * 0.72];
+  const [nodeWidth, podWidth] = [width * 0.36, width * 0.54];
+  const [nodeX, podX] = [width * 0.2, width * 0.71];
   const [laying, addressing, sending] = [progress('Cable'), progress('Address'), progress('Send')];
   const laid = during(laying, 0.2, 1) * (failure ? 0.5 : 1);
   const unplugged = packet?.isPluggedIn === false ? dropped(between(sending, 0, 0.4)) : 0;
@@ -49,10 +49,16 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   return (
     <>
       {cable && (
-        <At spot={deck} opacity={during(addressing, 0, 0.2)}>
+        <At spot={deck}>
           <Deck />
         </At>
       )}
+      <At opacity={1 - during(laying, 0.2, 1)}>
+        <Wire way={way} tone="quiet" isDashed />
+      </At>
+      <At spot={label} opacity={1 - during(addressing, 0.4, 0.6)}>
+        <Tag tone="quiet">no address</Tag>
+      </At>
       <Cable way={way} laid={laid} />
       <At spot={[nodeX, TRAYS_Y]}>
         <Socket />
@@ -88,10 +94,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Ball tone={failure && laying > 0.9 ? 'bad' : 'runtime'} radius={PLUGIN_RADIUS} name="plugin" />
       </At>
       {failure && (
-        <At spot={[width / 2, 42]} opacity={during(laying, 0.85, 1)}>
-          <Text tone="bad" width={width - 30} lines={3}>
-            {failure.message}
-          </Text>
+        <At spot={[width / 2, 80]} opacity={during(laying, 0.85, 1)}>
+          <Reason width={width - 16}>{failure.message}</Reason>
         </At>
       )}
       {packet && (

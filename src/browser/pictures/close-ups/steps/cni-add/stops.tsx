@@ -8,7 +8,7 @@ export function stops({ cable, failure, packet, hasPause, container }: Facts): S
   const start: Stop = {
     name: 'Start',
     caption: container
-      ? `pause and ${container} start later.`
+      ? `Only now do pause and ${container} start.`
       : `${hasPause ? 'Only pause runs, without the Pod’s container' : 'No process is running in it'}.`,
     shows: container,
     seconds: 1.3,
@@ -41,11 +41,11 @@ function packetStops({ port, outcome, isPluggedIn }: Packet, container: string |
   const what = port === undefined ? 'ping' : 'request';
   const lost = isPluggedIn
     ? `The ${what} gets no answer.`
-    : `The cable is unplugged, so the ${what} is lost.`;
+    : `The Pod keeps its address, but without the cable, the ${what} is lost.`;
   const answered =
     port === undefined
-      ? 'Linux answers the ping, with no program’s help.'
-      : `${container ?? 'The Pod'} answers at the Pod’s address.`;
+      ? 'Linux answers the ping. The address belongs to the Pod’s network, not to a container.'
+      : `${container ?? 'The Pod'} answers. The address belongs to the Pod’s network, which was there first.`;
   return [
     {
       name: 'Send',
@@ -55,7 +55,10 @@ function packetStops({ port, outcome, isPluggedIn }: Packet, container: string |
     },
     {
       name: 'Answer',
-      caption: outcome === 'refused' ? `Nothing listens on port ${port}: connection refused.` : answered,
+      caption:
+        outcome === 'refused'
+          ? `The Pod’s network has the address, but nothing listens on port ${port}: connection refused.`
+          : answered,
       shows: outcome,
       isMissed: outcome === 'lost',
       seconds: 1.8,

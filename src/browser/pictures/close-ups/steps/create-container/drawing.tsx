@@ -1,10 +1,10 @@
 /** Step 20's drawing: chips drop from the image into two slots, and the Pod's chips knock them out again. */
 import type { ComponentChildren } from 'preact';
 import { between, during, mix, pop } from '../../../clock/motion.ts';
-import type { DrawingProps } from '../../close-up.ts';
+import { type DrawingProps, HEIGHT } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet, Tower } from '../../kit/things.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, PassOrFail, Reason, Sheet, Tower } from '../../kit/things.tsx';
 import { dropped } from '../node/scenery.tsx';
 import { Chip, chipsOf } from './chips.tsx';
 import { type Facts, halvesOf, type Words } from './facts.ts';
@@ -98,12 +98,17 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Text x={MARGIN + 8} y={11} anchor="start" color="#fff" isBold>
           image
         </Text>
-        {columns.map(({ x, imageField, fromImage }) => (
+        {columns.map(({ x, imageField, fromImage, isReplaced }) => (
           <At key={imageField} spot={[x, 0]}>
             <Text y={11} color="#fff" isCode>
               {imageField}
             </Text>
             {fromImage.length === 0 && <Unset shown={1} />}
+            {fromImage.length > 0 && isReplaced && (
+              <At spot={[widthOf(imageField, { isCode: true }) / 2 + 16, 11]}>
+                <PassOrFail isGood={false} shown={between(pod, 0.55, 0.7)} />
+              </At>
+            )}
           </At>
         ))}
       </At>
@@ -113,7 +118,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           column={column}
           top={imageY + CHIPS_Y}
           fallen={between(defaults, 0.35 * index, 0.65 + 0.35 * index)}
-          knocked={column.isReplaced ? between(pod, 0.62, 1) : 0}
+          knocked={column.isReplaced ? between(pod, 0.48, 1) : 0}
           side={index === 0 ? -1 : 1}
         />
       ))}
@@ -156,7 +161,7 @@ function ImageChips({
     const [dx, dy] = chip.offset;
     const delay = (0.3 * (all.length - 1 - index)) / all.length;
     const y = mix(top, SLOT_MIDDLE, dropped(between(fallen, delay, delay + 0.7)));
-    const away: Spot = [x + dx + side * (50 + 20 * index), SLOT_MIDDLE + 120];
+    const away: Spot = [x + dx + side * (50 + 20 * index), HEIGHT + 40];
     return (
       <g key={index}>
         {fallen > 0 && (
@@ -165,9 +170,9 @@ function ImageChips({
           </At>
         )}
         <At
-          spot={thrown([x + dx, y + dy], away, knocked, 50)}
+          spot={thrown([x + dx, y + dy], away, knocked, 130)}
           turn={side * 50 * knocked}
-          opacity={1 - between(knocked, 0.7, 1)}
+          opacity={1 - between(knocked, 0.92, 1)}
         >
           <Chip chip={chip} tone="runtime" />
         </At>
@@ -185,7 +190,7 @@ function PodChips({
   top: number;
   move: number;
 }): ComponentChildren {
-  const y = mix(top, SLOT_MIDDLE, dropped(between(move, 0.32, 0.78)));
+  const y = mix(top, SLOT_MIDDLE, dropped(between(move, 0.26, 0.6)));
   return chipsOf(fromPod, room).map((chip, index) => (
     <At key={index} spot={[x + chip.offset[0], chip.offset[1]]} opacity={between(move, 0, 0.25)}>
       <At spot={[0, top]}>
@@ -218,10 +223,8 @@ const Refusal = ({
         <PassOrFail isGood={false} shown={between(shown, 0.3, 0.7)} />
       </At>
     </At>
-    <At spot={[124, 90]} opacity={during(shown, 0.5, 1)}>
-      <Text anchor="start" tone="bad" size={16} width={width - 140} lines={6}>
-        {message}
-      </Text>
+    <At spot={[width / 2 + 54, 150]} opacity={during(shown, 0.5, 1)}>
+      <Reason width={width - 128}>{message}</Reason>
     </At>
   </>
 );

@@ -16,8 +16,8 @@ export function stops(facts: Facts): Stop[] {
       shows: [entrypoint, cmd],
     },
     { name: 'Defaults', caption: 'By default, containerd uses the image’s words.', seconds: 1.6 },
-    { name: 'Pod', caption: podCaption(facts), shows: [command, args], seconds: 2.2 },
-    { name: 'Written', caption: 'containerd saves the result, to start it later.', shows: result },
+    { name: 'Pod', caption: podCaption(facts), shows: [command, args], seconds: 2.8 },
+    { name: 'Written', caption: resultCaption(facts), shows: result },
   ];
 }
 
@@ -26,5 +26,17 @@ function podCaption({ command, args }: Facts): string {
     return args.length > 0
       ? 'command and args take over both slots.'
       : 'command replaces ENTRYPOINT, and drops CMD, too.';
-  return args.length > 0 ? 'args replaces only CMD.' : 'command or args would replace them. Neither is set.';
+  return args.length > 0
+    ? 'Your args take the place of CMD.'
+    : 'command or args would replace them. Neither is set.';
+}
+
+function resultCaption({ entrypoint, command, args }: Facts): string {
+  if (command.length > 0)
+    return `containerd will run your command${args.length > 0 ? ', with your args' : ' alone'}.`;
+  if (entrypoint.length === 0)
+    return `With no ENTRYPOINT, the program is the first word of ${args.length > 0 ? 'your args' : 'the image’s CMD'}.`;
+  return args.length > 0
+    ? 'containerd will run the image’s ENTRYPOINT, with your args in place of its CMD.'
+    : 'containerd will run the image’s ENTRYPOINT, followed by its CMD.';
 }

@@ -7,7 +7,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Tag } from '../../kit/things.tsx';
+import { PassOrFail, Reason, Tag } from '../../kit/things.tsx';
 import type { Facts, Layer } from './facts.ts';
 import { FullName } from './full-name.tsx';
 
@@ -68,7 +68,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       />
       <At spot={[middle, ROAD_Y]} opacity={during(decided, 0, 0.3)}>
         <Barrier raised={asks ? during(decided, 0.45, 1) : 0} />
-        <Text y={24} tone="kubelet" isBold>
+        <Text y={24} tone="kubelet">
+          pull policy
+        </Text>
+        <Text y={40} tone="kubelet" isBold>
           {policy}
         </Text>
       </At>
@@ -105,10 +108,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <PassOrFail isGood={!error} shown={ended} />
       </At>
       {error && (
-        <At spot={[middle, 112]} opacity={ended}>
-          <Text tone="bad" width={width - 30} lines={3} isBold>
-            {error}
-          </Text>
+        <At spot={[middle, 160]} opacity={ended}>
+          <Reason width={width - 24}>{error}</Reason>
         </At>
       )}
     </>

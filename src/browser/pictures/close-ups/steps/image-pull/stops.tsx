@@ -8,7 +8,15 @@ export function stops(facts: Facts): Stop[] {
   const { name, server, policy, requests, digest, layers, error } = facts;
   const downloads = layers.filter(({ fate }) => fate !== 'already there');
   const typed: Stop = { name: 'Typed', caption: 'The Pod only says which image it wants.', shows: name };
-  const named: Stop = { name: 'Name', caption: 'The full name starts with the server to ask.', seconds: 2.4 };
+  const isDefault = name.some(({ role, author }) => role === 'server' && author !== 'you');
+  const named: Stop = {
+    name: 'Name',
+    caption: isDefault
+      ? 'The name has no server, so containerd fills in docker.io, Docker Hub.'
+      : 'This name starts with the server to ask.',
+    seconds: 2.4,
+  };
+  const source = isDefault ? 'Docker Hub, since the name has no server' : `${server}, as the name says`;
   const decided: Stop = {
     name: 'Policy',
     caption: policyCaption(facts),
@@ -21,8 +29,8 @@ export function stops(facts: Facts): Stop[] {
     </>
   );
   const answer = digest
-    ? 'The registry answers with the image’s digest, its unique ID.'
-    : 'The node has this digest, so it downloads nothing.';
+    ? 'containerd asks the registry for the image’s digest, its unique ID.'
+    : `containerd asks ${server}, but has that image already, so it downloads nothing.`;
   const isLastStop = downloads.length === 0;
   const asked: Stop = {
     name: 'Ask',
@@ -40,7 +48,7 @@ export function stops(facts: Facts): Stop[] {
     { name: 'Download', caption: downloaded, shows: layers, seconds: 2.4 },
     {
       name: 'Unpack',
-      caption: error ? failed : 'containerd checks each layer, and stacks them up.',
+      caption: error ? failed : `containerd unpacks the image. It’s from ${source}.`,
       seconds: 1.6,
     },
   ];
@@ -50,7 +58,7 @@ function policyCaption({ node, version, policy, requests, error }: Facts): strin
   if (policy === 'Always' && version === 'latest')
     return 'The tag “latest” makes Always the default: the node must ask.';
   if (policy === 'Always') return 'With the pull policy Always, the node has to ask.';
-  if (requests === 0 && !error) return `${node} has this image, and may use it without asking.`;
+  if (requests === 0 && !error) return `${node} has this image, and may use it without asking any server.`;
   return policy === 'Never'
     ? `${node} lacks this image, and may not ask for it.`
     : `${node} lacks this image, so it has to ask.`;

@@ -2,9 +2,9 @@
 export const namespaceNames = {
   network: 'network',
   uts: 'hostname',
-  ipc: 'IPC',
-  pid: 'PIDs',
-  mount: 'mounts',
+  ipc: 'shared memory',
+  pid: 'process IDs',
+  mount: 'files',
   cgroup: 'cgroups',
   user: 'users',
 } as const;

@@ -23,6 +23,8 @@ const ROOF = FLOOR - 84;
 
 const hasAnswered = ({ answers }: Facts['lives'][number]): boolean => answers[0]?.works !== false;
 
+const hasSucceeded = ({ exit }: Facts['lives'][number]): boolean => exit?.code === 0 && !exit.wasStopped;
+
 type Beats = readonly Played<Happening>[];
 
 export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
@@ -68,7 +70,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <At spot={[middle, FLOOR]}>
         <Tray name="Pod" width={122} height={58} isPale />
       </At>
-      <Requests x={middle + 66} width={width} open={open} works={!isDead(newest) && answers(newest)} />
+      <Request x={middle + 66} open={open} works={!isDead(newest) && answers(newest)} />
 
       {facts.lives.slice(0, newest + 1).map((life, index) => {
         const [arrived, fallen] = [during(shareOf('start', index), 0.3, 1), dropped(index)];
@@ -91,7 +93,11 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
             )}
             {isDead(index) ? (
               <At spot={thrown(seat, grave, fallen, 24)}>
-                <Process tone="bad" radius={mix(RADIUS, 8, fallen)} mark="cross" />
+                <Process
+                  tone={hasSucceeded(life) ? 'quiet' : 'bad'}
+                  radius={mix(RADIUS, 8, fallen)}
+                  mark={hasSucceeded(life) ? 'tick' : 'cross'}
+                />
               </At>
             ) : (
               <At
@@ -221,29 +227,27 @@ function Strikes({ name, x, target, played, life }: StrikesProps): ComponentChil
   );
 }
 
-interface RequestsProps {
+interface RequestProps {
   /** The edge of the Pod. */
   readonly x: number;
-  readonly width: number;
   readonly open: number;
   readonly works: boolean;
 }
 
-const Requests = ({ x, width, open, works }: RequestsProps): ComponentChildren => (
+/** A Service's request reaches the Pod while it's ready, and is refused while it isn't. */
+const Request = ({ x, open, works }: RequestProps): ComponentChildren => (
   <>
-    {(width === WIDE ? [88, 130, 172] : [88]).map((offset, index) => (
-      <At key={offset} spot={[x + offset - open * (index === 0 ? 68 : 42), FLOOR - 2]}>
-        <Envelope tone="kubectl" />
-      </At>
-    ))}
+    <At spot={[x + 88 - open * 68, FLOOR - 2 - 12 * (1 - open)]} turn={24 * (1 - open)}>
+      <Envelope tone={open < 0.3 ? 'quiet' : 'kubectl'} />
+    </At>
     <At spot={[x + 20, FLOOR - 40]}>
       <PassOrFail isGood={works} shown={between(open, 0.7, 1)} />
     </At>
     <At spot={[x + 52, FLOOR]}>
       <Gate open={open} />
     </At>
-    <Text x={x + 76} y={FLOOR + 17} tone="kubectl">
-      requests
+    <Text x={x + 108} y={FLOOR + 17} anchor="end" tone={open < 0.3 ? 'quiet' : 'kubectl'}>
+      {open < 0.3 ? 'request refused' : 'Service’s request'}
     </Text>
   </>
 );

@@ -42,6 +42,7 @@ export interface Report {
 
 export interface Facts {
   readonly container: string;
+  readonly restartPolicy: string | undefined;
   /** Of several probes, the one that matters most in this run. */
   readonly probe: Probe['probe'] | undefined;
   readonly lives: readonly Life[];
@@ -57,7 +58,8 @@ const MAX_REPORTS = 40;
 
 export function read(run: Run, pod: string): Facts | undefined {
   const writes = writesOf(run, pod);
-  const spec = (writes.at(-1)?.data.value as Pod | undefined)?.spec.containers[0];
+  const stored = writes.at(-1)?.data.value as Pod | undefined;
+  const spec = stored?.spec.containers[0];
   const states = ofKind(aboutPod(run, pod), 'container.state').filter(
     ({ data }) => data.container === spec?.name,
   );
@@ -91,7 +93,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     .map((write) => reportOf(write, spec.name))
     .filter((report, index, all) => report.at <= end && columnsIn(report) !== columnsIn(all[index - 1]))
     .slice(0, MAX_REPORTS);
-  return { container: spec.name, probe, lives, reports, end };
+  return { container: spec.name, restartPolicy: stored?.spec.restartPolicy, probe, lives, reports, end };
 }
 
 function exitOf(

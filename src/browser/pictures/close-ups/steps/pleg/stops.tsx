@@ -61,7 +61,7 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
       last: probe === 'readiness' ? withReport(failures.at(-1)) : failures.at(-1),
       caption:
         probe === 'readiness'
-          ? 'The readiness probe fails, so requests are held back.'
+          ? 'The readiness probe fails, so the Pod gets no requests.'
           : `The ${probe} probe fails ${counted(failures.length, 'time')}.`,
     },
     {
@@ -97,7 +97,7 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
   return scenesOf(beats, cuts);
 }
 
-function outcome({ container, probe, lives, reports }: Facts): ComponentChildren {
+function outcome({ container, restartPolicy, probe, lives, reports }: Facts): ComponentChildren {
   const { exit, answers = [], probes = [] } = lives.at(-1) ?? {};
   const failedProbe = lives[0]?.exit?.failedProbe;
   if (failedProbe && lives[1]?.exit)
@@ -109,17 +109,20 @@ function outcome({ container, probe, lives, reports }: Facts): ComponentChildren
   if (lives.some(({ wait }) => wait))
     return (
       <>
-        The waits double. That’s <Name tone="bad">CrashLoopBackOff</Name>.
+        Each {lives[0]?.exit?.code ? 'crash' : 'exit'} brings a new container, after a longer wait:{' '}
+        <Name tone="bad">CrashLoopBackOff</Name>.
       </>
     );
   if (exit && exit.storedAt === undefined)
     return `${container} has exited, but kubectl still says ${reports.at(-1)?.status}.`;
+  if (exit && (restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && exit.code === 0)))
+    return `${container} has exited with ${exit.code}, and with ${restartPolicy}, the kubelet starts no new container.`;
   if (exit) return `${container} has exited, and hasn’t been restarted.`;
   if (probe === 'readiness' && probes.at(-1)?.works === false)
     return 'A readiness probe never restarts anything.';
   if (answers.at(-1)?.works === false) return `${container} doesn’t answer, and the kubelet can’t tell.`;
   if (lives.length > 1) return 'The new container keeps running.';
   if (answers[0]?.works !== false) return `${container} keeps running, with no restart.`;
-  if (probe === 'readiness') return `Requests were held back until ${container} had loaded.`;
+  if (probe === 'readiness') return `The Pod got no requests until ${container} had loaded.`;
   return probe ? `${container} loaded just in time.` : `Requests failed until ${container} had loaded.`;
 }

@@ -12,7 +12,10 @@ export interface Probe extends Attempt {
   readonly container: string;
 }
 
-/** Requests through the API server's proxy, which reaches a Pod whether it's ready or not. */
+/**
+ * Requests through the API server's proxy, which reaches a Pod whether it's ready or not.
+ * Any answer from the Pod counts, even a 404. The API server's own errors have a message.
+ */
 export function visitsTo({ events }: Run, pod: string): Attempt[] {
   const path = `/api/v1/namespaces/${pod.replace('/', '/pods/')}/proxy`;
   const requests = new Set(
@@ -22,7 +25,7 @@ export function visitsTo({ events }: Run, pod: string): Attempt[] {
   );
   return ofKind(events, 'response.sent')
     .filter(({ data }) => requests.has(data.request))
-    .map((event) => ({ at: msOf(event), works: event.data.status < 400 }));
+    .map((event) => ({ at: msOf(event), works: event.data.message === undefined }));
 }
 
 /** The trace has each failure, but only the first success in a row. */

@@ -6,6 +6,7 @@ import {
   containerStateOf,
   containersOf,
   criCallsFor,
+  sandboxOf as podOfCall,
   specOf,
 } from '../../../../../programs/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
@@ -42,9 +43,10 @@ const TYPES: readonly NamespaceType[] = ['network', 'uts', 'ipc', 'pid', 'mount'
 const MAX_CONTAINERS = 2;
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const calls = criCallsFor(run, pod, 'RunPodSandbox')
-    .filter(({ answer }) => answer?.response)
-    .slice(-2);
+  const made = criCallsFor(run, pod, 'RunPodSandbox').filter(({ answer }) => answer?.response);
+  // An earlier Pod can have had the same name.
+  const uids = made.map(({ called }) => podOfCall(called.data)?.uid);
+  const calls = made.filter((_, index) => uids[index] === uids.at(-1)).slice(-2);
   const [sandbox, previous] = calls.flatMap((call) => sandboxOf(run, pod, call) ?? []).reverse();
   if (!sandbox) return undefined;
   return { sandbox, ...(previous && { previous }) };

@@ -49,10 +49,15 @@ export function Network({ sandbox, width, made, ended }: PartProps): ComponentCh
           />
         </At>
       ))}
+      {!isOwn && (
+        <At opacity={during(made, 0.5, 1)}>
+          <Outline side={width / 2 - 16} bottom={BASKET_Y + 7} />
+        </At>
+      )}
       {isOwn && (
         <>
           <At opacity={during(made, 0, 0.3) - during(ended, 0, 0.3)}>
-            <Outline width={width} />
+            <Outline side={width / 2 + 7} bottom={0} />
             <At scale={0.8}>
               <Document bars={['runtime', 'runtime', 'runtime']} />
             </At>
@@ -83,18 +88,18 @@ export function Network({ sandbox, width, made, ended }: PartProps): ComponentCh
   );
 }
 
-/** Everything inside it belongs to the sandbox, including the file and the address. */
-const Outline = ({ width }: { width: number }): ComponentChildren => (
+/** Everything inside it belongs to the sandbox, including the file and the address of its own network. */
+const Outline = ({ side, bottom }: { side: number; bottom: number }): ComponentChildren => (
   <g data-tone="runtime">
     <path
-      d={`M${-width / 2 - 7} 0V-210H-76V-325H76V-210H${width / 2 + 7}V0`}
+      d={`M${-side} ${bottom}V-210H-76V-325H76V-210H${side}V${bottom}Z`}
       fill="none"
       stroke="var(--solid)"
       stroke-width="1.5"
       stroke-dasharray="5 5"
       stroke-linejoin="round"
     />
-    <Text x={2 - width / 2} y={-195} anchor="start" tone="runtime" size={16} isBold>
+    <Text x={6 - side} y={-198} anchor="start" tone="runtime" size={16} isBold>
       sandbox
     </Text>
   </g>

@@ -25,16 +25,13 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'pause',
-      caption: 'pause sleeps, and holds the shared Linux namespaces open.',
+      caption: 'containerd starts pause, which sleeps and holds the shared namespaces open.',
       shows: namespaces,
       seconds: 1.8,
     },
     {
       name: 'Join',
-      caption:
-        containers.length === 1
-          ? `${containers[0]?.name} joins the sandbox’s network and other namespaces.`
-          : 'The containers join the sandbox’s network and other namespaces.',
+      caption: `${containers.length === 1 ? `${containers[0]?.name} joins` : 'The containers join'} the namespaces that containerd’s pause keeps open.`,
       shows: containers.map(({ name }) => name),
       isMissed: containers.length === 0,
       seconds: 1.2,
@@ -52,13 +49,17 @@ function laterStops({ sandbox, previous }: Facts): Stop[] {
   };
   if (previous) {
     const address = previous.address === sandbox.address ? 'the same' : 'a new';
-    const caption = `The Pod gets a new sandbox, with ${address} address.`;
+    const caption = `containerd starts another pause for a new sandbox, with ${address} address.`;
     return [fall, { name: 'Again', caption, shows: sandbox.address, seconds: 2.6 }];
   }
   if (!sandbox.isReady) return [fall];
   const exited = sandbox.containers.find(hasExited);
   if (!exited) return [];
   const exit = { ...fall, caption: `${exited.name} ends, but pause holds on.`, shows: exited.name };
-  const again = { name: 'Again', caption: `A new ${exited.name} joins the same namespaces.`, seconds: 1.2 };
+  const again = {
+    name: 'Again',
+    caption: `A new ${exited.name} joins the same namespaces. containerd started pause to keep them open.`,
+    seconds: 1.2,
+  };
   return exited.isRunning ? [exit, again] : [exit];
 }

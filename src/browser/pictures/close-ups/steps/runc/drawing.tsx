@@ -1,6 +1,6 @@
 /** Step 21's drawing: a ball gets a glass, trays and an image to stand on, and then waits at a gate. */
 import type { ComponentChildren } from 'preact';
-import { clamp, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, clamp, during, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -8,22 +8,22 @@ import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Ball, Glass, Slabs, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Station, Tag } from '../../kit/things.tsx';
+import { Box, PassOrFail, Reason, Station, Tag } from '../../kit/things.tsx';
 import { namespaceNames } from '../node/namespaces.ts';
 import { Floor } from '../node/scenery.tsx';
 import type { Facts, Stage } from './facts.ts';
-import { shortName, stopNames } from './stops.tsx';
+import { SEARCH_WIDTH, Search } from './search.tsx';
+import { ALL_CAPABILITIES, shortName, stopNames } from './stops.tsx';
 
 const FLOOR = HEIGHT - 10;
 const IMAGE_HEIGHT = 44;
-const ALL_CAPABILITIES = 41;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { joined, created, failure, program, exitCode, done } = facts;
   /** How far a stage has come. One that fails builds nothing. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
   const middle = width / 2;
-  const gone = during(progress('Cleanup'), 0, 0.8);
+  const gone = during(progress('Error'), 0, 0.8);
   const [shared, own] = [during(built('namespaces'), 0, 0.5), during(built('namespaces'), 0.5, 1)];
   const rooted = during(built('root'), 0, 1);
   const ownFloor = FLOOR - shared * joined.length * TRAY_FLOOR;
@@ -31,7 +31,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const glassFloor = imageFloor - rooted * IMAGE_HEIGHT;
   const zoom = mix(width === WIDE ? 1.3 : 1.1, 1, shared);
   const ball: Spot = [middle, glassFloor - zoom * 89];
-  const failed = failure ? during(progress(stopNames[failure.stage]), 0.6, 0.8) : 0;
+  const failed = failure ? during(progress(stopNames[failure.stage]), 0.8, 0.9) : 0;
   const [waits, starts] = [built('wait'), built('execve')];
   const hasBecome = starts > 0.75;
   const tone: Tone = failed > 0 || (hasBecome && exitCode) ? 'bad' : hasBecome ? 'good' : 'runtime';
@@ -42,6 +42,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     [width - 52, 26],
   ];
   const gate: Spot = [middle + 110, ball[1]];
+  const list: Spot = width === WIDE ? [width - SEARCH_WIDTH / 2 - 8, 72] : [middle, 180];
   const sharedWidth = mix(92, 336, shared * (1 - gone));
   const sharedMiddle = mix(52, middle, shared * (1 - gone));
   const pause = mix(52, middle - 123, shared * (1 - gone));
@@ -127,17 +128,28 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           spot={thrown(thrown(ball, imageEdge, during(search, 0, 0.5)), ball, during(starts, 0.4, 0.75))}
           opacity={during(search, 0, 0.15) - during(starts, 0.65, 0.75)}
         >
-          <Tag tone={search < 0.6 ? 'runtime' : failure ? 'bad' : 'good'} width={146}>
-            {`${failure && search >= 0.6 ? 'no ' : ''}${shortName(program)}`}
+          <Tag tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'} width={146}>
+            {`${failure && search >= 0.8 ? 'no ' : ''}${shortName(program)}`}
           </Tag>
         </At>
       </At>
+
+      {facts.folders.length > 0 && (
+        <At spot={thrown(list, [middle, 56], gone)} opacity={during(search, 0, 0.15) - during(waits, 0, 0.3)}>
+          <Search facts={facts} searched={between(search, 0.2, 0.8)} />
+        </At>
+      )}
+      {failure && (
+        <At spot={[middle + 50, FLOOR - 30]} opacity={during(progress('Error'), 0.6, 1)}>
+          <Reason width={width - 116}>{failure.message}</Reason>
+        </At>
+      )}
 
       <Call
         name="runc create"
         spot={create}
         isBusy={waits < 0.8 && failed < 1}
-        ended={failure ? during(progress(stopNames[failure.stage]), 0.8, 1) : during(waits, 0.8, 1)}
+        ended={failure ? during(progress(stopNames[failure.stage]), 0.9, 1) : during(waits, 0.8, 1)}
         isGood={!failure}
       />
       <Call

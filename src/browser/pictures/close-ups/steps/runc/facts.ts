@@ -29,6 +29,10 @@ export interface Facts {
   readonly image: string;
   readonly layerBytes: readonly number[];
   readonly program: string;
+  /** The folders in `$PATH`. There's no search if the program is given with its path. */
+  readonly folders: readonly string[];
+  /** The folder that had the program. */
+  readonly foundIn?: string | undefined;
   readonly joined: readonly NamespaceType[];
   readonly created: readonly NamespaceType[];
   readonly memoryLimitBytes?: number | undefined;
@@ -53,12 +57,19 @@ export function read(run: Run, pod: string): Facts | undefined {
   const done = stages.filter((stage) => calls.some(({ data }) => proofs[stage].test(data.call)));
   const stage = answer.data.exitCode === 0 ? undefined : stages.find((each) => !done.includes(each));
   const { process, linux, annotations } = spec;
+  const [program = ''] = process.args;
+  const path = process.env.findLast((line) => line.startsWith('PATH='))?.slice('PATH='.length);
+  const folders = path && !program.includes('/') ? path.split(':') : [];
   return {
     pod: nameOf(pod),
     node: nodeOf(container),
     image: annotations['io.kubernetes.cri.image-name'] ?? '',
     layerBytes: image?.layerBytes ?? [],
-    program: process.args[0] ?? '',
+    program,
+    folders,
+    foundIn: folders.find((folder) =>
+      calls.some(({ data }) => data.call.startsWith(`execve("${folder}/${program}"`)),
+    ),
     joined: linux.namespaces.filter(({ path }) => path).map(({ type }) => type),
     created: linux.namespaces.filter(({ path }) => !path).map(({ type }) => type),
     memoryLimitBytes: linux.resources.memory?.limit,

@@ -4,6 +4,8 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, type Stage, stages } from './facts.ts';
 
+export const ALL_CAPABILITIES = 41;
+
 export const stopNames: Readonly<Record<Stage, string>> = {
   cgroup: 'cgroup',
   namespaces: 'Namespaces',
@@ -30,15 +32,16 @@ export function stops(facts: Facts): Stop[] {
       [joined, created],
     ],
     root: ['Now it sees the image’s files instead of the node’s.', image],
-    privileges: ['It gives up most of root’s privileges.', capabilities],
-    search: [<>It finds {name} in the image.</>, program],
+    privileges: [privilegesCaption(capabilities), capabilities],
+    search: [<>It looks for {name} in the container’s files, and finds it.</>, program],
     wait: ['runc create exits, and the process waits.', undefined],
     execve: [
       exitCode === undefined ? (
         `runc start lets it ${program.includes('entrypoint') ? 'run the script, which starts' : 'become'} your program.`
       ) : (
         <>
-          {name} starts, and exits with {exitCode}.
+          runc create found {name}
+          {facts.foundIn && ` in ${facts.foundIn}`}, so it starts. It exits with {exitCode}.
         </>
       ),
       exitCode,
@@ -46,10 +49,11 @@ export function stops(facts: Facts): Stop[] {
   };
   if (failure)
     told[failure.stage] = [
-      <>
-        {failure.stage === 'search' ? <>No {name} here, so</> : `${failure.message}:`}{' '}
-        <Name tone="bad">runc create fails</Name>.
-      </>,
+      failure.stage === 'search' ? (
+        <>It looks for {name} in the container’s files.</>
+      ) : (
+        'runc gets no further with this process.'
+      ),
       failure,
     ];
   return [
@@ -59,8 +63,24 @@ export function stops(facts: Facts): Stop[] {
       caption: told[stage][0],
       shows: told[stage][1],
       isMissed: !done.includes(stage) && stage !== failure?.stage,
-      seconds: stage === 'search' || stage === 'namespaces' ? 1.6 : 1.1,
+      seconds: stage === 'search' ? 2.6 : stage === 'namespaces' ? 1.6 : 1.1,
     })),
-    ...(failure ? [{ name: 'Cleanup', caption: <>{told[failure.stage][0]} Only pause is left.</> }] : []),
+    ...(failure ? [{ name: 'Error', caption: errorCaption(facts), seconds: 1.6 }] : []),
   ].filter((stop) => !('isMissed' in stop && stop.isMissed && failure));
+}
+
+function privilegesCaption(kept: number): string {
+  if (kept >= ALL_CAPABILITIES) return 'It keeps all of root’s privileges.';
+  return `It gives up ${kept === 0 ? 'all' : 'most'} of root’s privileges.`;
+}
+
+function errorCaption({ failure, folders, program }: Facts): ComponentChildren {
+  const create = <Name tone="bad">runc create</Name>;
+  if (failure?.stage !== 'search') return <>{create} fails, so only pause is left.</>;
+  return (
+    <>
+      {create} searches {folders.length > 0 && '$PATH '}for your program, and finds no{' '}
+      <code>{shortName(program)}</code> to run.
+    </>
+  );
 }

@@ -8,12 +8,12 @@ import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Tower } from '../../kit/things.tsx';
+import { PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { GATE_HEIGHT, GATE_LIFT, Gate } from '../pod-status/gate.tsx';
 import { type Span, spansOf } from '../pod-status/spans.ts';
 import type { Facts } from './facts.ts';
-import { lineOf, ROPE, SHEET_WIDTH, StatusSheet } from './status-sheet.tsx';
+import { ROPE, SHEET_WIDTH, StatusSheet, slipAt } from './status-sheet.tsx';
 import { type Happening, stops } from './stops.tsx';
 
 const TOP = 8;
@@ -50,7 +50,8 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
     facts.answers.map((answer) => ({ at: answer.at, state: answer.works ? 'good' : 'quiet' })),
     { from, to: now },
   );
-  const waiting = gate + 32;
+  const written = patched < 0.5 ? versions.slice(0, -1) : versions;
+  const slip = slipAt(written.filter(({ tone }) => tone === 'kubelet').length);
   const probeWay: [Spot, Spot] = [
     [node, TOWER_FLOOR + 52],
     [node, FLOOR - 2 * RADIUS],
@@ -98,41 +99,32 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         <Gate open={open} />
       </At>
       <At spot={sheet}>
-        <StatusSheet
-          types={facts.types}
-          before={before}
-          version={version}
-          written={between(patched, 0.5, 0.8)}
-          on={open}
-        />
+        <StatusSheet gate={facts.gate} versions={written} on={open} />
       </At>
-      {version?.conditions['Ready'] !== undefined && (
+      {written.at(-1)?.conditions['Ready'] !== undefined && (
         <Line
           d={`M${gate} ${TOP + ROPE[1]}V${rounded(FLOOR - GATE_HEIGHT - open * GATE_LIFT)}`}
           color="var(--ink)"
           width={2}
         />
       )}
-      {version && patched < 0.6 && (
+      {version && patched < 0.5 && (
         <At
           spot={thrown(
             version.tone === 'kubelet' ? [node, TOWER_FLOOR - 74] : [width + 30, TOP + 40],
-            [
-              sheet[0] + 60,
-              TOP +
-                lineOf(facts.types, version.changed.includes('Ready') ? 'Ready' : version.changed[0]) +
-                11,
-            ],
+            [sheet[0] + slip[0], TOP + slip[1]],
             during(patched, 0, 0.5),
             14,
           )}
-          opacity={1 - between(patched, 0.5, 0.6)}
+          scale={mix(1, 0.7, during(patched, 0.2, 0.5))}
         >
           <Slip tone={version.tone} />
         </At>
       )}
 
-      <Queue from={waiting} width={width} moved={visits.at(-1)?.share ?? 1} />
+      <At spot={[width - 40, FLOOR - 46]}>
+        <Tag tone="kubectl">Service</Tag>
+      </At>
       {facts.answers.length > 0 && <Row name="answers" y={ANSWER_ROW} spans={answering} x={x} />}
       <Row name="Ready" y={READY_ROW} spans={spans} x={x} />
       {only(played, 'probe').map(({ at }) => (
@@ -149,8 +141,8 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         <Request
           key={visit.at}
           visit={visit}
-          from={waiting}
-          ball={node + RADIUS + 18}
+          from={width - 24}
+          to={visit.wasReady ? node + RADIUS + 18 : gate + 24}
           place={x(visit.at)}
           size={width === WIDE ? 0.8 : 0.54}
         />
@@ -158,20 +150,6 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
     </>
   );
 }
-
-/** The next requests move up when one leaves. */
-const Queue = ({ from, width, moved }: { from: number; width: number; moved: number }): ComponentChildren => (
-  <>
-    {[0, 1, 2, 3].map((index) => (
-      <At key={index} spot={[from + 42 * (index + 1 - during(moved, 0.2, 1)), FLOOR - 2]}>
-        <Envelope tone="kubectl" />
-      </At>
-    ))}
-    <Text x={(from - 17 + width) / 2} y={FLOOR - 42} tone="kubectl">
-      Service
-    </Text>
-  </>
-);
 
 interface RowProps {
   readonly name: string;
@@ -204,31 +182,31 @@ const Row = ({ name, y, spans, x }: RowProps): ComponentChildren => (
 interface RequestProps {
   readonly visit: Played<Happening> & { readonly kind: 'visit' };
   readonly from: number;
-  readonly ball: number;
+  /** The program, or the closed gate. */
+  readonly to: number;
   /** Where it ends up on the time axis. */
   readonly place: number;
   /** Its scale there. */
   readonly size: number;
 }
 
-/** It reaches the program if the gate is open. One that's held back shows whether it would have worked. */
+/** It reaches the program if the gate is open. Otherwise, it's refused, and turns gray. */
 function Request({
   visit: { share, works, wasReady },
   from,
-  ball,
+  to,
   place,
   size,
 }: RequestProps): ComponentChildren {
-  const reached: Spot = [wasReady ? mix(from, ball, during(share, 0, 0.5)) : from, FLOOR - 2];
-  const filed = during(share, wasReady ? 0.6 : 0.1, 1);
+  const reached: Spot = [mix(from, to, during(share, 0, 0.5)), FLOOR - 2];
+  const filed = during(share, 0.6, 1);
   const tone = share < 0.5 ? 'kubectl' : !wasReady ? 'quiet' : works ? 'good' : 'bad';
-  const isWrong = works !== wasReady;
   return (
     <At spot={thrown(reached, [place, REQUEST_ROW], filed)} scale={mix(1, size, filed)}>
       <Envelope tone={tone} />
-      {isWrong && (
+      {wasReady && !works && (
         <At spot={[0, -27]}>
-          <PassOrFail isGood={works} shown={between(share, 0.5, 0.7)} />
+          <PassOrFail isGood={false} shown={between(share, 0.5, 0.7)} />
         </At>
       )}
     </At>

@@ -29,8 +29,8 @@ export interface Visit extends Attempt {
 
 export interface Facts {
   readonly pod: string;
-  /** The conditions' types, in the order in which they usually turn true. */
-  readonly types: readonly string[];
+  /** The condition of a readiness gate, which Ready waits for. */
+  readonly gate: string | undefined;
   readonly versions: readonly Version[];
   readonly hasProbe: boolean;
   /** When the first container started. */
@@ -79,14 +79,7 @@ export function read(run: Run, key: string): Facts | undefined {
   const gate = gates.find((type) => !versions.at(-1)?.conditions[type]) ?? gates[0];
   return {
     pod: nameOf(key),
-    types: [
-      'PodScheduled',
-      'Initialized',
-      'PodReadyToStartContainers',
-      'ContainersReady',
-      ...(gate ? [gate] : []),
-      'Ready',
-    ],
+    gate,
     versions: versions.filter(
       (_, index) => index < MAX_VERSIONS / 2 || index >= versions.length - MAX_VERSIONS / 2,
     ),

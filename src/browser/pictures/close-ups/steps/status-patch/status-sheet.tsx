@@ -1,90 +1,75 @@
-/** The stored Pod, seen close up: a lamp for each condition, and a winch for Ready. */
+/** The stored Pod, seen close up: kubectl's columns, the patches so far, and a winch for Ready. */
 import type { ComponentChildren } from 'preact';
-import { between } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
+import { Slip } from '../../../shapes/document.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
+import { PassOrFail, Sheet } from '../../kit/things.tsx';
 import type { Version } from './facts.ts';
 
 export const SHEET_WIDTH = 232;
-export const SHEET_HEIGHT = 164;
+const SHEET_HEIGHT = 144;
 const WINCH_RADIUS = 16;
+const MAX_SLIPS = 4;
 /** Where the rope leaves the winch. */
-export const ROPE: Spot = [SHEET_WIDTH - 84, SHEET_HEIGHT - 22];
+export const ROPE: Spot = [SHEET_WIDTH - 84, SHEET_HEIGHT - 24];
 
-/** The middle of a condition's line. */
-export const lineOf = (types: readonly string[], type: string | undefined): number =>
-  type === 'Ready' ? ROPE[1] : 44 + (Math.max(0, types.indexOf(type ?? '')) * 68) / (types.length - 2);
+/** Where a patch lands, after so many others. */
+export const slipAt = (index: number): Spot => [SHEET_WIDTH - 128 + 32 * Math.min(index, MAX_SLIPS - 1), 78];
 
 interface StatusSheetProps {
-  readonly types: readonly string[];
-  readonly before: Version | undefined;
-  readonly version: Version | undefined;
-  /** How far `version` has replaced the one before. */
-  readonly written: number;
+  readonly gate: string | undefined;
+  /** Those that have been written so far. */
+  readonly versions: readonly Version[];
   /** How far the winch has turned. */
   readonly on: number;
 }
 
-export function StatusSheet({ types, before, version, written, on }: StatusSheetProps): ComponentChildren {
-  const shown = written > 0 ? version : before;
-  // A readiness gate counts as false until something sets its condition.
-  const isThere = (type: string): boolean =>
-    type in (shown?.conditions ?? {}) || shown?.conditions['Ready'] !== undefined;
+export function StatusSheet({ gate, versions, on }: StatusSheetProps): ComponentChildren {
+  const shown = versions.at(-1);
+  const patches = versions.filter(({ tone }) => tone === 'kubelet').length;
   return (
     <>
       <Sheet width={SHEET_WIDTH} height={SHEET_HEIGHT} />
-      <Text x={12} y={18} anchor="start" tone="kubectl" width={SHEET_WIDTH - 26} size={15} isCode isBold>
+      <Text x={12} y={16} anchor="start" color="var(--ink)" isBold>
+        Pod’s status
+      </Text>
+      <Text x={12} y={38} anchor="start" tone="kubectl" width={SHEET_WIDTH - 26} size={15} isCode isBold>
         {shown ? `${shown.ready} ${shown.status}` : ''}
       </Text>
-      {types.filter(isThere).map((type) => {
-        const tone = type === 'PodScheduled' ? 'scheduler' : type.includes('/') ? 'reader' : 'kubelet';
-        const isReady = type === 'Ready';
-        const isNew = (before?.conditions[type] ?? before?.conditions['Ready']) === undefined;
-        return (
-          <At key={type} spot={[0, lineOf(types, type)]} opacity={isNew ? between(written, 0, 0.5) : 1}>
-            {shown?.changed.includes(type) && (
-              <At spot={[SHEET_WIDTH / 2, 0]}>
-                <Box
-                  tone={shown.tone}
-                  width={SHEET_WIDTH - 10}
-                  height={isReady ? 34 : 20}
-                  radius={5}
-                  fill="var(--wash)"
-                />
-              </At>
-            )}
-            <Text
-              x={12}
-              anchor="start"
-              tone={tone}
-              size={isReady ? 26 : 14}
-              width={SHEET_WIDTH - 44}
-              isBold={isReady}
-            >
-              {type}
-            </Text>
-            {isReady ? (
-              <>
-                <Text x={ROPE[0] + 12} anchor="start" tone={on > 0.5 ? 'good' : 'quiet'} size={20} isBold>
-                  {on > 0.5 ? 'True' : 'False'}
-                </Text>
-                <At spot={[ROPE[0] - WINCH_RADIUS, 0]} turn={-200 * on}>
-                  <Winch isOn={on > 0.5} />
-                </At>
-              </>
-            ) : (
-              <At spot={[SHEET_WIDTH - 20, 0]} scale={0.8}>
-                <circle r="9" fill="none" data-tone="quiet" stroke="var(--solid)" stroke-width="2" />
-                {shown?.conditions[type] && (
-                  <PassOrFail isGood shown={before?.conditions[type] ? 1 : written} />
-                )}
-              </At>
-            )}
+      {patches > 0 && (
+        <Text x={12} y={69} anchor="start" tone="kubelet">
+          {patches === 1 ? '1 patch' : `${patches} patches`}
+        </Text>
+      )}
+      {Array.from({ length: Math.min(patches, MAX_SLIPS) }, (_, index) => (
+        <At key={index} spot={slipAt(index)} scale={0.7}>
+          <Slip tone="kubelet" />
+        </At>
+      ))}
+      {gate && (
+        <>
+          <Text x={12} y={92} anchor="start" tone="reader" width={SHEET_WIDTH - 44}>
+            {gate}
+          </Text>
+          <At spot={[SHEET_WIDTH - 20, 92]} scale={0.8}>
+            <PassOrFail isGood={shown?.conditions[gate] === true} />
           </At>
-        );
-      })}
+        </>
+      )}
+      {shown?.conditions['Ready'] !== undefined && (
+        <At spot={[0, ROPE[1]]}>
+          <Text x={12} anchor="start" tone="kubelet" size={26} isBold>
+            Ready
+          </Text>
+          <Text x={ROPE[0] + 12} anchor="start" tone={on > 0.5 ? 'good' : 'quiet'} size={20} isBold>
+            {on > 0.5 ? 'True' : 'False'}
+          </Text>
+          <At spot={[ROPE[0] - WINCH_RADIUS, 0]} turn={-200 * on}>
+            <Winch isOn={on > 0.5} />
+          </At>
+        </At>
+      )}
     </>
   );
 }

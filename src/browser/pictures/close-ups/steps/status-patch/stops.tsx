@@ -61,7 +61,11 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
       last: only(beats, 'start')[0],
       caption: `${pod} starts${answers[0]?.works === false ? ', but can’t answer yet' : ', but isn’t Ready yet'}.`,
     },
-    { name: 'Fail', last: failed, caption: `The probe fails, so ${pod} gets no requests.` },
+    {
+      name: 'Fail',
+      last: failed,
+      caption: 'The probe fails, so the Pod isn’t Ready, and a Service refuses requests.',
+    },
     { name: 'Pass', last: passed, caption: 'The kubelet’s probe gets an answer.' },
     {
       name: 'Ready',
@@ -78,13 +82,26 @@ function outcome(facts: Facts): ComponentChildren {
   if (lost > 0)
     return (
       <>
-        <Name tone="bad">{counted(lost, 'request')} failed</Name> while the Pod was {ready}.
+        {facts.hasProbe ? (
+          <>The Pod was {ready}, but</>
+        ) : (
+          <>
+            {facts.answers[0]?.works ? 'Not for long' : 'Not at first'}: without a probe, {ready} only means
+            running.
+          </>
+        )}{' '}
+        <Name tone="bad">{counted(lost, 'request')} failed</Name>.
       </>
     );
-  if (unused > 0) return `${facts.pod} could have answered ${counted(unused, 'more request')}.`;
+  if (unused > 0)
+    return (
+      <>
+        Yes, but {ready} comes late: {facts.pod} could have answered {counted(unused, 'more request')}.
+      </>
+    );
   if (!facts.versions.at(-1)?.conditions['Ready'])
     return 'The Pod isn’t Ready anymore, so it gets no requests.';
-  if (facts.hasProbe) return <>This time, {ready} means that it works.</>;
+  if (facts.hasProbe) return <>Yes: with a probe, {ready} means that it has answered.</>;
   return facts.visits.length > 0
     ? 'It works, but the kubelet never checked.'
     : 'The kubelet never checks whether it works.';
