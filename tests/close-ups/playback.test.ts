@@ -39,12 +39,13 @@ test.each([
   expect(playback.hasEnded.value, 'going back keeps the verdict').toBe(true);
 });
 
-test('it opens at its start, and the same run again plays on from where the clock is', async () => {
+test('it opens at its start, and the same run again leaves the clock where it is', async () => {
   const { scene, playback, stop, wait } = await playbackOf();
   expect(playback.clock.time.value).toBe(0);
   playback.clock.seek(1);
   scene.value = (await play(closeUp)).scene;
   expect(stop()).toBe('cgroup');
+  playback.finish();
   wait(2_000);
   expect(stop()).toBe('Start');
 });

@@ -17,7 +17,7 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
   const hasFocus = signal(false);
   const actions: Actions = {
     ...more,
-    set: (name, value) => void state.set({ [name]: value }),
+    set: (name, value) => void state.set({ [name]: value }).then(playback.finish),
     reset: () => void state.reset(),
     run: () => void state.run(),
     pick: (subject) => state.pick(subject),

@@ -15,6 +15,8 @@ export interface Playback {
   readonly hasEnded: ReadonlySignal<boolean>;
   /** Moves to the stop with this name. Without one, it moves to the end. */
   show(stop: string | undefined): void;
+  /** Moves to the end, unless it's on its way already. A run that changes nothing still gets its answer. */
+  finish(): void;
 }
 
 export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, display?: Display): Playback {
@@ -29,8 +31,7 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
   const load = (next: Scene): void => {
     const before = scene.peek();
     scene.value = next;
-    if (next === before) return;
-    if (isSame(before.facts, next.facts)) return clock.goTo(clock.end.peek());
+    if (isSame(before.facts, next.facts)) return;
     const stops = stopsOf(closeUp, next);
     hasEnded.value = false;
     clock.load(stops, forkOf(stopsOf(closeUp, before), stops) - 1);
@@ -48,6 +49,9 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
     clock,
     scene,
     hasEnded: computed(() => hasEnded.value),
+    finish() {
+      if (clock.target.peek() === undefined) clock.goTo(clock.end.peek());
+    },
     show(name) {
       const index = clock.stops.peek().findIndex((stop) => stop.name === name);
       if (name === undefined || index >= 0) clock.goTo(index >= 0 ? index : clock.end.peek());

@@ -15,6 +15,10 @@ export function shareWithCards(own: Cell, state: CloseUpState, playback: Playbac
   if (!own.result.peek()?.run)
     [own.calls.value, own.callsOf.value] = [scene.peek().calls ?? [], state.original];
 
+  computed(() => own.result.value?.run).subscribe(
+    (run) => run && run === own.store.run.peek()?.id && playback.finish(),
+  );
+
   const stops = computed(() => stopsOf(closeUp, scene.value));
   const playing = computed(() => callAt(stops.value, scene.value, clock.time.value)?.id);
   effect(() => {
@@ -53,6 +57,6 @@ export function shareWithCards(own: Cell, state: CloseUpState, playback: Playbac
   isInView.subscribe((is) => {
     own.smallPicture.value = is && <SmallPicture />;
     // It has no clock of its own to start it with.
-    if (is && clock.time.peek() === 0 && !clock.isPlaying.peek()) playback.show(undefined);
+    if (is) playback.finish();
   });
 }
