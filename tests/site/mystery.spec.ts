@@ -248,7 +248,7 @@ test('a goal that is lost for good says so, and a reload keeps the login on a no
   await button(page, 'Start').click();
   await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
   await kubectl(page, 'delete pods -l app');
-  await expect(goal(page)).toContainText('the same Pod. This can’t be undone.');
+  await expect(goal(page)).toContainText('the same Pod. It’s too late for this goal.');
   await kubectl(page, 'ssh node-1');
   await expect(page.getByLabel('Command on node-1')).toBeVisible();
   await page.reload();

@@ -37,7 +37,7 @@ export interface GameState {
 const NOT_SAVED =
   'Your browser isn’t saving this attempt. If you reload the page, you’ll have to start over.';
 const NOT_CHECKED = 'Couldn’t check the goal. Run any command to try again, or start over.';
-export const LOST = 'This can’t be undone. Start over to try again.';
+export const LOST = 'It’s too late for this goal. Start over to try again.';
 
 export class Game {
   readonly opened: OpenedMystery;
