@@ -5,6 +5,8 @@ claims:
   node-authorizer:
     - { recording: api/auth.json, at: node-secret, holds: ['403'] }
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.Authorize }
+  who-read-it:
+    - { cell: steps/authorization.ts, holds: [pod/app created, 'system:node:node-1', '403'] }
   jane-asks:
     - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
   asked-twice:

@@ -12,7 +12,7 @@ claims:
   class:
     - { source: pkg/apis/core/v1/helper/qos/qos.go, function: ComputePodQOS }
     - { source: pkg/kubelet/qos/policy.go, function: GetContainerOOMScoreAdjust }
-    - { cell: gate/fill-and-check.ts, holds: 'qosClass: Burstable' }
+    - { cell: steps/defaulting-and-validation.ts, holds: 'QoS class: Burstable' }
   reserved:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: computePodResourceRequest }
   all-at-once:

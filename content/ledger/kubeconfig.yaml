@@ -37,6 +37,8 @@ claims:
     - { source: cmd/kubeadm/app/phases/kubeconfig/kubeconfig.go, function: getKubeConfigSpecs }
   view-minify:
     - { recording: kubectl/config.json, at: cfg-view-minify, holds: server }
+  picks-prod:
+    - { cell: steps/kubeconfig.ts, holds: ['https://172.18.0.2:6443', pod/nginx created] }
   test-and-prod:
     - { cell: client/which-cluster.ts, holds: pod/nginx created }
   whole-entries:
@@ -85,11 +87,8 @@ claims:
     - { recording: kubectl/kubeconfig.json, at: kc-none, holds: "localhost:8080 was refused" }
 waived:
   said again:
-    - When you type kubectl delete pod
+    - When you type kubectl run nginx
   direction:
-    - Before you delete anything
-    - The picture has two files
-    - Both name their cluster
-    - Choose prod, and kubectl
+    - Before you change anything
     - Then write the result to a
     - To merge two files for good

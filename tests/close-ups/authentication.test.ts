@@ -7,11 +7,10 @@ const account = 'system:serviceaccount:default:default';
 
 test.each([
   [{}, 'valid', 'none', 'kubernetes-admin'],
-  [{ name: 'jane', token: 'made-up' }, 'valid', 'not checked', 'jane'],
-  [{ certificate: 'self-signed' }, 'unknown authority', 'none', '401 Unauthorized'],
-  [{ certificate: 'expired', token: 'real' }, 'expired', 'valid', account],
-  [{ certificate: 'none', token: 'made-up' }, undefined, 'invalid', '401 Unauthorized'],
-  [{ certificate: 'none' }, undefined, 'none', 'system:anonymous'],
+  [{ name: 'jane', sendToken: true }, 'valid', 'not checked', 'jane'],
+  [{ issuer: 'me' }, 'unknown authority', 'none', '401 Unauthorized'],
+  [{ issuer: 'me', sendToken: true }, 'unknown authority', 'valid', account],
+  [{ sendCertificate: false }, undefined, 'none', 'system:anonymous'],
 ])(
   'with %j, the certificate is %s, the token is %s, and the badge says %s',
   async (settings, verdict, token, name) => {
@@ -23,7 +22,7 @@ test.each([
 );
 
 test('a token next to a valid certificate is a near miss', async () => {
-  const { at, hint } = await play(closeUp, { token: 'real' });
+  const { at, hint } = await play(closeUp, { sendToken: true }, 1);
   expect(at('Token').caption).toBe('The certificate passed, so the token isn’t checked.');
   expect(hint).toBe('When would the token get a turn?');
 });
@@ -31,13 +30,15 @@ test('a token next to a valid certificate is a near miss', async () => {
 test('each client of a run is a subject, and the trace doesn’t have the text of a token', async () => {
   const run = await runCell('gate/callers.ts');
   expect(draw(closeUp, run).scene.subjects).toEqual([
-    'jane: certificate',
-    '401: certificate (unknown authority)',
-    '401: certificate (expired)',
-    'system:serviceaccount:default:default: token',
-    '401: token',
-    'system:serviceaccount:default:default: certificate (unknown authority) and token',
-    'system:anonymous: no credentials',
+    'yours: certificate → jane',
+    'yours: certificate (unknown authority) → 401',
+    'yours: certificate (expired) → 401',
+    `yours: token → ${account}`,
+    'yours: token → 401',
+    `yours: certificate (unknown authority) and token → ${account}`,
+    'yours: no credentials → system:anonymous',
   ]);
+  expect(draw(closeUp, run).scene.subject, 'the reader has to pick').toBeUndefined();
+  expect(draw(closeUp, run, { subject: 'yours: token → 401' }).facts.token).toBe('invalid');
   expect(JSON.stringify(run.events)).not.toContain('let-me-in');
 });

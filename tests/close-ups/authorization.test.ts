@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Question } from '../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/authorization.tsx';
-import { draw, play, runText, runWith } from './play.ts';
+import { draw, play, programOf, runText } from './play.ts';
 
 const node1 = '--as system:node:node-1 --as-group system:nodes';
 const decisionsOf = (question: Question | undefined): string[] =>
@@ -19,22 +19,25 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
     'node-1 runs the Pod, so it may read the Secret.',
     'The kubelet hands the Secret to the Pod.',
     'jane asks to get secrets.',
-    'The role only allows “create pods.”',
+    'jane is refused. node-1’s kubelet read the Secret with its own permissions.',
   ]);
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
 });
 
 test('without the Pod, its kubelet can’t read the Secret', async () => {
-  expect((await play(closeUp, { asker: node1 })).hint).toBe('Why does node-1 need the Secret?');
+  expect((await play(closeUp, { asker: node1 }, 1)).hint).toBe('Why does node-1 need the Secret?');
   const { stops, caption } = await play(closeUp, { rule: '--verb get --resource secrets', asker: node1 });
   expect(stops).toEqual(['Start', 'Pod', 'Ask', 'Answer']);
   expect(caption).toBe('No Pod on node-1 uses this Secret.');
 });
 
-test('a component’s request is allowed by its built-in role', async () => {
-  const subject = '✓ system:kube-scheduler: create pods/binding nginx';
-  const { facts } = draw(closeUp, await runWith('{}'), { subject });
-  expect(facts.asked.role).toBe('system:kube-scheduler');
+test('the Pod in the picture is the one that uses the Secret', async () => {
+  const ask = 'await cluster.kubectl(`get secret';
+  const other = "await cluster.kubectl('run other --image nginx');\n";
+  const run = await runText(programOf(closeUp).replace(ask, other + ask));
+  expect(draw(closeUp, run).scene.subject, 'with two Pods, the reader picks').toBeUndefined();
+  const { facts } = draw(closeUp, run, { subject: '✕ jane: get secrets db, after create pods' });
+  expect([facts.create?.user, facts.kubelet?.node]).toEqual(['jane', 'node-1']);
 });
 
 test.each([
@@ -47,7 +50,7 @@ test.each([
     await cluster.kubectl('create role reader --verb get --resource pods');
     await cluster.kubectl('create rolebinding readers ${flags}');
     await cluster.kubectl('get pods --as jane');`);
-  expect(draw(closeUp, run).caption).toBe(caption);
+  expect(draw(closeUp, run, { subject: '✕ jane: list pods' }).caption).toBe(caption);
 });
 
 test.each([

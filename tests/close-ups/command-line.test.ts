@@ -7,20 +7,20 @@ const name = ['metadata.name', 'metadata.labels.run', 'spec.containers.nginx.nam
 test('the name goes into three lines, and the image into one', async () => {
   const { facts, caption, at } = await play(closeUp);
   expect(facts.words.map(({ paths }) => paths)).toEqual([name, ['spec.containers.nginx.image']]);
-  expect(caption).toBe('You filled 4 of these 14 lines.');
+  expect(caption).toBe('kubectl sends its template for a Pod, with your name and image filled in.');
   const drawnNames = (stop: string) => at(stop).html.match(/>nginx<\/text>/g)?.length ?? 0;
   // The wide drawing and the narrow one each have the typed name, and then the filled blanks.
   expect(['Template', 'Name', 'Image'].map(drawnNames)).toEqual([2, 8, 10]);
 });
 
 test('another image alone is a near miss', async () => {
-  expect((await play(closeUp, { image: 'redis' })).hint).toBe(
+  expect((await play(closeUp, { image: 'redis' }, 1)).hint).toBe(
     'Three lines are left. Which other one can go?',
   );
 });
 
 test('your own label replaces the one with the name, and a dry run sends nothing', async () => {
-  const { facts, isGoalMet } = await play(closeUp, { flags: ['--labels app=shop', '--dry-run=client'] });
+  const { facts, isGoalMet } = await play(closeUp, { flags: ['--labels app=shop', '--dry-run=client'] }, 1);
   expect(facts.words.map(({ paths }) => paths.length)).toEqual([2, 1, 1, 0]);
   expect([facts.isSent, isGoalMet]).toEqual([false, false]);
 });

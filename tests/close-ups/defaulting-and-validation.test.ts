@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/defaulting-and-validation.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/defaulting-and-validation.tsx';
 import { draw, play, runText, runWith } from './play.ts';
 
 test('the Pod gets seven defaults, and its limit is copied into the request', async () => {
-  const { facts, caption, at } = await play(closeUp);
+  const { facts, caption, text, at } = await play(closeUp);
   expect(facts.defaults).toHaveLength(7);
   expect(facts.limits).toEqual({ cpu: { text: '2', value: 2, origin: 'sent' } });
   expect(facts).toMatchObject({
-    requests: { cpu: { text: '2', origin: 'copied' }, memory: { text: '128Mi', origin: 'sent' } },
+    requests: { cpu: { text: '2', origin: 'copied' } },
     qosClass: 'Burstable',
     mistakes: [],
     node: { name: 'node-1', cpu: 4 },
@@ -15,23 +16,32 @@ test('the Pod gets seven defaults, and its limit is copied into the request', as
   expect([at('Defaults'), at('Copy')].map(({ text }) => text.match(/cpu: 2/g)?.length)).toEqual([1, 2]);
   expect(at('Copy').text).not.toContain('Burstable');
   expect(at('Class').caption).toBe('There’s no memory limit, so the QoS class is Burstable.');
-  expect(caption).toBe('The scheduler reserves 2 CPUs and 128Mi for this container.');
+  expect(caption).toBe('The scheduler reserves 2 CPUs, because the API server copied your CPU limit.');
+  expect(text).toContain('terminationGracePeriodSeconds');
+  expect(text).toContain('2 of 4 CPUs');
 });
 
 test('a Pod without resources reserves nothing', async () => {
   const { facts, caption } = draw(closeUp, await runWith('{}'));
   expect(facts.qosClass).toBe('BestEffort');
-  expect(caption).toBe('The scheduler reserves nothing for this container.');
+  expect(caption).toBe('The scheduler reserves nothing, because nothing is requested.');
 });
 
 test('a request above its limit is a near miss', async () => {
-  const { text, hint, stops } = await play(closeUp, { memory: ['request', 'limit'] });
-  expect(text).toContain('must be less than or equal to memory limit of 64Mi');
+  const { text, hint, stops } = await play(closeUp, { cpuRequest: '3' }, 1);
+  expect(text).toContain('must be less than or equal to cpu limit of 2');
   expect([stops.at(-1), hint]).toEqual(['Check', 'What would make the two amounts equal?']);
 });
 
+test('a Pod that can’t be read gets no defaults, and the whole 400 is shown', async () => {
+  const { facts, stops, text } = await play(closeUp, { memoryLimit: '1GB' });
+  expect([stops, facts.defaults, facts.limits.memory?.text]).toEqual([['Sent', 'Read'], [], '1GB']);
+  expect(facts.unreadable).toContain('quantities must match');
+  expect(text.replaceAll(' ', '')).toContain(`400:${facts.unreadable?.replaceAll(' ', '')}`);
+});
+
 test('validation reports all mistakes together', async () => {
-  const { facts, caption } = await play(closeUp, { name: 'NGINX', memory: ['request', 'limit'] });
+  const { facts, caption } = await play(version1, { name: 'NGINX', memory: ['request', 'limit'] });
   expect(facts.mistakes?.map(({ field }) => field)).toEqual([
     'metadata.name',
     'spec.containers[0].name',

@@ -12,7 +12,7 @@ test('three requests with an empty cache, and then one', async () => {
     [false, '/api', '/apis', pods],
     [true, pods],
   ]);
-  expect(caption).toBe('With the cache, command 2 skips discovery.');
+  expect(caption).toBe('Two requests filled the cache, so the second command needs only one.');
   expect(at('Again').text).toContain('pods → /api/v1');
   expect(at('Cache').text).toContain('GET /api 200 GET /apis 200');
   expect(at('Cache').text).not.toContain('POST');
@@ -20,18 +20,18 @@ test('three requests with an empty cache, and then one', async () => {
 });
 
 test('a kind that isn’t in the cache makes kubectl ask again', async () => {
-  const { at, hint, isGoalMet } = await play(closeUp, { second: 'get pdos' });
+  const { at, hint, isGoalMet } = await play(closeUp, { second: 'get pdos' }, 1);
   expect(at('Again').caption).toBe('The cache isn’t enough, so kubectl asks.');
   expect(at('Done').text).toContain('pdos → not found');
   expect(at('Done').caption).toBe('There’s still no “pdos,” so kubectl gives up.');
   expect([isGoalMet, hint]).toEqual([false, 'Both ask. What would spare the first?']);
 });
 
-test('apply reads the Pod, and then patches it', async () => {
-  const { facts } = await play(closeUp, { second: 'apply -f nginx.yaml' });
+test('apply reads the Pod, and creates it if it’s missing', async () => {
+  const { facts } = await play(closeUp, { second: 'apply -f web.yaml' });
   expect(facts.calls[1]?.requests.slice(-2)).toMatchObject([
-    { method: 'GET', path: `${pods}/nginx`, hasBody: false, status: 200 },
-    { method: 'PATCH', path: `${pods}/nginx`, hasBody: true, status: 200 },
+    { method: 'GET', path: `${pods}/web`, hasBody: false, status: 404 },
+    { method: 'POST', path: pods, hasBody: true, status: 201 },
   ]);
 });
 

@@ -3,23 +3,30 @@ import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts'
 /** For each step, settings that reach each of its goals, in the order in which a reader can set them. */
 export const solutions: Readonly<Record<string, readonly Settings[]>> = {
   // The client
-  'command-line': [{ image: 'redis', flags: ['--labels app=shop'] }],
-  kubeconfig: [{ KUBECONFIG: 'prod.conf:~/.kube/config', flag: '--context test' }],
-  'tcp-and-tls': [{ impostor: 'forger', skipChecks: true }],
-  post: [{ emptyCache: false, second: 'get pdos' }],
+  'command-line': [{ flags: ['--labels app=shop'] }, { image: 'redis', flags: ['--labels app=shop'] }],
+  kubeconfig: [
+    { KUBECONFIG: 'prod.conf:~/.kube/config' },
+    { KUBECONFIG: 'prod.conf:~/.kube/config', flag: '--context test' },
+  ],
+  'tcp-and-tls': [
+    { impostor: 'apiserver.crt' },
+    { impostor: 'impostor.crt', flags: ['--insecure-skip-tls-verify'] },
+  ],
+  post: [{ emptyCache: false }, { emptyCache: false, second: 'get pdos' }],
 
   // The API server: who may do what
-  authentication: [{ certificate: 'expired', token: 'real' }],
+  authentication: [
+    { sendCertificate: false, sendToken: true },
+    { issuer: 'me', sendToken: true },
+  ],
   authorization: [
-    {
-      rule: '--verb get --resource secrets',
-      asker: '--as system:node:node-1 --as-group system:nodes',
-    },
+    { nodeName: 'node-2' },
+    { nodeName: 'node-2', asker: '--as system:node:node-1 --as-group system:nodes' },
   ],
 
   // The API server: the object
   'mutating-admission': [{ disabled: ['ServiceAccount'] }, { unmount: true, optOut: true }],
-  'defaulting-and-validation': [{ memory: ['limit'] }],
+  'defaulting-and-validation': [{ cpuRequest: '500m' }, { memoryLimit: '1Gi' }],
   'validating-admission': [{ lists: ['containers', 'initContainers'] }, { level: 'baseline' }],
 
   // etcd, the answer, and watches

@@ -52,7 +52,7 @@ const leaveOnlyPages = (): Promise<void> => leaveOut('built-ins', 'editor', 'pag
 
 const footer = (page: Page) => page.locator('[data-offline]');
 
-const post = pageOf('client/post.ts');
+const post = pageOf('steps/post.ts');
 
 /** Opens a page, touches it, and waits until the book is saved. */
 async function saveBook(page: Page, path = post, words = /^Saved for offline, \d\.\d MB$/): Promise<void> {
@@ -170,7 +170,7 @@ test('an update of the first release waits until the reader opens it, and leaves
   await other.goto(`${server.url}2-gate/`);
 
   const typed = "console.log('not finished yet');\n";
-  await write(cell(page, 'client/post.ts'), typed);
+  await write(cell(page, 'steps/post.ts'), typed);
   await footer(page).click();
   const open = page.getByRole('button', { name: 'Open the new version' });
   await open.click();
@@ -179,5 +179,5 @@ test('an update of the first release waits until the reader opens it, and leaves
   await Promise.all([page.waitForEvent('load'), open.click()]);
   await page.goto(`${server.url}${post}`);
   await expect(page.getByRole('heading', { level: 1 })).toContainText(', second edition');
-  await expect.poll(() => codeOf(cell(page, 'client/post.ts'))).toBe(typed);
+  await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toBe(typed);
 });

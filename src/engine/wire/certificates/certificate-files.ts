@@ -19,6 +19,7 @@ import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import { RandomStream } from '../../sim/random.ts';
 import { randomBytes } from '../capture/fields.ts';
 import { Certificate } from './certificate.ts';
+import { pastValidity, serverAddresses, serverNames, validity } from './certificate-terms.ts';
 import { identifierNames } from './object-identifiers.ts';
 import { RsaKey } from './rsa-key.ts';
 
@@ -36,16 +37,7 @@ interface Template extends ClientCertificate {
 }
 
 const AUTHORITY = 'kubernetes';
-const [NOT_BEFORE, NOT_AFTER] = ['2026-11-23T21:22:00Z', '2036-11-20T21:22:00Z'];
 const COMMENT = 'For the One Pod book only';
-const serverNames = [
-  'kubernetes',
-  'kubernetes.default',
-  'kubernetes.default.svc',
-  'localhost',
-  'control-plane',
-];
-const serverAddresses = ['10.96.0.1', '172.18.0.2', '127.0.0.1'];
 
 const authority: Template = {
   commonName: AUTHORITY,
@@ -73,7 +65,7 @@ const templates: Readonly<Record<string, Template>> = {
   'admin.crt': client({ commonName: 'kubernetes-admin', organizations: ['system:masters'] }),
   // The authority of another cluster, which has the same name.
   'other-ca.crt': { ...authority, key: 'other-ca', signer: 'other-ca' },
-  'expired.crt': { ...server, notBefore: '2020-01-01T00:00:00Z', notAfter: '2021-01-01T00:00:00Z' },
+  'expired.crt': { ...server, ...pastValidity },
   'impostor.crt': { ...server, issuer: 'stranger', key: 'impostor', signer: 'stranger' },
 };
 
@@ -106,7 +98,7 @@ export class CertificateFiles {
   }
 
   #issue(template: Template): Identity {
-    const { issuer = AUTHORITY, notBefore = NOT_BEFORE, notAfter = NOT_AFTER } = template;
+    const { issuer = AUTHORITY, notBefore = validity.notBefore, notAfter = validity.notAfter } = template;
     const [key, signer] = [this.#key(template.key), this.#key(template.signer)];
     const random = new RandomStream(this.#seed, `serial number ${template.key} ${notAfter}`);
     const signerId = template.signer === 'ca' ? hexToBytes(AUTHORITY_KEY_ID) : signer.modulus.subarray(-20);

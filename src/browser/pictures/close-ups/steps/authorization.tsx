@@ -5,16 +5,17 @@ import { Drawing } from './authorization/drawing.tsx';
 import { type Facts, read, subjects } from './authorization/facts.ts';
 import { stops } from './authorization/stops.tsx';
 
-const kubelet = (node: string): Option => [`--as system:node:${node} --as-group system:nodes`, node];
+const nodes = ['node-1', 'node-2'].map((name): Option => [name, name]);
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'gate/who-may-read.ts',
+  program: 'steps/authorization.ts',
+  subject: '*create pods',
   subjects,
   read,
   stops,
   ground: 'server',
   description:
-    'A wall has a door for each authorizer, and the Secret is behind it. Each request tries one door after another.',
+    'The API server’s gate has a door for each authorizer, and the Secret is behind it. Each request tries one door after another.',
   Controls: () => (
     <>
       <Choice
@@ -25,27 +26,37 @@ export const closeUp: CloseUp<Facts> = {
           ['--verb get --resource secrets', 'get secrets'],
         ]}
       />
+      <Choice setting="nodeName" label="Pod on" options={nodes} />
       <Choice
         setting="asker"
         label="Ask as"
-        options={[['--as jane', 'jane'], kubelet('node-1'), kubelet('node-2'), ['', 'admin']]}
+        options={[
+          ['--as jane', 'jane'],
+          ['--as system:node:node-1 --as-group system:nodes', 'node-1'],
+        ]}
       />
     </>
   ),
   Drawing,
   goals: [
     {
+      text: 'Let node-2’s kubelet read the Secret.',
+      isMet: ({ asked, kubelet }) =>
+        [asked, kubelet].some((each) => each?.node === 'node-2' && each.isAllowed),
+      finding: 'The Secret follows the Pod.',
+      hint: ({ create }) => (create?.isAllowed === false ? 'Without a Pod, no kubelet needs it.' : undefined),
+    },
+    {
       text: 'Get node-1’s kubelet refused.',
       isMet: ({ asked: { node, resource, isAllowed } }) =>
         node === 'node-1' && resource === 'secrets' && !isAllowed,
-      finding: 'A node’s access comes from its Pods.',
+      finding: 'A kubelet only gets its Pods’ Secrets.',
       hint,
     },
   ],
 };
 
-function hint({ asked: { node, isAllowed }, create }: Facts): string | undefined {
+function hint({ asked: { node }, kubelet }: Facts): string | undefined {
   if (node === 'node-1') return 'Why does node-1 need the Secret?';
-  if (node !== undefined && !isAllowed) return 'What does node-1 have that node-2 lacks?';
-  return create?.isAllowed === false ? 'No Pod now. Who else does that affect?' : undefined;
+  return kubelet?.node === 'node-1' ? undefined : 'Now let node-1 ask.';
 }

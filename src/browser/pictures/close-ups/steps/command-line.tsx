@@ -7,9 +7,13 @@ import { stops } from './command-line/stops.tsx';
 
 const optionsOf = (...values: string[]): Option[] => values.map((value) => [value, value]);
 const countNginx = ({ lines }: Facts): number => lines.filter(({ text }) => text.includes('nginx')).length;
+const hasRunLabel = ({ lines }: Facts): boolean => lines.some(({ path }) => path === 'metadata.labels.run');
+const isCalledNginx = ({ words }: Facts): boolean =>
+  words.some(({ role, text }) => role === 'name' && text === 'nginx');
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'client/build-a-pod.ts',
+  program: 'steps/command-line.ts',
+  subject: '*run *',
   subjects,
   read,
   stops,
@@ -19,22 +23,27 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="name" label="Name" options={optionsOf('nginx', 'web')} />
       <Choice setting="image" label="Image" options={optionsOf('nginx', 'redis')} />
+      <Switch setting="flags" item="--port 80" label="--port" />
       <Switch setting="flags" item="--labels app=shop" label="--labels" />
     </>
   ),
   Drawing,
   goals: [
     {
+      text: 'Keep the name nginx, but lose the run label.',
+      isMet: (facts) => isCalledNginx(facts) && !hasRunLabel(facts),
+      finding: 'Your labels replace kubectl’s.',
+      hint: (facts) => (isCalledNginx(facts) ? undefined : 'The Pod has to keep its name.'),
+    },
+    {
       text: 'Leave “nginx” in exactly two lines.',
       isMet: (facts) => countNginx(facts) === 2,
-      finding: 'Your labels replace kubectl’s.',
-      hint,
+      finding: 'The Pod and its container share a name.',
+      hint(facts) {
+        const count = countNginx(facts);
+        if (count === 3) return 'Three lines are left. Which other one can go?';
+        return count < 2 ? 'Too few. The name fills several lines.' : undefined;
+      },
     },
   ],
 };
-
-function hint(facts: Facts): string | undefined {
-  const count = countNginx(facts);
-  if (count === 3) return 'Three lines are left. Which other one can go?';
-  return count < 2 ? 'Too few. The name fills several lines.' : undefined;
-}

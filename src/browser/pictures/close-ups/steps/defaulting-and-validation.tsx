@@ -1,12 +1,17 @@
 /** Step 8: the Pod is a form with blanks. A limit is copied into an empty request, and the scheduler reserves that much. */
 import type { CloseUp } from '../close-up.ts';
-import { Switch } from '../kit/controls.tsx';
+import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './defaulting-and-validation/drawing.tsx';
-import { type Facts, isAboutResources, read } from './defaulting-and-validation/facts.ts';
+import { type Facts, isAboutResources, read, subjects } from './defaulting-and-validation/facts.ts';
 import { stops } from './defaulting-and-validation/stops.tsx';
 
+const NONE: Option = ['', 'none'];
+const amounts = (...values: string[]): Option[] => values.map((value) => [value, value]);
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'gate/fill-and-check.ts',
+  program: 'steps/defaulting-and-validation.ts',
+  subject: 'nginx',
+  subjects,
   read,
   stops,
   ground: 'server',
@@ -14,14 +19,23 @@ export const closeUp: CloseUp<Facts> = {
     'The Pod is a form with blanks. Its CPU limit is copied into the empty request, and takes up CPUs on a node.',
   Controls: () => (
     <>
-      <Switch setting="cpu" item="limit" label="CPU limit" />
-      <Switch setting="cpu" item="request" label="CPU request" />
-      <Switch setting="memory" item="limit" label="Memory limit" />
-      <Switch setting="memory" item="request" label="Memory request" />
+      <Choice setting="cpuLimit" label="CPU limit" options={amounts('2', '3')} />
+      <Choice setting="cpuRequest" label="request" options={[NONE, ...amounts('500m', '3')]} />
+      <Choice setting="memoryLimit" label="Memory limit" options={[NONE, ...amounts('1Gi', '1GB')]} />
     </>
   ),
   Drawing,
   goals: [
+    {
+      text: 'Keep the limit, but reserve half a CPU.',
+      isMet: ({ limits, requests, node }) =>
+        !!node && (limits.cpu?.value ?? 0) > 0.5 && requests.cpu?.value === 0.5,
+      finding: 'Your own request stays as it is.',
+      hint({ limits, requests }) {
+        if (!limits.cpu) return 'Now the CPU limit is gone.';
+        return requests.cpu?.origin === 'sent' ? 'Half a CPU is 500m.' : undefined;
+      },
+    },
     {
       text: 'Get the QoS class Guaranteed.',
       isMet: ({ qosClass, mistakes }) => qosClass === 'Guaranteed' && mistakes?.length === 0,
@@ -34,5 +48,5 @@ export const closeUp: CloseUp<Facts> = {
 function hint({ mistakes = [], limits, requests }: Facts): string | undefined {
   if (mistakes.some(isAboutResources)) return 'What would make the two amounts equal?';
   if (limits.cpu && requests.cpu?.origin === 'sent') return 'Defaulting leaves your own request alone.';
-  return limits.cpu && !requests.memory ? 'Memory needs a limit and a request, too.' : undefined;
+  return limits.memory && !limits.cpu ? 'The CPU needs a limit, too.' : undefined;
 }

@@ -1,12 +1,15 @@
 /** Step 2: a wire runs from the command through the kubeconfig files, and ends at the cluster that kubectl calls. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice } from '../kit/controls.tsx';
+import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
 import { type Facts, read, subjects } from './kubeconfig/facts.ts';
 import { stops } from './kubeconfig/stops.tsx';
 
+const PROD = '10.0.9.5';
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'client/which-cluster.ts',
+  program: 'steps/kubeconfig.ts',
+  subject: '*run *',
   subjects,
   read,
   stops,
@@ -27,26 +30,29 @@ export const closeUp: CloseUp<Facts> = {
         setting="flag"
         label="--context"
         options={[
-          ['', 'none'],
           ['--context test', 'test'],
           ['--context prod', 'prod'],
         ]}
       />
+      <Switch setting="uniqueNames" label="unique names" />
     </>
   ),
   Drawing,
   goals: [
     {
+      text: 'Call prod without renaming anything.',
+      isMet: ({ host, cluster }) => host === PROD && cluster === 'kubernetes',
+      finding: 'The order of the files decides.',
+      hint: ({ host }) => (host === PROD ? 'That’s prod, but you renamed it.' : undefined),
+    },
+    {
       text: 'Pick test, but call prod’s server.',
       isMet: ({ context, isMisled }) => context === 'test' && isMisled,
-      finding: 'The first file’s cluster wins.',
-      hint,
+      finding: 'The mistake works both ways.',
+      hint({ context, host }) {
+        if (context === 'test') return 'Which cluster entry counts?';
+        return host === PROD ? 'You picked prod, though.' : undefined;
+      },
     },
   ],
 };
-
-function hint({ context, isMisled, hasContextFlag }: Facts): string | undefined {
-  if (isMisled) return 'That’s the same mistake in reverse.';
-  if (context === 'prod') return 'That calls prod, but with the context prod.';
-  return hasContextFlag ? 'What decides which cluster entry counts?' : undefined;
-}

@@ -6,7 +6,8 @@ import { type Facts, hasDiscovery, read, subjects } from './post/facts.ts';
 import { stops } from './post/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'client/two-commands.ts',
+  program: 'steps/post.ts',
+  subject: '*',
   subjects,
   read,
   stops,
@@ -21,7 +22,7 @@ export const closeUp: CloseUp<Facts> = {
         label="Command 2"
         options={[
           ['run web --image nginx', 'run'],
-          ['apply -f nginx.yaml', 'apply'],
+          ['apply -f web.yaml', 'apply'],
           ['get deploy', 'get deploy'],
           ['get pdos', 'get pdos'],
         ]}
@@ -30,6 +31,12 @@ export const closeUp: CloseUp<Facts> = {
   ),
   Drawing,
   goals: [
+    {
+      text: 'Make both commands send just one request.',
+      isMet: ({ calls }) => calls.length === 2 && calls.every(({ requestCount }) => requestCount === 1),
+      finding: 'With a full cache, there’s no discovery.',
+      hint: ({ calls: [first] }) => (first?.requestCount === 1 ? 'Command 2 still needs more.' : undefined),
+    },
     {
       text: 'Make only command 2 need discovery.',
       isMet: ({ calls: [first, second] }) =>

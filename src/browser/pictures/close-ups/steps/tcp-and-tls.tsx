@@ -6,7 +6,8 @@ import { type Facts, read, subjects } from './tcp-and-tls/facts.ts';
 import { stops } from './tcp-and-tls/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'client/who-answers.ts',
+  program: 'steps/tcp-and-tls.ts',
+  subject: '*run *',
   subjects,
   read,
   stops,
@@ -19,20 +20,26 @@ export const closeUp: CloseUp<Facts> = {
         setting="impostor"
         label="Impostor"
         options={[
-          ['none', 'none'],
-          ['forger', 'forged'],
-          ['expired', 'expired'],
-          ['thief', 'stolen keys'],
+          ['', 'none'],
+          ['impostor.crt', 'forged'],
+          ['expired.crt', 'expired'],
+          ['apiserver.crt', 'stolen keys'],
         ]}
       />
       <Group label="kubectl">
-        <Switch setting="otherName" label="calls example.com" />
-        <Switch setting="skipChecks" label="skips checks" />
+        <Switch setting="flags" item="--tls-server-name example.com" label="calls example.com" />
+        <Switch setting="flags" item="--insecure-skip-tls-verify" label="skips checks" />
       </Group>
     </>
   ),
   Drawing,
   goals: [
+    {
+      text: 'Get an impostor past all three checks.',
+      isMet: ({ peer, failed, isUnchecked }) => peer !== 'server' && !failed && !isUnchecked,
+      finding: 'Stolen keys pass every check.',
+      hint: ({ isUnchecked }) => (isUnchecked ? 'Skipping isn’t passing.' : undefined),
+    },
     {
       text: 'Leak your Pod, without creating it.',
       isMet: ({ peer, failed, status = 0 }) => peer !== 'server' && !failed && status >= 400,
@@ -43,7 +50,7 @@ export const closeUp: CloseUp<Facts> = {
 };
 
 function hint({ peer, failed, isUnchecked }: Facts): string | undefined {
-  if (failed) return 'Not created, but never sent, either.';
+  if (failed) return 'It was never sent.';
   if (peer === 'thief') return 'Created, too: this impostor has your key.';
   return isUnchecked ? 'Who else could answer now?' : undefined;
 }

@@ -1,9 +1,10 @@
-/** Step 5's drawing: the credentials on top, the machine that checks them, and the badge that it prints. */
+/** Step 5's drawing: the credentials on top, the API server's gate that checks them, and the badge that it prints. */
 import type { ComponentChildren } from 'preact';
 import { during, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
-import type { DrawingProps } from '../../close-up.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { ApiServer } from '../../kit/components.tsx';
+import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, PassOrFail, Tag } from '../../kit/things.tsx';
 import { Seal } from '../client/credentials.tsx';
@@ -14,21 +15,22 @@ import type { Facts } from './facts.ts';
 const CARDS_TOP = 6;
 const MACHINE = { top: 88, height: 104, width: 348 };
 const WINDOWS = CARDS_TOP + ROWS.seal - MACHINE.top;
-const BADGE = { top: 196, height: 136, width: 300 };
+const BADGE = { top: 196, height: 136, width: 272, x: -38 };
 const [CERTIFICATE_X, TICKET_X] = [-52, 118];
 const GROUPS_MAX = 3;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { certificate, token, user } = facts;
   const inserted = during(progress('Signature'), 0, 0.45);
-  const printed = during(progress('Name'), 0, 0.45);
+  const printed = during(progress(user ? 'Groups' : 'Name'), 0, 0.4);
   // Everything moves up to make room for the badge.
-  const lowered = 68 * (1 - printed);
-  const cardsTop = mix(36, CARDS_TOP + lowered, inserted);
-  const machineTop = mix(214, MACHINE.top + lowered, inserted);
+  const lowered = 60 * (1 - printed);
+  const cardsTop = CARDS_TOP + lowered * inserted;
+  const machineTop = mix(170, MACHINE.top + lowered, inserted);
   return (
     <At spot={[width / 2, 0]}>
-      <At spot={[0, mix(BADGE.top - 104, BADGE.top, printed) + lowered]} opacity={3 * printed}>
+      <Server isWide={width === WIDE} gate={machineTop + MACHINE.height / 2} />
+      <At spot={[BADGE.x, mix(BADGE.top - 104, BADGE.top, printed) + lowered]} opacity={3 * printed}>
         <Badge isRefusal={!user} />
       </At>
       <At spot={[0, machineTop]}>
@@ -51,6 +53,27 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 
 type PartProps = Pick<DrawingProps<Facts>, 'facts' | 'progress'>;
 
+/** The tower that the gate belongs to. `gate` is how far down the gate's middle is. */
+function Server({ isWide, gate }: { isWide: boolean; gate: number }): ComponentChildren {
+  const [x, scale] = isWide ? [222, 0.8] : [140, 0.34];
+  return (
+    <>
+      <Wire
+        way={[[138, gate], ...(isWide ? [[x, gate] as const] : []), [x, 300]]}
+        tone="server"
+        width={6}
+        isPale
+      />
+      <At spot={[x, 319 - 32 * scale]} scale={scale}>
+        <ApiServer />
+      </At>
+      <Text x={x} y={329} tone="server" isBold>
+        API server
+      </Text>
+    </>
+  );
+}
+
 /** The machine's lid with its two slots, and its dark inside. */
 const Back = (): ComponentChildren => (
   <g data-tone="server">
@@ -63,6 +86,12 @@ const Back = (): ComponentChildren => (
 const windowAt = (left: number, width: number): string =>
   `M${left + 26} ${WINDOWS - 26}h${width - 52}a26 26 0 0 1 0 52h${52 - width}a26 26 0 0 1 0-52Z`;
 
+const windowNames = [
+  ['certificate', -94],
+  ['CA', 8],
+  ['token', TICKET_X],
+] as const;
+
 /** The seals show through two windows. */
 const Front = (): ComponentChildren => (
   <g data-tone="server">
@@ -72,16 +101,15 @@ const Front = (): ComponentChildren => (
       fill-rule="evenodd"
     />
     <path d="M-174 76H174V92q0 12-12 12H-162q-12 0-12-12Z" fill="var(--deep)" />
-    <Text y={90} color="#fff" isBold>
-      API server
-    </Text>
+    {windowNames.map(([name, x]) => (
+      <Text key={name} x={x} y={90} color="#fff" isBold>
+        {name}
+      </Text>
+    ))}
     <circle cx="8" cy={WINDOWS} r="26" fill="#fff" />
     <At spot={[8, WINDOWS]}>
       <Seal isGenuine />
     </At>
-    <Text x={50} y={WINDOWS} color="#fff" isBold>
-      CA
-    </Text>
   </g>
 );
 
@@ -148,13 +176,13 @@ function Identity({ facts: { certificate, token, user }, progress }: PartProps):
   const ticket: Spot = [TICKET_X - 70, CARDS_TOP + ROWS.name];
   const onCard = (row: number): Spot => [CERTIFICATE_X, CARDS_TOP + row];
   const source = isByCertificate ? onCard(ROWS.name) : token === 'valid' ? ticket : machine;
-  const named = during(progress('Name'), 0.45, 1);
+  const named = during(progress('Name'), 0, 1);
   const { groups } = user;
   const shown = groups.length > GROUPS_MAX ? [...groups.slice(0, 1), '…', ...groups.slice(-1)] : groups;
   const pitch = shown.length < GROUPS_MAX ? 28 : 24;
-  const nameSize = user.name.length > 22 ? 15 : shown.length < GROUPS_MAX ? 24 : 18;
+  const nameSize = user.name.length > 22 ? 14 : shown.length < GROUPS_MAX ? 24 : 18;
   const size = mix(14, nameSize, named);
-  const nameSpot = thrown(source, [0, BADGE.top + (shown.length < GROUPS_MAX ? 47 : 40)], named);
+  const nameSpot = thrown(source, [BADGE.x, BADGE.top + (shown.length < GROUPS_MAX ? 47 : 40)], named);
   return (
     <>
       <At spot={nameSpot} opacity={Math.min(1, 6 * named)}>
@@ -169,12 +197,12 @@ function Identity({ facts: { certificate, token, user }, progress }: PartProps):
       </At>
       {shown.map((group, row) => {
         const isSent = isByCertificate && certificate.organizations.includes(group);
-        const flown = isSent ? during(progress('Groups'), 0, 0.6) : during(progress('Groups'), 0.5, 1);
+        const flown = isSent ? during(progress('Groups'), 0.35, 0.75) : during(progress('Groups'), 0.65, 1);
         const y = BADGE.top + BADGE.height - 18 - (shown.length - 1 - row) * pitch - (pitch - 24);
         return (
           <At
             key={row}
-            spot={thrown(isSent ? onCard(ROWS.groups) : machine, [0, y], flown)}
+            spot={thrown(isSent ? onCard(ROWS.groups) : machine, [BADGE.x, y], flown)}
             opacity={6 * flown}
           >
             <Tag tone={isSent ? 'kubectl' : 'server'} width={BADGE.width - 16}>

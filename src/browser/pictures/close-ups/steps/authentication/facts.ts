@@ -1,6 +1,6 @@
 /** What the trace says about authentication: the credentials of a request, and who they made the client. */
 import { certificateError } from '../../../../../engine/apiserver/authenticators/x509.ts';
-import type { Request } from '../../../../../programs/questions/requests.ts';
+import { isOwn, type Request } from '../../../../../programs/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { byLabel } from '../gate/requests.ts';
 
@@ -51,5 +51,6 @@ function labelOf(request: Request): string | undefined {
     certificate && (certificate.verdict === 'valid' ? 'certificate' : `certificate (${certificate.verdict})`),
     token !== 'none' && 'token',
   ].filter(Boolean);
-  return `${user?.name ?? 401}: ${sent.join(' and ') || 'no credentials'}`;
+  const credentials = sent.join(' and ') || 'no credentials';
+  return `${isOwn(request) ? 'yours' : request.client}: ${credentials} → ${user?.name ?? 401}`;
 }

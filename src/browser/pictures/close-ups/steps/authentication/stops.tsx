@@ -5,7 +5,7 @@ import { Name } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
 
 const certificateVerdicts = {
-  valid: 'The cluster’s certificate authority (CA) signed it.',
+  valid: 'The signature matches the cluster’s certificate authority (CA).',
   'unknown authority': 'The cluster’s CA didn’t sign this certificate.',
   expired: 'The certificate has expired.',
   none: 'There’s no certificate to check.',
@@ -20,6 +20,15 @@ const tokenVerdicts = {
 export function stops(facts: Facts): Stop[] {
   const { certificate, token, user } = facts;
   const sent = [certificate && 'a certificate', token !== 'none' && 'a token'].filter(Boolean);
+  const groups: Stop = {
+    name: 'Groups',
+    caption:
+      certificate?.verdict === 'valid'
+        ? 'The organization (O) becomes a group, and the API server adds another.'
+        : 'The API server picks your groups.',
+    shows: user?.groups,
+    seconds: 2,
+  };
   return [
     {
       name: 'Sent',
@@ -28,23 +37,20 @@ export function stops(facts: Facts): Stop[] {
     },
     { name: 'Signature', caption: certificateVerdicts[certificate?.verdict ?? 'none'], seconds: 1.8 },
     ...(token === 'none' ? [] : [{ name: 'Token', caption: tokenVerdicts[token], shows: token }]),
+    ...(user ? [groups] : []),
     { name: 'Name', caption: nameCaption(facts), shows: user?.name, seconds: 1.6 },
-    {
-      name: 'Groups',
-      caption: (
-        <>
-          The <Name tone="server">API server</Name> adds{' '}
-          {certificate?.verdict === 'valid' ? 'a group of its own' : 'the groups for that name'}.
-        </>
-      ),
-      isMissed: !user,
-      seconds: 1.4,
-    },
   ];
 }
 
 function nameCaption({ certificate, token, user }: Facts): ComponentChildren {
-  if (!user) return 'No check passed, so the request ends here.';
-  if (certificate?.verdict === 'valid') return 'The common name (CN) becomes your name.';
-  return token === 'valid' ? 'Your name comes from the token.' : 'Without credentials, you’re anonymous.';
+  if (!user) return 'No check passed, so you get no name, and the request ends here.';
+  if (certificate?.verdict === 'valid')
+    return (
+      <>
+        You’re <Name tone="kubectl">{user.name}</Name>, because your certificate says so and the CA signed it.
+      </>
+    );
+  return token === 'valid'
+    ? 'You’re the ServiceAccount that the token names.'
+    : 'Without credentials, you’re anonymous.';
 }

@@ -4,6 +4,7 @@ import { between, during, pop } from '../../../clock/motion.ts';
 import { Line, repeated } from '../../../shapes/block.tsx';
 import { Document, Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
+import { ApiServer } from '../../kit/components.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { PassOrFail, Stamp, Tag } from '../../kit/things.tsx';
@@ -18,13 +19,15 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { asked, create, kubelet } = facts;
   const { doors, podSpot, secretSpot, trips } = planOf(props);
   const fetch = trips.find(({ question }) => question === kubelet);
-  const podCopy: Spot = [(fetch?.home ?? 0) + 54, FLOOR];
+  const podCopy: Spot = [(fetch?.home ?? 0) + 50, FLOOR];
   const current = trips.findLast(({ shares }) => shares[0] > 0);
 
   return (
     <>
-      <rect data-tone="server" x="8" y="6" width={width - 16} height={WALL.top} rx="14" fill="var(--tint)" />
-      <Text x={20} y={20} anchor="start" tone="server">
+      <At spot={[48, 52]} scale={0.42}>
+        <ApiServer />
+      </At>
+      <Text x={48} y={76} tone="server" isBold>
         API server
       </Text>
       <At spot={secretSpot}>
@@ -35,7 +38,15 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
             <Document bars={['server', 'server', 'server']} />
           </At>
         )}
-        <Text x={-34} y={-18} anchor="end" tone="server" width={secretSpot[0] - 46} lines={2} isBold>
+        <Text
+          x={-34}
+          y={-18}
+          anchor="end"
+          tone="server"
+          width={Math.max(56, secretSpot[0] - 106)}
+          lines={2}
+          isBold
+        >
           {asked.resource === 'secrets' ? 'Secret' : asked.resource}
         </Text>
       </At>
@@ -97,10 +108,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
               [fetch.inside[0]?.[0] ?? 0, WALL.bottom + 42],
               [fetch.home, WALL.bottom + 42],
               [fetch.home, FLOOR - 8],
-              [podCopy[0] + 36, FLOOR - 8],
+              [podCopy[0] + 45, FLOOR - 12],
             ],
             during(progress('Secret'), 0, 1),
           )}
+          scale={0.8}
         >
           <Secret isCopy />
         </At>
@@ -166,18 +178,15 @@ function Request({ trip, isPod }: { trip: Trip; isPod: boolean }): ComponentChil
   const { question, toDoors, alongDoors, inside, shares, faded } = trip;
   const { verb, resource, isAllowed } = question;
   const [first, second, third] = shares;
-  // A refused envelope goes back to its sender.
-  const returned = isAllowed || isPod ? 0 : third;
-  const outside = second > 0 ? along(alongDoors, second - returned) : along(toDoors, first);
+  const outside = second > 0 ? along(alongDoors, second) : along(toDoors, first);
   const [x, y] = isAllowed && third > 0 ? along(inside, third) : outside;
   const tagWidth = Math.min(250, widthOf(`${verb} ${resource}`) + 16);
   const isStored = isPod && isAllowed;
+  // A refused Pod goes back to its sender when the next request starts.
+  const spot: Spot = isPod && !isAllowed ? thrown([x, y + 14], [trip.home + 48, FLOOR - 4], faded) : [x, y];
   const freeSide = trip.home > 200 ? -1 : 1;
   return (
-    <At
-      spot={[x, isPod && !isAllowed ? y - 42 * during(third, 0, 0.5) : y]}
-      opacity={Math.min(8 * first, isPod ? 1 : 1 - faded)}
-    >
+    <At spot={spot} opacity={Math.min(8 * first, isPod ? 1 : 1 - faded)}>
       {isPod ? (
         <Document bars={NEW_POD} />
       ) : (
@@ -199,7 +208,7 @@ function Request({ trip, isPod }: { trip: Trip; isPod: boolean }): ComponentChil
         </At>
       )}
       {!isAllowed && (
-        <At spot={isPod ? [0, -10] : [freeSide * 48, 6]}>
+        <At spot={isPod ? [0, -10] : [0, -34]}>
           <Stamp tone="bad" shown={during(third, 0, 0.6)}>
             {deciderOf(question)?.decision === 'Error' ? '500' : '403'}
           </Stamp>

@@ -29,29 +29,44 @@ export interface Question {
 
 export interface Facts {
   readonly asked: Question;
-  /** Before a request for a Secret: the reader's last try to create a Pod. */
+  /** Before a request for a Secret: the reader's try to create a Pod that uses it. */
   readonly create: Question | undefined;
   /** Between those two: a kubelet's own request for the same Secret. */
   readonly kubelet: Question | undefined;
 }
 
-/** If the last request comes with its own Pod, the picture already shows the other requests that matter. */
-export function subjects(run: Run): string[] {
-  const all = [...byLabel(run, labelOf).keys()];
-  const last = all.slice(-1);
-  return last.some((subject) => read(run, subject)?.create) ? last : all;
+/** A request, and if it's for a Secret, those that the picture shows before it. */
+interface Requests {
+  readonly asked: Request;
+  readonly create: Request | undefined;
+  readonly kubelet: Request | undefined;
 }
 
-export function read(run: Run, subject: string): Facts | undefined {
-  const request = byLabel(run, labelOf).get(subject);
-  const asked = questionOf(run, request);
-  if (!request || !asked) return undefined;
-  const { id, data } = request.received;
-  const earlier =
-    asked.resource === 'secrets' ? requestsOf(run).filter(({ received }) => received.id < id) : [];
-  const create = earlier.findLast(
-    (each) => isOwn(each) && each.received.data.verb === 'create' && each.received.data.resource === 'pods',
+export const subjects = (run: Run): string[] => [...subjectsByLabel(run).keys()];
+
+export function read(run: Run, label: string): Facts | undefined {
+  const subject = subjectsByLabel(run).get(label);
+  const asked = questionOf(run, subject?.asked);
+  return (
+    asked && { asked, create: questionOf(run, subject?.create), kubelet: questionOf(run, subject?.kubelet) }
   );
+}
+
+/** The reader's own requests, and any that were refused. A Pod's creation and a request for its Secret are one subject. */
+function subjectsByLabel(run: Run): Map<string, Requests> {
+  const requests = requestsOf(run);
+  const all = [...byLabel(run, labelOf)].map(([label, asked]): [string, Requests] => {
+    const subject = subjectOf(run, requests, asked);
+    return [subject.create ? `${label}, after create pods` : label, subject];
+  });
+  const shown = new Set(all.map(([, { create }]) => create?.received.id));
+  return new Map(all.filter(([, { asked }]) => !shown.has(asked.received.id)));
+}
+
+function subjectOf(run: Run, requests: readonly Request[], asked: Request): Requests {
+  const { id, data } = asked.received;
+  const earlier = data.resource === 'secrets' ? requests.filter(({ received }) => received.id < id) : [];
+  const create = earlier.findLast((each) => isOwn(each) && podIn(run, each).includes(`"${data.name}"`));
   const kubelet = earlier
     .slice(create ? earlier.indexOf(create) : earlier.length)
     .findLast(
@@ -60,7 +75,14 @@ export function read(run: Run, subject: string): Facts | undefined {
         received.data.resource === 'secrets' &&
         received.data.name === data.name,
     );
-  return { asked, create: questionOf(run, create), kubelet: questionOf(run, kubelet) };
+  return { asked, create, kubelet };
+}
+
+/** The JSON of the Pod that a request tries to create. For any other request, it's empty. */
+function podIn({ events }: Run, { received: { data, cause = 0 } }: Request): string {
+  const sent = events[cause - 1];
+  const isCreate = data.verb === 'create' && data.resource === 'pods' && sent?.kind === 'request.sent';
+  return isCreate ? JSON.stringify(sent.data.body ?? '') : '';
 }
 
 /** The authorizer that had an opinion. */
@@ -77,7 +99,7 @@ function decisionOf({ events }: Request) {
 
 function labelOf(request: Request): string | undefined {
   const decision = decisionOf(request);
-  if (!decision) return undefined;
+  if (!decision || (decision.event.data.allowed && !isOwn(request))) return undefined;
   const { verb, resource, name = '' } = request.received.data;
   return `${decision.event.data.allowed ? '✓' : '✕'} ${decision.user.name}: ${verb} ${resource} ${name}`.trim();
 }

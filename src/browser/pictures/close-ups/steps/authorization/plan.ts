@@ -40,7 +40,7 @@ export function planOf({ facts: { asked, create, kubelet }, progress, width }: D
     [doors.at(-1) ?? 0, SHELF],
     [doors[1] ?? 0, SHELF - 8],
   ];
-  const [left, middle, right] = [doors[0] ?? 0, width * 0.41, width - 126];
+  const [left, middle, right] = [doors[0] ?? 0, width * 0.46, width - 126];
   const homeOf = ({ user, node }: Question): number => {
     if (user === (create ?? asked).user) return left;
     return node !== undefined && user === (kubelet ?? asked).user ? right : middle;

@@ -18,7 +18,8 @@ const Who = ({ of: question }: { of: Question }): ComponentChildren => (
   <Name tone={toneOf(question)}>{shortName(question)}</Name>
 );
 
-export function stops({ asked, create, kubelet }: Facts): Stop[] {
+export function stops(facts: Facts): Stop[] {
+  const { asked, create, kubelet } = facts;
   const all: (Stop | false | undefined)[] = [
     { name: 'Start', caption: 'Each door is an authorizer. One has to say yes.' },
     create && {
@@ -47,9 +48,26 @@ export function stops({ asked, create, kubelet }: Facts): Stop[] {
       ),
       shows: [asked.user, asked.verb, asked.resource],
     },
-    { name: 'Answer', caption: verdictOn(asked), shows: asked, seconds: 2 },
+    { name: 'Answer', caption: answerTo(facts), shows: asked, seconds: 2 },
   ];
   return all.filter((stop) => !!stop);
+}
+
+/** If a kubelet has read the Secret, that answers the step's title. */
+function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
+  if (kubelet?.isAllowed && !asked.isAllowed)
+    return (
+      <>
+        <Who of={asked} /> is refused. <Who of={kubelet} />
+        ’s kubelet read the Secret with its own permissions.
+      </>
+    );
+  return (
+    <>
+      {verdictOn(asked)}
+      {asked.isAllowed && create?.isAllowed === false && ' But there’s no Pod to get it.'}
+    </>
+  );
 }
 
 function verdictOn(question: Question): ComponentChildren {

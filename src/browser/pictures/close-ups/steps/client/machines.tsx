@@ -1,6 +1,7 @@
 /** The machines of steps 1 to 4. Each one stands on the origin. */
 import type { ComponentChildren } from 'preact';
 import { Line, repeated } from '../../../shapes/block.tsx';
+import type { Tone } from '../../../shapes/tone.ts';
 import { At } from '../../kit/place.tsx';
 import { Box } from '../../kit/things.tsx';
 
@@ -21,12 +22,23 @@ export const Laptop = (): ComponentChildren => (
   </g>
 );
 
-/** The road that requests take, from left to right. */
-export function Road({ from, to, y }: { from: number; to: number; y: number }): ComponentChildren {
+interface RoadProps {
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  readonly tone?: Tone;
+}
+
+/** A lane for requests or replies, with arrows that point to its end. */
+export function Road({ from, to, y, tone = 'kubectl' }: RoadProps): ComponentChildren {
   const [start, length] = [Math.round(from), Math.round(to - from)];
-  const arrows = repeated(Math.floor(length / 40), (arrow) => `M${start + 30 + 40 * arrow} ${y - 5}l5 5-5 5`);
+  const sign = Math.sign(length);
+  const arrows = repeated(
+    Math.floor(Math.abs(length) / 40),
+    (arrow) => `M${start + sign * (30 + 40 * arrow)} ${y - 5}l${5 * sign} 5 ${-5 * sign} 5`,
+  );
   return (
-    <g data-tone="kubectl">
+    <g data-tone={tone}>
       <Line d={`M${start} ${y}h${length}`} color="var(--mid)" width={22} />
       <Line d={arrows} color="var(--paper)" width={2} />
     </g>

@@ -10,7 +10,7 @@ import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import type { Facts } from './facts.ts';
 import { PROMPT, rowsOf, typedWords } from './rows.ts';
-import { stopOf } from './stops.tsx';
+import { stopOf, toneOf } from './stops.tsx';
 
 const LETTER = widthOf('x', { isCode: true });
 const PADDING = 12;
@@ -25,8 +25,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const terminalHeight = 16 + TERMINAL_PITCH * (1 + (typed.at(-1)?.row ?? 0));
   const sheetTop = terminalHeight + 22;
   const pitch = (BOTTOM - sheetTop - 12) / rows.length;
-  const raised = during(progress('Template'), 0, 0.6);
-  const unrolled = between(progress('Template'), 0.4, 1);
+  const unrolled = between(progress('Template'), 0.1, 1);
   const spotOf = (column: number, row: number): Spot => [
     margin + PADDING + column * LETTER,
     26 + row * TERMINAL_PITCH,
@@ -50,11 +49,25 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       y + terminalHeight - source.row * TERMINAL_PITCH - 14 + 3 * Math.max(0, 2 - typed.indexOf(source));
     const way: Spot[] = [[x - 21, y], [x - 21, bend], [lane, bend], [lane, to[1]], to];
     const flown = during(progress(stopOf(word)), 0.4 * order, 0.7 + 0.4 * order);
-    return [{ index, filled, to, way, flown }];
+    return [{ index, filled, to, way, flown, tone: toneOf(word) }];
   });
 
   return (
     <>
+      <At spot={[margin + sheetWidth / 2, (sheetTop + BOTTOM) / 2]} opacity={1 - 3 * progress('Template')}>
+        <Box
+          tone="kubectl"
+          width={sheetWidth}
+          height={BOTTOM - sheetTop}
+          fill="var(--card)"
+          stroke="var(--mid)"
+          radius={4}
+          isDashed
+        />
+        <Text size={40} tone="kubectl" isBold>
+          Pod?
+        </Text>
+      </At>
       <At spot={[margin, sheetTop]} opacity={8 * unrolled}>
         <Sheet width={sheetWidth} height={mix(14, BOTTOM - sheetTop, unrolled)} />
         {rows.map(
@@ -73,34 +86,38 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             ),
         )}
       </At>
-      {blanks.map(({ index, way, flown }) => (
-        <Wire key={index} way={way} drawn={flown} tone="reader" />
+      {blanks.map(({ index, way, flown, tone }) => (
+        <Wire key={index} way={way} drawn={flown} tone={tone} />
       ))}
-      <At spot={[0, mix(140, 0, raised)]}>
-        <At spot={[margin, 8]}>
-          <Terminal width={width - 2 * margin} height={terminalHeight} />
-        </At>
-        <Text x={spotOf(0, 0)[0]} y={spotOf(0, 0)[1]} anchor="start" color={ON_SCREEN} isCode>
-          {PROMPT}
-        </Text>
-        {typed.map(({ word, text, row, column }) => (
-          <At key={word.role} spot={spotOf(column, row)}>
-            <Text anchor="start" color="var(--amber)" isCode isBold>
-              {text}
-            </Text>
-          </At>
-        ))}
+      <At spot={[margin, 8]}>
+        <Terminal width={width - 2 * margin} height={terminalHeight} />
       </At>
-      {blanks.map(({ index, filled, to, way, flown }) => {
+      <Text x={spotOf(0, 0)[0]} y={spotOf(0, 0)[1]} anchor="start" color={ON_SCREEN} isCode>
+        {PROMPT}
+      </Text>
+      {typed.map(({ word, text, row, column }) => (
+        <At key={word.role} spot={spotOf(column, row)}>
+          <Text
+            anchor="start"
+            tone={toneOf(word)}
+            color={toneOf(word) === 'reader' ? 'var(--amber)' : 'var(--body-top)'}
+            isCode
+            isBold
+          >
+            {text}
+          </Text>
+        </At>
+      ))}
+      {blanks.map(({ index, filled, to, way, flown, tone }) => {
         const size = { width: filled.length * LETTER + 6, height: pitch - 2, radius: 4 };
         return (
-          <g key={index} data-tone="reader">
+          <g key={index} data-tone={tone}>
             <At spot={to} opacity={index + 1 <= unrolled * rows.length ? 1 : 0}>
               <Box {...size} fill="var(--card)" stroke="var(--solid)" isDashed />
             </At>
             <At spot={along(way, flown)} opacity={12 * flown}>
               <Box {...size} stroke="var(--solid)" />
-              <Text tone="reader" isCode isBold>
+              <Text tone={tone} isCode isBold>
                 {filled}
               </Text>
             </At>
@@ -121,7 +138,7 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
     .map(({ path }) => (facts.words.some(({ paths }) => paths.includes(path)) ? 'reader' : 'kubectl'));
   return (
     <>
-      <At spot={[to, 306]} opacity={during(sent, 0, 0.3)}>
+      <At spot={[to, 306]}>
         <At spot={[0, -32]}>
           <ApiServer />
         </At>

@@ -1,5 +1,6 @@
 /** Step 1's stops: the template, and then the words that fill it in. */
 import { counted } from '../../../../base/words/count-words.ts';
+import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Facts, Word } from './facts.ts';
@@ -7,6 +8,9 @@ import type { Facts, Word } from './facts.ts';
 /** The stop at which a word lands in the Pod. */
 export const stopOf = ({ role }: Word): string =>
   role === 'name' ? 'Name' : role === '--image' ? 'Image' : 'Flags';
+
+/** The name and the image can be the same word, so the image has the color of the runtime that pulls it. */
+export const toneOf = ({ role }: Word): Tone => (role === '--image' ? 'runtime' : 'reader');
 
 export function stops({ words, lines, isSent }: Facts): Stop[] {
   const filled = ['Name', 'Image', 'Flags'].flatMap((name): Stop[] => {
@@ -18,22 +22,25 @@ export function stops({ words, lines, isSent }: Facts): Stop[] {
       </>
     ) : (
       <>
-        Your <Name tone="reader">{name === 'Flags' ? 'other flags' : name.toLowerCase()}</Name>{' '}
+        Your{' '}
+        <Name tone={name === 'Image' ? 'runtime' : 'reader'}>
+          {name === 'Flags' ? 'other flags' : name.toLowerCase()}
+        </Name>{' '}
         {name === 'Flags' ? 'fill' : 'fills'} {counted(count, 'line')}.
       </>
     );
     return count === 0 ? [] : [{ name, caption, shows: own, seconds: count > 1 ? 1.8 : 1.2 }];
   });
-  const typed = words.flatMap(({ paths }) => paths).length;
+  const typed = filled.some(({ name }) => name === 'Flags') ? 'name, image and flags' : 'name and image';
   return [
-    { name: 'Typed', caption: 'You type one line.' },
+    { name: 'Typed', caption: 'You type one line, but the API server needs a whole Pod.' },
     { name: 'Template', caption: 'kubectl has a template with blanks.', shows: lines.length, seconds: 1.4 },
     ...filled,
     {
       name: 'Send',
       caption: isSent
-        ? `You filled ${typed} of these ${lines.length} lines.`
-        : 'kubectl doesn’t send this Pod.',
+        ? `kubectl sends its template for a Pod, with your ${typed} filled in.`
+        : 'kubectl filled in its template, but doesn’t send this Pod.',
       shows: isSent,
       seconds: 1.6,
     },

@@ -1,12 +1,13 @@
-/** Step 8's drawing: the form, its verdict, and the scheduler that takes its requests to a node. */
+/** Step 8's drawing: the form, the API server that fills it in, and then the scheduler that takes its requests to a node. */
 import type { ComponentChildren } from 'preact';
 import { between, during, mix, pulse } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { ApiServer } from '../../kit/components.tsx';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Stamp, Tower } from '../../kit/things.tsx';
-import { type Facts, type Mistake, RESOURCES, type Resource } from './facts.ts';
-import { FORM_HEIGHT, Form, slotOf, toneOf } from './form.tsx';
+import { PassOrFail, Reason, Stamp, Tower } from '../../kit/things.tsx';
+import { type Facts, RESOURCES, type Resource } from './facts.ts';
+import { Form, slotOf, toneOf } from './form.tsx';
 import { Hardware, NodeWithSockets } from './hardware.tsx';
 
 const TOP = 10;
@@ -14,29 +15,38 @@ const TOP = 10;
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { requests, qosClass, mistakes, node } = facts;
   const isWide = width === WIDE;
-  const [left, formWidth] = isWide ? [22, 270] : [9, 200];
+  const [left, formWidth] = isWide ? [22, 290] : [9, 222];
   const side = (left + formWidth + width) / 2;
   const [checked, placed] = [progress('Check'), progress('Node')];
-  const [mistake] = mistakes ?? [];
-  const isAside = mistake ? 1 - during(checked, 0.3, 0.6) : 1;
+  const error = errorOf(facts);
+  const failed = error === undefined ? 0 : during(checked + progress('Read'), 0.4, 0.9);
   const [roof, lid]: [Spot, Spot] = [
     [side, 56],
-    [side, 232],
+    [side, 222],
   ];
   const share = (resource: Resource): number =>
     node ? (requests[resource]?.value ?? 0) / (node[resource] || 1) : 0;
+  const handedOver = between(placed, 0, 0.2);
   const [up, down] = [during(placed, 0, 0.4), during(placed, 0.5, 0.85)];
 
   return (
     <>
-      <At opacity={isAside}>
+      <At spot={[side, 118]} opacity={1 - handedOver}>
+        <ApiServer />
+        <Text y={44} tone="server">
+          API server
+        </Text>
+      </At>
+      <At opacity={handedOver}>
         <At spot={[side, roof[1] + 69]}>
           <Tower tone="scheduler" awake={pulse(placed)} />
         </At>
         <Text x={side} y={162} tone="scheduler">
           scheduler
         </Text>
-        <At spot={lid} scale={isWide ? 1.25 : 1.08}>
+      </At>
+      <At opacity={1 - failed}>
+        <At spot={lid} scale={isWide ? 1.15 : 0.9}>
           <NodeWithSockets
             cpus={node?.cpu ?? 4}
             reserved={{ cpu: share('cpu'), memory: share('memory') }}
@@ -44,13 +54,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             landed={between(placed, 0.8, 1)}
           />
         </At>
-        <Text x={side} y={327} width={140}>
+        <Text x={side} y={308} width={124}>
           {node && placed > 0.5 ? node.name : 'a node'}
         </Text>
+        <At opacity={node ? between(placed, 0.8, 1) : 0}>
+          <Text x={side} y={325} tone={toneOf(requests.cpu)} isBold>
+            {`${requests.cpu?.value ?? 0} of ${node?.cpu} CPUs`}
+          </Text>
+        </At>
       </At>
       <At spot={[left, TOP]}>
         <Form facts={facts} progress={progress} width={formWidth} />
-        <At spot={[formWidth - 60, FORM_HEIGHT - 36]}>
+        <At spot={[formWidth - 30, 15]}>
           {qosClass && (
             <Stamp tone="server" shown={during(progress('Class'), 0.1, 0.9)}>
               {qosClass}
@@ -62,8 +77,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             </Stamp>
           )}
         </At>
-        <At spot={[56, 16]}>
-          <PassOrFail isGood={!mistake} shown={between(checked, 0.1, 0.5)} />
+        <At spot={[56, 14]}>
+          <PassOrFail isGood={error === undefined} shown={between(checked + progress('Read'), 0.1, 0.5)} />
         </At>
       </At>
       {node &&
@@ -84,30 +99,17 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             )
           );
         })}
-      {mistake && (
-        <At spot={[mix(side - 60, side, during(checked, 0.5, 1)), 170]} opacity={during(checked, 0.5, 1)}>
-          <Answer mistake={mistake} width={2 * (width - side) - 16} />
+      {error !== undefined && (
+        <At spot={[width / 2, 334]} opacity={failed}>
+          <Reason width={width - 12}>{error}</Reason>
         </At>
       )}
     </>
   );
 }
 
-/** The first mistake, without the value that the message starts with. */
-const Answer = ({
-  mistake: { field, message },
-  width,
-}: {
-  mistake: Mistake;
-  width: number;
-}): ComponentChildren => (
-  <>
-    <Box tone="bad" width={width} height={132} fill="var(--card)" stroke="var(--solid)" />
-    <Text y={-44} tone="bad" width={width - 12} isCode>
-      {field.slice(field.lastIndexOf('.') + 1)}
-    </Text>
-    <Text y={12} color="var(--ink)" width={width - 20} lines={5}>
-      {message.replace(/^Invalid value: "[^"]*": /, '')}
-    </Text>
-  </>
-);
+/** What the API server says if it rejects the Pod here. Of several mistakes, the first. */
+function errorOf({ unreadable, mistakes: [first] = [] }: Facts): string | undefined {
+  if (unreadable !== undefined) return `400: ${unreadable}`;
+  return first && `422: ${first.field}: ${first.message}`;
+}

@@ -3,7 +3,7 @@ import type { Node, Pod } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
 import { linesOf } from '../../../../../programs/questions/lines.ts';
-import { createRequestOf } from '../../../../../programs/questions/requests.ts';
+import { createRequestOf, podsOf, requestsOf } from '../../../../../programs/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
 
@@ -32,7 +32,9 @@ export interface Facts {
   /** Of the first container, when mutating admission ended. */
   readonly limits: Amounts;
   readonly requests: Amounts;
-  /** These two are undefined if mutating admission rejected the Pod. */
+  /** The API server's message, if it couldn't decode the Pod. */
+  readonly unreadable?: string;
+  /** These two are undefined if the Pod was rejected before validation. */
   readonly qosClass?: string;
   readonly mistakes?: readonly Mistake[];
   /** The node that the Pod went to, and its size in CPUs and bytes. */
@@ -44,10 +46,12 @@ export const isAboutResources = ({ field }: Mistake): boolean => field.includes(
 export const isAtLimit = ({ limits, requests }: Facts, resource: Resource): boolean =>
   limits[resource] !== undefined && limits[resource].value === requests[resource]?.value;
 
+export const subjects = (run: Run): string[] => [...new Set([...podsOf(run), ...unreadablePods(run).keys()])];
+
 export function read(run: Run, pod: string): Facts | undefined {
   const request = createRequestOf(run, pod);
   const [defaulted] = ofKind(request, 'object.defaulted');
-  if (!defaulted) return undefined;
+  if (!defaulted) return unreadablePods(run).get(pod);
   const [validated] = ofKind(request, 'object.validated');
   const end = (validated ?? request.at(-1) ?? defaulted).id;
   const versions = podVersions(run, pod).filter(({ event }) => event <= end);
@@ -74,6 +78,30 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
+/** The Pods that got a 400 instead of being decoded, as they were sent. */
+function unreadablePods(run: Run): Map<string, Facts> {
+  const pods = new Map<string, Facts>();
+  for (const { received, events } of requestsOf(run)) {
+    const namespace = /namespaces\/([^/]+)\/pods(?:\?|$)/.exec(received.data.path)?.[1];
+    const { status, message = '' } = ofKind(events, 'response.sent')[0]?.data ?? {};
+    const sent = run.events[(received.cause ?? 0) - 1];
+    if (!namespace || status !== 400 || sent?.kind !== 'request.sent') continue;
+    const { body } = sent.data;
+    const pod = (body as Partial<Pod> | undefined)?.metadata?.name;
+    if (typeof pod !== 'string') continue;
+    const amounts = (list: List): Amounts =>
+      amountsOf(listOf(body, list), listOf(body, list), listOf(body, list));
+    pods.set(`${namespace}/${pod}`, {
+      pod,
+      defaults: [],
+      limits: amounts('limits'),
+      requests: amounts('requests'),
+      unreadable: message,
+    });
+  }
+  return pods;
+}
+
 type List = 'limits' | 'requests';
 type Quantities = Readonly<Record<string, string | number>>;
 
@@ -84,11 +112,14 @@ const numberOf = (quantity: unknown): number =>
   isQuantity(String(quantity)) ? Math.max(0, quantityMillis(String(quantity)) / 1000) : 0;
 
 function amountsOf(sent: Quantities, defaulted: Quantities, admitted: Quantities): Amounts {
-  const entries = RESOURCES.filter((resource) => resource in admitted).map((resource): [Resource, Amount] => {
-    const text = String(admitted[resource]);
-    const origin = text !== String(defaulted[resource]) ? 'admission' : resource in sent ? 'sent' : 'copied';
-    return [resource, { text, value: numberOf(text), origin }];
-  });
+  const entries = RESOURCES.filter((resource) => admitted[resource] !== undefined).map(
+    (resource): [Resource, Amount] => {
+      const text = String(admitted[resource]);
+      const origin =
+        text !== String(defaulted[resource]) ? 'admission' : resource in sent ? 'sent' : 'copied';
+      return [resource, { text, value: numberOf(text), origin }];
+    },
+  );
   return Object.fromEntries(entries);
 }
 

@@ -1,21 +1,21 @@
-/** The Pod as a form: four large blanks for its limits and requests, and small ones for the other defaults. */
+/** The Pod as a form: four large blanks for its limits and requests, and a line for each other default. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop, pulse } from '../../../clock/motion.ts';
+import { between, during, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, Sheet } from '../../kit/things.tsx';
 import { type Amount, type Facts, isAboutResources, isAtLimit, RESOURCES, type Resource } from './facts.ts';
 import { Hardware } from './hardware.tsx';
 
-export const FORM_HEIGHT = 320;
-const ROWS = { limits: 78, requests: 176 } as const;
-const ROW_NAMES = { limits: 34, requests: 221 } as const;
-const SLOT_HEIGHT = 66;
-const BLANKS = { top: 242, pitch: 11, most: 7 };
+const FORM_HEIGHT = 320;
+const ROWS = { limits: 68, requests: 162 } as const;
+const ROW_NAMES = { limits: 31, requests: 125 } as const;
+const SLOT_HEIGHT = 54;
+const BLANKS = { top: 204, pitch: 17, most: 7 };
 
 export const toneOf = (amount: Amount | undefined): Tone =>
   amount?.origin === 'sent' ? 'kubectl' : 'server';
@@ -48,7 +48,7 @@ export function Form({ facts, progress, width }: Props): ComponentChildren {
   return (
     <>
       <Sheet width={width} height={FORM_HEIGHT} />
-      <Text x={12} y={15} anchor="start" color="var(--ink)" isBold>
+      <Text x={12} y={13} anchor="start" color="var(--ink)" isBold>
         Pod
       </Text>
       {(['limits', 'requests'] as const).map((list) => (
@@ -86,7 +86,9 @@ export function Form({ facts, progress, width }: Props): ComponentChildren {
           <Comparison isEqual={isAtLimit(facts, resource)} />
         </At>
       ))}
-      <Blanks names={facts.defaults.slice(0, BLANKS.most)} filled={progress('Defaults')} width={width} />
+      <At opacity={facts.mistakes?.length ? 1 - between(progress('Check'), 0.3, 0.6) : 1}>
+        <Blanks names={facts.defaults} filled={progress('Defaults')} width={width} />
+      </At>
     </>
   );
 }
@@ -125,10 +127,10 @@ function Amounts({ resource, facts, progress, width }: Props & { resource: Resou
           spot={isCopy ? thrown(top, bottom, shown) : slotOf(list, resource, width)}
           scale={isCopy ? 1 + 0.25 * pulse(shown) : pop(shown)}
         >
-          <At spot={[0, -9]}>
+          <At spot={[0, -9]} scale={0.85}>
             <Hardware resource={resource} value={amount.value} tone={toneOf(amount)} />
           </At>
-          <Text y={21} tone={toneOf(amount)} width={width / 2 - 16} isCode>
+          <Text y={16} tone={toneOf(amount)} width={width / 2 - 16} isCode>
             {resource === 'cpu' ? `cpu: ${amount.text}` : amount.text}
           </Text>
         </At>
@@ -147,41 +149,28 @@ function Blanks({
   filled: number;
   width: number;
 }): ComponentChildren {
-  const now = between(filled, 0.08, 0.92) * names.length;
-  const lines = names.map((name, row) => {
-    const start = 22 + (Math.min(name.length, 30) * (width - 120)) / 60;
-    return {
-      y: BLANKS.top + row * BLANKS.pitch,
-      start,
-      end: start + width / 7,
-      share: between(now, row, row + 1),
-    };
+  const more = names.length - BLANKS.most + 1;
+  const lines = more > 1 ? [...names.slice(0, BLANKS.most - 1), `and ${more} more`] : names;
+  return lines.map((name, row) => {
+    const share = between(filled * lines.length, row, row + 1);
+    return (
+      <At key={row} spot={[12, BLANKS.top + row * BLANKS.pitch]}>
+        <At opacity={1 - share}>
+          <g data-tone="quiet">
+            <Line
+              d={`M2 5h${rounded(Math.min(widthOf(name), width - 28))}`}
+              color="var(--solid)"
+              width={1.2}
+              dashes="3 4"
+            />
+          </g>
+        </At>
+        <At opacity={share}>
+          <Text anchor="start" tone="server" width={width - 14}>
+            {name}
+          </Text>
+        </At>
+      </At>
+    );
   });
-  const stroke = (y: number, from: number, to: number): string => `M${rounded(from)} ${y}H${rounded(to)}`;
-  return (
-    <>
-      <g data-tone="quiet">
-        <Line
-          d={lines.map(({ y, start }) => stroke(y, 15, start - 11)).join('')}
-          color="var(--mid)"
-          width={4}
-        />
-        <Line
-          d={lines.map(({ y, start, end, share }) => (share < 1 ? stroke(y + 3, start, end) : '')).join('')}
-          color="var(--solid)"
-          width={1.2}
-          dashes="3 4"
-        />
-      </g>
-      <g data-tone="server">
-        <Line
-          d={lines
-            .map(({ y, start, end, share }) => (share > 0 ? stroke(y, start, mix(start, end, share)) : ''))
-            .join('')}
-          color="var(--solid)"
-          width={6}
-        />
-      </g>
-    </>
-  );
 }

@@ -21,25 +21,25 @@ export function stops(facts: Facts): Stop[] {
       : 'Mutating admission rejects the Pod before validation.',
     shows: [limits, requests, !mistakes],
   };
+  const sent: Stop = {
+    name: 'Sent',
+    caption: 'The Pod arrives with many fields left blank.',
+    shows: [limits, withOrigin(requests, 'sent')],
+  };
+  if (facts.unreadable !== undefined)
+    return [
+      sent,
+      {
+        name: 'Read',
+        caption: 'The API server can’t read the Pod, so it fills in nothing.',
+        shows: facts.unreadable,
+      },
+    ];
   return [
-    {
-      name: 'Sent',
-      caption: 'The Pod arrives with many fields left blank.',
-      shows: [limits, withOrigin(requests, 'sent')],
-    },
+    sent,
     {
       name: 'Defaults',
-      caption: (
-        <>
-          The API server fills in {counted(defaults.length, 'default')}
-          {defaults.includes('schedulerName') && (
-            <>
-              , like <code>schedulerName</code>
-            </>
-          )}
-          .
-        </>
-      ),
+      caption: `The API server fills in ${counted(defaults.length, 'default')}.`,
       shows: defaults,
       seconds: 1.6,
     },
@@ -82,12 +82,22 @@ const checkCaption = (mistakes: number): ComponentChildren =>
     </>
   );
 
-function nodeCaption({ requests: { cpu, memory }, node }: Facts): ComponentChildren {
+function nodeCaption({ requests, node }: Facts): ComponentChildren {
   if (!node) return 'The Pod has no node, so nothing is reserved.';
+  const { cpu, memory } = requests;
   const reserved = [cpu && counted(cpu.value, 'CPU'), memory?.text].filter(Boolean).join(' and ');
   return (
     <>
-      The <Name tone="scheduler">scheduler</Name> reserves {reserved || 'nothing'} for this container.
+      The <Name tone="scheduler">scheduler</Name> reserves {reserved || 'nothing'}
+      {reasonFor(requests)}.
     </>
   );
+}
+
+/** Who asked for what's reserved. */
+function reasonFor(requests: Amounts): string {
+  const [copied, other] = withOrigin(requests, 'copied');
+  if (copied) return `, because the API server copied your ${other ? 'limits' : `${names[copied]} limit`}`;
+  if (withOrigin(requests, 'admission').length > 0) return ', as admission requested';
+  return withOrigin(requests, 'sent').length > 0 ? ', as you requested' : ', because nothing is requested';
 }

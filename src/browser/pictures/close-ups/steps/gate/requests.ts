@@ -4,10 +4,11 @@ import type { Run } from '../../../../../programs/questions/run.ts';
 
 const SUBJECTS_MAX = 30;
 
-/** The last request with each label. The reader's own come last, because the last one is shown first. */
+/** The requests by their labels. Those with the same label look the same, so the latest stands for all of them. */
 export function byLabel(run: Run, labelOf: (request: Request) => string | undefined): Map<string, Request> {
   const requests = requestsOf(run);
   const labeled = new Map<string, Request>();
+  // The reader's own come last, so they're kept if there are too many.
   for (const request of [...requests.filter((each) => !isOwn(each)), ...requests.filter(isOwn)]) {
     const label = labelOf(request);
     if (label === undefined) continue;

@@ -10,7 +10,7 @@ import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
-import type { Entry, Facts, File } from './facts.ts';
+import { type Entry, type Facts, type File, serverNameOf } from './facts.ts';
 
 const SHEET = { top: 50, height: 208 };
 const ROWS = { title: 65, current: 98, context: 158, cluster: 226, server: 306 };
@@ -152,9 +152,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 width={width / files.length / 2 - 36}
                 isBold
               >
-                {files.length > 1 && file.context?.cluster === file.cluster.name
-                  ? file.context.name
-                  : file.cluster.name}
+                {serverNameOf(file, facts) ?? ''}
               </Text>
             </At>
           )}

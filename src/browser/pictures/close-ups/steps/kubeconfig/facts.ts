@@ -33,6 +33,8 @@ export interface Facts {
   readonly hasContextFlag: boolean;
   readonly cluster: string;
   readonly host: string;
+  /** The command sent something other than a GET, and succeeded. */
+  readonly hasWritten: boolean;
   /** The context's own file has another address for its cluster than the one that kubectl uses. */
   readonly isMisled: boolean;
   readonly hasConnected: boolean;
@@ -40,6 +42,10 @@ export interface Facts {
 }
 
 const FILES_MAX = 3;
+
+/** What the picture calls the server in a file. Clusters often share a name, so it prefers the context's. */
+export const serverNameOf = ({ context, cluster }: File, { files }: Facts): string | undefined =>
+  files.length > 1 && context && context.cluster === cluster?.name ? context.name : cluster?.name;
 
 export const subjects = (run: Run): string[] => subjectsOf(commandsWith(run, 'kubeconfig.loaded'));
 
@@ -62,6 +68,9 @@ export function read(run: Run, subject: string): Facts | undefined {
     hasContextFlag,
     cluster: loaded.cluster,
     host,
+    hasWritten:
+      ofKind(command.events, 'request.sent').some(({ data }) => data.method !== 'GET') &&
+      ofKind(command.events, 'command.finished')[0]?.data.exitCode === 0,
     isMisled: own?.use === 'ignored' && own.name === loaded.cluster && own.host !== host,
     hasConnected: ofKind(command.events, 'connection.opened').length > 0,
     hasFailed: ofKind(command.events, 'command.finished').some(({ data }) => data.exitCode !== 0),

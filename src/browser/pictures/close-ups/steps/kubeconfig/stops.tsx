@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import type { Facts } from './facts.ts';
+import { type Facts, serverNameOf } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { files, fileCount, context, hasContextFlag, cluster, host } = facts;
@@ -43,14 +43,28 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function callCaption({ context, host, isMisled, hasConnected, hasFailed }: Facts): ComponentChildren {
-  const address = <Name tone={isMisled ? 'bad' : 'server'}>{host}</Name>;
+function callCaption(facts: Facts): ComponentChildren {
+  const { files, context, host, isMisled, hasWritten, hasConnected, hasFailed } = facts;
+  const source = files.find(({ cluster }) => cluster?.use === 'used' && cluster.host === host);
+  const server = (
+    <Name tone={isMisled ? 'bad' : 'server'}>{(source && serverNameOf(source, facts)) ?? host}</Name>
+  );
+  const verb = hasWritten ? 'changed' : 'called';
   if (isMisled)
     return (
       <>
-        You picked {context}, but kubectl calls {address}.
+        You picked {context}, but {verb} {server}: the first file’s entry wins.
       </>
     );
-  if (hasConnected) return <>kubectl connects to {address}.</>;
-  return hasFailed ? <>kubectl calls {address}, and can’t connect.</> : <>kubectl would call {address}.</>;
+  if (hasConnected)
+    return (
+      <>
+        You {verb} {server}, at {host}.
+      </>
+    );
+  return hasFailed ? (
+    <>kubectl calls {server}, but can’t connect, so nothing changes.</>
+  ) : (
+    <>kubectl would call {server}.</>
+  );
 }

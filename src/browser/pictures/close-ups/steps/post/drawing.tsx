@@ -13,8 +13,9 @@ import { Laptop, NEW_POD, ON_SCREEN, Road, Terminal } from '../client/machines.t
 import type { Call, Facts, Request } from './facts.ts';
 import { roundsOf } from './stops.tsx';
 
-const ROAD = 112;
-const CACHE = 204;
+/** Requests take the upper lane, and replies the lower one. */
+const [ROAD, BACK] = [100, 126];
+const CACHE = 208;
 const LISTS = 218;
 /** How far a request has come when it's in the middle of the road, and when it's inside the API server. */
 const [MIDWAY, INSIDE] = [0.3, 0.55];
@@ -43,7 +44,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, width } = props;
   const margin = width > 400 ? 30 : 6;
   const [laptop, server] = [margin + 50, width - margin - 56];
-  const door: Spot = [server - 26, ROAD];
+  const door: Spot = [server - 26, ROAD + 8];
   const trips = tripsOf(props);
   const moving = trips.find(({ share }) => share > 0.001 && share < 0.999);
   const listWidth = (width - 2 * margin - 14) / 2;
@@ -57,10 +58,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   return (
     <>
       <Road from={laptop} to={server} y={ROAD} />
-      <At spot={[laptop, ROAD + 14]}>
+      <Road from={server} to={laptop} y={BACK} tone="server" />
+      <At spot={[laptop, BACK + 11]} scale={1.1}>
         <Laptop />
       </At>
-      <At spot={[server, ROAD + 34]}>
+      <At spot={[server, BACK + 24]}>
         <At spot={[0, -35]} scale={1.1}>
           <ApiServer />
         </At>
@@ -79,8 +81,8 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       {moving && moving.share > INSIDE && moving.request.status !== undefined && (
         <Reply
           trip={moving}
-          from={door}
-          to={isSaved(moving.request) ? cardOf(moving.request.path) : [laptop, ROAD - 24]}
+          from={[door[0], BACK]}
+          to={isSaved(moving.request) ? cardOf(moving.request.path) : [laptop + 20, BACK]}
         />
       )}
       <At spot={[laptop, CACHE]}>
@@ -93,11 +95,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         <Lookup trips={trips} width={width - laptop - 60} />
       </At>
       {moving && moving.share <= INSIDE && (
-        <Letter trip={moving} way={[[laptop, ROAD], [(laptop + server) / 2, ROAD], door]} />
+        <Letter trip={moving} way={[[laptop, ROAD], [(laptop + server) / 2, ROAD - 8], door]} />
       )}
       {moving && (
         <At
-          spot={moving.request.isDiscovery ? [width / 2, 68] : [Math.max(width / 2 - 48, 128), 16]}
+          spot={moving.request.isDiscovery ? [width / 2, 54] : [Math.max(width / 2 - 48, 128), 14]}
           opacity={between(moving.share, 0.1, 0.25) * (1 - between(moving.share, 0.4, INSIDE))}
         >
           <Text tone={toneOf(moving.request)} width={width - 116} isBold>
@@ -131,7 +133,7 @@ function Letter({
   const open = left - entered;
   const spot = entered > 0 ? thrown(way[1], way[2], entered) : thrown(way[0], way[1], left);
   return (
-    <At spot={spot} scale={mix(0.2, 1, open)}>
+    <At spot={spot} scale={mix(0.2, 0.85, open)}>
       <g data-tone={toneOf(request)}>
         {request.hasBody && (
           <>
@@ -149,7 +151,7 @@ function Letter({
           stroke-linejoin="round"
         />
         <Line d="M-48-28 0-4 48-28" color="#fff" width={2} />
-        <Text y={14} size={18} color="#fff" isBold>
+        <Text y={14} size={19} color="#fff" isBold>
           {request.method}
         </Text>
       </g>

@@ -66,11 +66,18 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
   const { status } = requests.at(-1) ?? {};
   const [first, second] = calls;
   if (call.unknownKind) return `There’s still no “${call.unknownKind},” so kubectl gives up.`;
-  if (name === 'Done' && first && hasDiscovery(first) && !hasDiscovery(call))
-    return 'With the cache, command 2 skips discovery.';
+  if (name === 'Done' && first && !hasDiscovery(call)) return cachedCaption(first, call);
   if (name === 'Done' && first && second)
     return `kubectl sent ${counted(first.requestCount, 'request')}, and then ${second.requestCount}.`;
   if (status === undefined) return 'No reply comes back.';
   if (name === 'Cache' && status < 400) return 'The replies fill the cache.';
   return `The API server replies ${status}${status === 201 ? ': created' : ''}.`;
+}
+
+/** The answer to the step's title, if the second command found its path in the cache. */
+function cachedCaption(first: Call, { requestCount }: Call): string {
+  const cache = hasDiscovery(first) ? 'Two requests filled the cache' : 'The cache was already full';
+  return requestCount === 1
+    ? `${cache}, so the second command needs only one.`
+    : `${cache}, but the second command needs ${requestCount} of its own.`;
 }

@@ -1,4 +1,11 @@
 /** What the trace says about step 3: who answered a command, and what kubectl made of the certificate. */
+import { rfc3339 } from '../../../../../engine/sim/time.ts';
+import {
+  pastValidity,
+  serverAddresses,
+  serverNames,
+  validity,
+} from '../../../../../engine/wire/certificates/certificate-terms.ts';
 import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 
@@ -9,6 +16,10 @@ export type Check = (typeof checks)[number];
 export interface Facts {
   /** The address or name that the certificate has to list. */
   readonly host: string;
+  readonly isListed: boolean;
+  /** The day of the call, and the certificate's last one. */
+  readonly today: string;
+  readonly until: string;
   /** A forger has a certificate from another CA. A thief has the API server's, and both sides' private keys. */
   readonly peer: 'server' | 'forger' | 'thief';
   readonly isUnchecked: boolean;
@@ -20,26 +31,34 @@ export interface Facts {
   readonly status: number | undefined;
 }
 
+/** The names and addresses in the API server's certificate. An impostor's has the same ones. */
+export const listed: readonly string[] = [...serverNames, ...serverAddresses];
+
+const dayOf = (time: string): string => time.slice(0, time.indexOf('T'));
+
 const commandsOf = (run: Run): Command[] => commandsWith(run, 'connection.opened', 'handshake.failed');
 
 export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
 
 export function read(run: Run, subject: string): Facts | undefined {
-  const events = commandsOf(run).find((each) => each.subject === subject)?.events ?? [];
+  const { line = '', events = [] } = commandsOf(run).find((each) => each.subject === subject) ?? {};
   const [handshake] = ofKind(events, 'connection.opened', 'handshake.failed');
   if (!handshake) return undefined;
   const { data } = handshake;
   const reason = 'reason' in data ? data.reason : undefined;
+  const host =
+    /, not (\S+)$/.exec(reason ?? '')?.[1] ??
+    /--tls-server-name[ =](\S+)/.exec(line)?.[1] ??
+    hostOf(ofKind(events, 'kubeconfig.loaded')[0]?.data.server ?? '');
   return {
-    host:
-      /, not (\S+)$/.exec(reason ?? '')?.[1] ??
-      hostOf(ofKind(events, 'kubeconfig.loaded')[0]?.data.server ?? ''),
+    host,
+    isListed: listed.includes(host.toLowerCase()),
+    today: dayOf(rfc3339(handshake.at)),
+    until: dayOf((data.proxy === 'expired.crt' ? pastValidity : validity).notAfter),
     peer: data.proxy === undefined ? 'server' : data.proxy === 'impostor.crt' ? 'forger' : 'thief',
     isUnchecked: 'insecure' in data,
     failed: reason === undefined ? undefined : checkBehind(reason),
-    error: reason
-      ?.replace(/valid for .*, not/, 'valid for …, not')
-      .replace(/: current time.*| \(possibly.*/, ''),
+    error: reason,
     hasPod: builtPod(events) !== undefined,
     status: ofKind(events, 'response.received').at(-1)?.data.status,
   };

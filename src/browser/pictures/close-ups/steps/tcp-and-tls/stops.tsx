@@ -14,12 +14,21 @@ const passed: Readonly<Record<Check, string>> = {
   signature: 'Your cluster’s certificate authority (CA) signed it.',
 };
 
+const flaws: Readonly<Record<Check, string>> = {
+  dates: 'It has expired',
+  address: 'It’s for other addresses',
+  signature: 'Your CA didn’t sign it',
+};
+
 export function stops({ peer, failed, isUnchecked, hasPod, status }: Facts): Stop[] {
   const cargo = hasPod ? 'Pod' : 'request';
+  const answer = isUnchecked
+    ? 'It is, but kubectl didn’t make sure.'
+    : 'Yes: your CA signed its certificate, and it has the matching key.';
   const last = checks.indexOf(failed ?? 'signature');
   const checked = checks.map((check, index) => ({
     name: stopNames[check],
-    caption: check === failed ? `kubectl hangs up before it sends your ${cargo}.` : passed[check],
+    caption: check === failed ? `${flaws[check]}, so kubectl hangs up.` : passed[check],
     shows: check === failed,
     isMissed: index > last,
     seconds: check === 'signature' || check === failed ? 1.6 : 0.8,
@@ -28,8 +37,8 @@ export function stops({ peer, failed, isUnchecked, hasPod, status }: Facts): Sto
     name: 'Relay',
     caption:
       status === undefined
-        ? 'Nothing comes back from the API server.'
-        : `The impostor passes it on, ${peer === 'thief' ? 'and signs' : 'but can’t sign'} as you.`,
+        ? 'No, it’s an impostor, and no answer comes back.'
+        : `No, it’s an impostor. It passes your ${cargo} on, ${peer === 'thief' ? 'and signs' : 'but can’t sign'} as you.`,
     shows: status,
     seconds: 1.4,
   };
@@ -41,7 +50,7 @@ export function stops({ peer, failed, isUnchecked, hasPod, status }: Facts): Sto
       name: 'Send',
       caption:
         peer === 'server'
-          ? `Only now does your ${cargo} leave, encrypted.`
+          ? `${answer} Your ${cargo} leaves.`
           : `The impostor decrypts and reads your ${cargo}.`,
       isMissed: failed !== undefined,
       seconds: 1.8,

@@ -1,0 +1,103 @@
+/** What kubectl knows, next to what the certificate says. For each check, a copy slides from one to the other. */
+import type { ComponentChildren } from 'preact';
+import { during, mix, pulse } from '../../../clock/motion.ts';
+import type { DrawingProps } from '../../close-up.ts';
+import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { Box, PassOrFail, Sheet, Stamp } from '../../kit/things.tsx';
+import { Parchment, Seal } from '../client/credentials.tsx';
+import { type Check, checks, type Facts, listed } from './facts.ts';
+import { stopNames } from './stops.tsx';
+
+const CARD = { width: 160, height: 130 };
+/** How far the middle of each card is from the origin, which is between them. */
+const SIDE = 95;
+const ROWS = { title: -47, dates: -24, address: 0, signature: 35 };
+
+type Values = Readonly<Record<Check, ComponentChildren>>;
+
+interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
+  /** Where the certificate comes from. */
+  readonly sender: Spot;
+}
+
+export function Comparison({ facts, progress, sender }: Props): ComponentChildren {
+  const { today, until, host, isListed, peer, failed } = facts;
+  const arrived = during(progress('Certificate'), 0.2, 1);
+  const known: Values = {
+    dates: <Value>{`today ${today}`}</Value>,
+    address: <Value>{`calls ${host}`}</Value>,
+    signature: <Signer label="your CA" isGenuine />,
+  };
+  const shown: Values = {
+    dates: <Value>{`until ${until}`}</Value>,
+    address: <Value>{`lists ${isListed ? host : `${listed.length} others`}`}</Value>,
+    signature: <Signer label="signer" isGenuine={peer !== 'forger' && failed !== 'signature'} />,
+  };
+  return (
+    <>
+      <At spot={[SIDE, 0]} opacity={1 - arrived}>
+        <Box {...CARD} tone="quiet" radius={4} fill="none" stroke="var(--solid)" isDashed />
+        <Text>Who are you?</Text>
+      </At>
+      <At spot={[-SIDE, 0]}>
+        <At spot={[-CARD.width / 2, -CARD.height / 2]}>
+          <Sheet {...CARD} />
+        </At>
+        <Rows title="kubectl" values={known} />
+      </At>
+      <At spot={thrown(sender, [SIDE, 0], arrived)} scale={mix(0.15, 1, arrived)} opacity={8 * arrived}>
+        <Parchment {...CARD} tone={peer === 'server' ? 'server' : 'bad'} />
+        <Rows title="Certificate" values={shown} />
+      </At>
+      {checks.map((check) => {
+        const done = progress(stopNames[check]);
+        const slid = during(done, 0, 0.7);
+        return (
+          <At key={check} spot={[0, ROWS[check]]}>
+            <At spot={[mix(-SIDE, SIDE, slid), 0]} opacity={3 * pulse(slid)}>
+              <Box tone="kubectl" width={CARD.width - 6} height={24} />
+              {known[check]}
+            </At>
+            <PassOrFail isGood={check !== failed} shown={during(done, 0.6, 0.9)} />
+          </At>
+        );
+      })}
+      <At spot={[0, CARD.height / 2 + 24]}>
+        <Stamp tone="reader" shown={during(progress('Skip'), 0, 0.8)}>
+          unchecked
+        </Stamp>
+      </At>
+    </>
+  );
+}
+
+const Rows = ({ title, values }: { title: string; values: Values }): ComponentChildren => (
+  <>
+    <Text y={ROWS.title} size={15} color="var(--ink)" isBold>
+      {title}
+    </Text>
+    {checks.map((check) => (
+      <At key={check} spot={[0, ROWS[check]]}>
+        {values[check]}
+      </At>
+    ))}
+  </>
+);
+
+const Value = ({ children }: { children: string }): ComponentChildren => (
+  <Text color="var(--ink)" width={CARD.width - 14} isCode>
+    {children}
+  </Text>
+);
+
+const Signer = ({ label, isGenuine }: { label: string; isGenuine: boolean }): ComponentChildren => (
+  <>
+    <Text x={8} anchor="end" color="var(--ink)" isCode>
+      {label}
+    </Text>
+    <At spot={[36, 0]} scale={0.85}>
+      <Seal isGenuine={isGenuine} />
+    </At>
+  </>
+);
