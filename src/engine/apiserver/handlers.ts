@@ -193,7 +193,7 @@ async function serve(context: RequestContext): ReturnType<Connect> {
     case 'create':
       return await create(context, resource, subresource);
     case 'update': {
-      const { put } = await context.server.sim.load(() => import('./endpoints/put.ts'));
+      const { put } = await context.server.sim.load(importPut);
       return put(context, resource, subresource);
     }
     case 'patch':
@@ -210,12 +210,15 @@ async function serve(context: RequestContext): ReturnType<Connect> {
   }
 }
 
+const importPut = () => import('./endpoints/put.ts');
+const importMoreKinds = () => import('./resources/more-kinds.ts');
+
 /** Finds the resource that the path names. Returns undefined for other paths, such as /healthz. */
 const find = ({ info }: RequestContext): Resource | undefined => findResource(info.group, info.resource);
 
 async function findMore(context: RequestContext): Promise<Resource | undefined> {
   if (!context.info.isResourceRequest) return undefined;
-  return (await context.server.sim.load(() => import('./resources/more-kinds.ts'))).findMore(context);
+  return (await context.server.sim.load(importMoreKinds)).findMore(context);
 }
 
 /** Finds the request's resource, and rejects methods that the resource doesn't support. */

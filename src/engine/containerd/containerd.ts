@@ -23,6 +23,8 @@ import { type Node, nanos, runtimes, type Sandbox, sandboxById, taskById } from 
 
 export { PAUSE_IMAGE };
 
+const importMethods = () => import('./on-demand-methods.ts');
+
 const STATUS_MICROS = millis(1);
 
 export interface ContainerdOptions {
@@ -162,7 +164,7 @@ export class Containerd implements CriRuntime {
   /** Wraps a CRI method whose code loads on its first call. */
   #onDemand<M extends keyof typeof import('./on-demand-methods.ts')>(method: M): CriRuntime[M] {
     return (async (request: never) => {
-      const methods = await this.#sim.load(() => import('./on-demand-methods.ts'));
+      const methods = await this.#sim.load(importMethods);
       return methods[method](this.#node, request);
     }) as unknown as CriRuntime[M];
   }

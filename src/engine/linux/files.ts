@@ -5,7 +5,7 @@
 
 import { utf8 } from '../api/encoding/utf8.ts';
 import type { Micros } from '../sim/time.ts';
-import { Errno, errnoOf } from './errno.ts';
+import { Errno } from './errno.ts';
 import type { Input, Output } from './streams.ts';
 
 export { Errno };
@@ -148,28 +148,37 @@ export interface Found {
 }
 
 /** Looks up a path, or throws an Errno. With `follow: false`, a symbolic link at the end isn't followed. */
-export function find(root: Directory, path: string, { follow = true }: FindOptions = {}): Found {
+export function find(root: Directory, path: string, options?: FindOptions): Found {
+  const found = walk(root, path, options);
+  if (typeof found === 'string') throw new Errno(found);
+  return found;
+}
+
+/** Returns the FileNode (a file, directory or device) at a path, or undefined if there's none. */
+export function nodeAt(root: Directory, path: string, options?: FindOptions): FileNode | undefined {
+  const found = walk(root, path, options);
+  return typeof found === 'string' ? undefined : found.node;
+}
+
+/** It returns only an error's code, because an Error is slow to make, and a search of `$PATH` mostly fails. */
+function walk(root: Directory, path: string, { follow = true }: FindOptions = {}): Found | Errno['code'] {
   let found: Found = { path: '/', node: root };
   const rest = absolutePath(path).split('/').filter(Boolean);
   for (let links = 0; rest.length > 0; ) {
     const name = rest.shift() as string;
-    if (found.node.kind !== 'directory') throw new Errno('ENOTDIR');
+    if (found.node.kind !== 'directory') return 'ENOTDIR';
     const node = found.node.entries.get(name);
-    if (!node) throw new Errno('ENOENT');
+    if (!node) return 'ENOENT';
     if (node.kind !== 'link' || (rest.length === 0 && !follow)) {
       found = { path: `${found.path === '/' ? '' : found.path}/${name}`, node };
       continue;
     }
-    if (++links > LINKS_MAX) throw new Errno('ELOOP');
+    if (++links > LINKS_MAX) return 'ELOOP';
     rest.unshift(...absolutePath(node.target, found.path).split('/').filter(Boolean));
     found = { path: '/', node: root };
   }
   return found;
 }
-
-/** Returns the FileNode (a file, directory or device) at a path, or undefined if there's none. */
-export const nodeAt = (root: Directory, path: string, options?: FindOptions): FileNode | undefined =>
-  errnoOf(() => find(root, path, options)) ? undefined : find(root, path, options).node;
 
 /** Returns the directory at a path. Creates it and its parents if they're missing. */
 export function makeDirectories(root: Directory, path: string, mode = 0o755): Directory {

@@ -149,6 +149,8 @@ export class Simulation {
   readonly injections: Injection[] = [];
   readonly outages: Outages = new Outages(this);
   readonly #instances = new Map<unknown, unknown>();
+  /** What each function that was passed to `load` has returned. */
+  readonly #modules = new WeakMap<() => unknown, unknown>();
   /** Components call this function to log errors that aren't fatal. By default, it does nothing. */
   log: (line: string) => void = () => {};
   #clock: RealClock | undefined;
@@ -392,12 +394,16 @@ export class Simulation {
   /**
    * Loads a module on demand: `sim.load(() => import('./delete.ts'))`. The clock stops and no other process runs in
    * the meantime, so the result is the same whether or not the module was already loaded.
+   *
+   * Even an `import()` of a loaded module is slow, so pass the same function each time where that happens often.
    */
   async load<T>(importModule: () => Promise<T>): Promise<T> {
     const phase = this.#phase;
     this.#phase = 'yielding';
     try {
-      return await importModule();
+      const module = await (this.#modules.get(importModule) ?? importModule());
+      this.#modules.set(importModule, module);
+      return module as T;
     } finally {
       this.#phase = phase;
       this.#watch();
