@@ -1,9 +1,12 @@
 claims:
+  program:
+    - { cell: steps/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
   two-again:
+    - { cell: steps/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
     - { cell: life/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
   new-name:
     - { recording: life/coming-back.json, at: [a17, a22], holds: [web-7887448d46-n2fks, web-7887448d46-qgxmw] }
-    - { cell: life/coming-back.ts, holds: web-7887448d46-n87hz }
+    - { cell: steps/coming-back.ts, holds: web-7887448d46-n87hz }
     - { source: pkg/controller/controller_utils.go, function: GetPodFromTemplate }
   owners:
     - { source: pkg/controller/deployment/sync.go, function: DeploymentController.getNewReplicaSet }

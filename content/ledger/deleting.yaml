@@ -1,7 +1,9 @@
 claims:
+  program:
+    - { cell: steps/deleting.ts, holds: exit code 137 }
   two-pods:
     - { recording: story/scenarios/delete-grace.json, at: e0113, holds: 'ms: 1439.4' }
-    - { cell: life/delete-a-pod.ts, holds: [DELETED, 31s] }
+    - { cell: steps/deleting.ts, holds: Gone after 31 s }
   mark:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go, function: BeforeDelete }
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.CheckGracefulDelete }
@@ -14,7 +16,7 @@ claims:
   pid-1:
     - { recording: life/deleting-ignores-term.json, at: [a15, a17], holds: [SIGTERM, SIGKILL] }
     - { ledger: c33 }
-    - { cell: life/delete-a-pod.ts, holds: [Error, 31s] }
+    - { cell: steps/deleting.ts, holds: [31 s, exit code 137] }
   kill:
     - { recording: story-variations/delete-ignores-term.json, at: [e0051, e0053, e0060], holds: [StopContainer, '15', '9'] }
     - { recording: life/deleting-ignores-term.json, at: [a17, a20], holds: [SIGKILL, 'exitCode: 137'] }

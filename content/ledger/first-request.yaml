@@ -1,6 +1,8 @@
 claims:
+  program:
+    - { cell: steps/first-request.ts, holds: ['web-1: answered 3×', 'web-2: answered 3×', 'web-3: answered 6×'] }
   twelve:
-    - { cell: life/first-request.ts, holds: [10.111.238.23:80, answered] }
+    - { cell: steps/first-request.ts, holds: [10.108.62.237:80, answered] }
   dns:
     - { source: plugin/kubernetes/kubernetes.go, function: Kubernetes.findServices, project: CoreDNS }
   slice:
@@ -14,7 +16,7 @@ claims:
     - { source: pkg/proxy/iptables/proxier.go, function: Proxier.writeServiceToEndpointRules }
     - { cell: life/service-rules.ts, holds: [--mode random, DNAT --to-destination] }
   uneven:
-    - { cell: life/first-request.ts, holds: ['default/web-3: answered'] }
+    - { cell: steps/first-request.ts, holds: ['web-3: answered 6×'] }
   node-port:
     - { source: pkg/proxy/iptables/proxier.go, function: Proxier.syncProxyRules }
   load-balancer:

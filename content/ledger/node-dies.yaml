@@ -1,5 +1,8 @@
 claims:
+  program:
+    - { cell: steps/node-dies.ts, holds: ['kubectl: Running', 'really running: 1'] }
   puzzle:
+    - { cell: steps/node-dies.ts, holds: ['3:00  kubectl: Running, Running'] }
     - { cell: life/lose-a-node.ts, holds: [NotReady, 1/1, Running] }
   last-report:
     - { recording: story/scenarios/kubelet-down-long.json, at: kubectlWatch, holds: [NotReady, Running] }

@@ -1,6 +1,8 @@
 claims:
+  program:
+    - { cell: steps/rollout.ts, holds: of 40 requests }
   the-run:
-    - { cell: life/rollout.ts, holds: "curl: " }
+    - { cell: steps/rollout.ts, holds: Lost 4 of 40 }
     - { recording: life/rollout-plain.json, at: runs.0.requests, holds: ["sent: 536", "lost: 10"] }
   surge:
     - { source: pkg/controller/deployment/rolling.go, function: DeploymentController.rolloutRolling }

@@ -2,49 +2,86 @@ import { expect, test } from 'vitest';
 import { type Facts, shortName } from '../../src/browser/pictures/close-ups/steps/coming-back/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/coming-back.tsx';
 import { runCell } from '../content/run-cell.ts';
-import { draw, play } from './play.ts';
+import { draw, play, programOf, runText } from './play.ts';
+
+const [remove, relabel] = ['delete POD', 'label POD app=debug --overwrite'];
 
 const itemsOf = ({ items }: Facts): string[] =>
-  items.map(({ name, change, write }) => [shortName(name), change, write].filter(Boolean).join(' '));
+  items.map(({ name, earlier, change, write }) =>
+    [shortName(name), earlier && `was ${earlier}`, change, write].filter(Boolean).join(' '),
+  );
 
-test('a terminating Pod doesn’t count, and the text names the Pods of this run', async () => {
-  const { facts } = await play(closeUp);
-  expect(facts.count).toEqual({ wanted: 2, found: ['web-7887448d46-rpshk'] });
-  expect(itemsOf(facts)).toEqual(['9bbr2 terminating', 'rpshk', 'n87hz created']);
-});
+test.each([true, false])(
+  'a terminating Pod doesn’t count, and the text names the Pods (yours: %s)',
+  async (isYours) => {
+    const { facts } = await play(closeUp, { isYours });
+    expect(facts).toMatchObject({ isOwn: isYours, count: { wanted: 2, found: ['web-7887448d46-rpshk'] } });
+    expect(itemsOf(facts)).toEqual(['9bbr2 terminating', 'rpshk', 'n87hz created']);
+  },
+);
 
 test('the new Pod is stored after the count, and counted the next time around', async () => {
-  const { at } = await play(closeUp);
+  const { at, caption } = await play(closeUp, { isYours: false });
   expect(at('Count').text).toContain('wants 2, finds 1');
   expect(at('Count').text).not.toContain('n87hz');
   expect(at('Write').text).toMatch(/n87hz created.*wants 2, finds 1/);
   expect(at('Again').text).toContain('wants 2, finds 2');
+  expect(caption).toBe('The ReplicaSet controller wanted 2 Pods, counted 1, and created another.');
 });
 
-test('changes that pile up while the controller is off lead to one turn', async () => {
-  const { facts } = await play(closeUp, { second: 'relabel', isPaused: true });
-  expect(facts.count).toEqual({ wanted: 2, found: [] });
-  expect(itemsOf(facts)).toEqual(['9bbr2 gone', 'rpshk relabeled changed', 'qrng9 created', 'xdjrx created']);
-});
-
-test('a relabeled Pod shows its new label, and an earlier replacement is mentioned', async () => {
-  const { at } = await play(closeUp, { first: 'relabel', second: 'relabel' });
-  expect(at('Start').caption).toBe('The controller has already replaced one Pod.');
-  expect(at('Start').text).not.toContain('debug');
-  expect(at('Change').text).toContain('debug Pod rpshk relabeled');
-  expect((await play(closeUp)).at('Start').caption).toBe('The ReplicaSet asks for 2 Pods labeled web.');
+test('the calls of the reader’s reconcile play in the picture', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Write').text).toContain('web-7887448d46 → create');
+  expect(at('Again').text).toContain('web-7887448d46 → no writes');
 });
 
 test.each([
-  [{ second: 'relabel' }, 'It replaced the left Pod too quickly.'],
-  [{ second: 'delete', isPaused: true }, 'It finds 0, but no old Pod still runs.'],
-  [{ first: 'relabel', isPaused: true }, 'One Pod still counts.'],
-])('%j misses the goal', async (settings, hint) => {
-  expect(await play(closeUp, settings)).toMatchObject({ isGoalMet: false, hint });
+  ['count < 1', 'Your controller creates nothing, so no Pod comes back.', 0],
+  ['count < 4', 'With 3 Pods left, your ReplicaSet controller created another.', 1],
+])('with %s in reconcile, it draws what that does', async (condition, caption, created) => {
+  const drawn = draw(closeUp, await runText(programOf(closeUp).replace('count < wanted', condition)));
+  expect(drawn.caption).toBe(caption);
+  expect(drawn.facts.items.filter(({ write }) => write === 'created')).toHaveLength(created);
+});
+
+test.each([true, false])(
+  'changes that pile up during a pause lead to one turn (yours: %s)',
+  async (isYours) => {
+    const { facts } = await play(closeUp, { right: relabel, isPaused: true, isYours });
+    expect(facts).toMatchObject({ wasStopped: true, count: { wanted: 2, found: [] } });
+    expect(facts.items.map(({ change, write }) => change ?? write)).toEqual([
+      'gone',
+      'relabeled',
+      'created',
+      'created',
+    ]);
+  },
+);
+
+test.each([true, false])(
+  'a Pod that was relabeled earlier stays in the picture (yours: %s)',
+  async (isYours) => {
+    const { at, facts } = await play(closeUp, { left: relabel, right: relabel, isYours });
+    expect(itemsOf(facts)[0]).toBe('9bbr2 was relabeled');
+    expect(facts.items).toHaveLength(4);
+    expect(at('Start').text.match(/debug/g)).toHaveLength(1);
+    expect(at('Change').text.match(/debug/g)).toHaveLength(2);
+    expect((await play(closeUp)).at('Start').caption).toBe('The ReplicaSet asks for 2 Pods labeled web.');
+  },
+);
+
+test.each([
+  [{ right: relabel }, 'It replaced the left Pod too quickly.'],
+  [{ right: remove, isPaused: true }, 'It finds 0, but no old Pod still runs.'],
+  [{ left: relabel, isPaused: true }, 'One Pod still counts.'],
+])('%j misses the second goal', async (settings, hint) => {
+  expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
 });
 
 test('of a reader’s controller, it draws what it read and what it wrote', async () => {
-  const { facts, at, text } = draw(closeUp, await runCell('life/keeper/solution.ts'));
+  const { facts, at, text } = draw(closeUp, await runCell('life/keeper/solution.ts'), {
+    subject: 'ConfigMap blog',
+  });
   expect(facts).toMatchObject({
     controller: 'keeper',
     reads: [{ kind: 'Pod', name: 'blog', found: 0 }],

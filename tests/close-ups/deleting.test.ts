@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Facts } from '../../src/browser/pictures/close-ups/steps/deleting/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/deleting.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/deleting.tsx';
 import { draw, play, runText } from './play.ts';
 
 const saves = 'sleep 10; exit 0';
@@ -19,11 +20,14 @@ test('without a handler, Linux drops SIGTERM, and the kubelet removes the Pod af
   expect(at('Wait').text).toMatch(/Terminating.*SIGTERM dropped/);
   expect(at('Wait').text).not.toContain('exit code');
   expect(at('Kill').text).toMatch(/Terminating.*exit code 137/);
-  expect(at('Remove').text).toContain('gone 31 s');
+  expect(at('Remove').text).toMatch(/gone 31 s.*no handler/);
+  expect(at('Remove').caption).toBe(
+    'PID 1 has no SIGTERM handler, so containerd waited 30\u00a0s, then killed it.',
+  );
 });
 
 test('preStop takes its time from the handler', async () => {
-  const { facts, hint, isGoalMet } = await play(closeUp, { handler: saves, preStopSeconds: 25 });
+  const { facts, hint, isGoalMet } = await play(closeUp, { handler: saves, preStopSeconds: 25 }, 1);
   expect(secondsLeft(facts)).toBe(5);
   expect(hint).toBe('Saving takes 10\u00a0s, and only 5\u00a0s were left.');
   expect(isGoalMet).toBe(false);
@@ -34,11 +38,11 @@ test('a hook that outlasts the grace period leaves two seconds', async () => {
 });
 
 test('exiting without saving doesn’t reach the goal', async () => {
-  expect((await play(closeUp, { handler: 'exit 0', preStopSeconds: 25 })).isGoalMet).toBe(false);
+  expect((await play(closeUp, { handler: 'exit 0', preStopSeconds: 25 }, 1)).isGoalMet).toBe(false);
 });
 
 test('a finalizer keeps the Pod after the kubelet is done', async () => {
-  const { facts, text } = await play(closeUp, { handler: 'exit 0', finalizer: true });
+  const { facts, text } = await play(version1, { handler: 'exit 0', finalizer: true });
   expect(facts.isConfirmed).toBe(true);
   expect(facts.goneAt).toBeUndefined();
   expect(text).toContain('held by a finalizer');
@@ -54,8 +58,8 @@ await cluster.kubectl('delete pod app');`);
 });
 
 test.each([
-  ['', 'PID 1 has no handler, so Linux drops SIGTERM.'],
-  ['exit 0', 'The kubelet has containerd send SIGTERM to the first process.'],
+  ['', 'containerd sends SIGTERM. Without a handler, Linux drops it.'],
+  ['exit 0', 'containerd sends SIGTERM to the first process.'],
 ])('with the handler %j, the caption at the signal says where it goes', async (handler, caption) => {
   expect((await play(closeUp, { handler })).at('Signal').caption).toBe(caption);
 });

@@ -5,7 +5,7 @@ import { draw, play, programOf, runText } from './play.ts';
 
 test('the book’s run has the numbers in the text', async () => {
   const { facts } = await play(closeUp);
-  expect(facts).toMatchObject({ clusterIP: '10.111.238.23', node: 'node-1', askedFor: 'web' });
+  expect(facts).toMatchObject({ clusterIP: '10.108.62.237', node: 'node-1', askedFor: 'web' });
   const received = facts.backends.map(({ name, address, isInRules }) => [
     name,
     isInRules,
@@ -22,23 +22,24 @@ test('the rules come first, and the packet gets the Service’s address and then
   const { at, facts, stops } = await play(closeUp);
   expect(stops).toEqual(['Service', 'List', 'Rules', 'DNS', 'Rewrite', 'Deliver', 'Repeat']);
   const count = (stop: string, address = ''): number => at(stop).text.split(address).length - 1;
-  expect([count('Rules', facts.clusterIP), count('DNS', facts.clusterIP)]).toEqual([0, 1]);
+  expect([count('Rules', facts.clusterIP), count('DNS', facts.clusterIP)]).toEqual([1, 2]);
   expect(count('Rewrite', facts.requests[0]?.address)).toBe(count('Rules', facts.requests[0]?.address) + 1);
 });
 
 test('a Pod that isn’t ready gets no rule, and the reader gets a hint', async () => {
-  const { facts, hint } = await play(closeUp, { withoutNginx: ['web-2'] });
+  const { facts, hint, text } = await play(closeUp, { withoutNginx: ['web-2'] }, 1);
   expect(facts.backends.map(({ isInRules }) => isInRules)).toEqual([true, false, true]);
+  expect(text.match(/\d+%/g)).toEqual(['50%', '50%']);
   expect(hint).toBe('That Pod got no rule. Who noticed it?');
 });
 
 test.each([
-  [{ withoutNginx: ['web-2'] }, 12, 'Linux picks again'],
+  [{ withoutNginx: ['web-2'] }, 12, 'A Pod answers.'],
   [{ withoutNginx: ['web-1', 'web-2', 'web-3'] }, 0, 'own node refuses'],
   [{ withoutNginx: ['web-1', 'web-2', 'web-3'], hasProbe: false }, 0, '12 of 12 requests fail'],
   [{ port: 8080 }, 0, 'No rule matches port 8080'],
 ])('%j misses the goal', async (settings, answered, words) => {
-  const { facts, caption, isGoalMet } = await play(closeUp, settings);
+  const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
   expect(facts.requests).toHaveLength(12);
   expect(failedIn(facts)).toBe(12 - answered);
   expect(caption).toContain(words);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { clock, lastIn } from '../../src/browser/pictures/close-ups/steps/node-dies/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/node-dies.tsx';
+import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/node-dies.tsx';
 import { play } from './play.ts';
 
 test('the Pod says Running until it’s evicted, and is then replaced', async () => {
@@ -24,11 +25,11 @@ test('the Pod says Running until it’s evicted, and is then replaced', async ()
     pods: [{ status: 'Running' }, { status: 'Running' }],
     running: [2, 3],
   });
-  expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:05 3:00 node-1 NotReady 1 Running/);
+  expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:05 3:00 node-1 NotReady 1 Running taint/);
 });
 
 test('the wait is shown at the time when the program looks', async () => {
-  expect((await play(closeUp, { lookSeconds: 240 })).at('Wait').text).toContain('4:00');
+  expect((await play(version1, { lookSeconds: 240 })).at('Wait').text).toContain('4:00');
 });
 
 test.each([
@@ -36,7 +37,7 @@ test.each([
   ['network', 3, 'Three run for good. Who could stop one?'],
   ['kubelet', 3, 'Three run for good. Who could stop one?'],
 ])('after the eviction from a node without its %s, %i copies run', async (failure, running, hint) => {
-  const drawn = await play(closeUp, { failure });
+  const drawn = await play(closeUp, { failure }, 1);
   expect(lastIn(drawn.facts).running).toBe(running);
   expect(drawn).toMatchObject({ hint, isGoalMet: false });
 });
@@ -45,7 +46,7 @@ test.each(['power', 'network', 'kubelet'])(
   'a node whose %s is back in time keeps its Pod',
   async (failure) => {
     const { facts, caption } = await play(closeUp, { failure, downSeconds: 240 });
-    expect(caption).toBe('node-1 is back in time, and keeps its Pod.');
+    expect(caption).toBe('node-1 is back before the toleration ends, and keeps its Pod.');
     expect(lastIn(facts).nodes[0]).toMatchObject({
       isReady: true,
       pods: [{ number: 1, status: 'Running' }],

@@ -3,12 +3,12 @@ import { gapsOf, lostIn } from '../../src/browser/pictures/close-ups/steps/rollo
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/rollout.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
-test.each([{}, { probe: true }])('with %j, only the old Pod loses requests', async (settings) => {
+test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', async (settings) => {
   const { facts, caption } = await play(closeUp, settings);
   expect(facts.backends.map(({ label }) => label)).toEqual(['old', 'new']);
   expect(facts.lost.stopped).toBeGreaterThan(0);
   expect(facts.lost.stopped).toBe(lostIn(facts));
-  expect(caption).toContain('all at a stopped Pod');
+  expect(caption).toContain('still led to a stopped Pod');
 });
 
 test('the old Pod stops a second before its rule is removed', async () => {
@@ -41,17 +41,26 @@ test('each lost request is drawn where its Pod has a rule and doesn’t listen',
 test('with a probe and a preStop sleep, a slow nginx loses nothing', async () => {
   const { facts, caption, isGoalMet } = await play(closeUp, {
     startSeconds: 3,
-    probe: true,
+    hasProbe: true,
     preStopSeconds: 5,
   });
   expect(facts.backends.flatMap(gapsOf)).toEqual([]);
-  expect(caption).toContain('No request is lost.');
+  expect(caption).toContain('No request is lost:');
   expect(isGoalMet).toBe(false);
+});
+
+test.each([
+  [1, false, undefined],
+  [2, true, undefined],
+  [3, false, 'None is lost. Would a shorter sleep do?'],
+  [5, false, 'None is lost. Would a shorter sleep do?'],
+])('a sleep of %i s is the shortest that loses nothing: %s', async (preStopSeconds, isGoalMet, hint) => {
+  expect(await play(closeUp, { preStopSeconds })).toMatchObject({ isGoalMet, hint });
 });
 
 test.each([
   [{ startSeconds: 2 }, 'The old Pod still stops too soon.'],
   [{ preStopSeconds: 3 }, 'The old Pod is safe. What about the new?'],
 ])('%j alone doesn’t reach the goal', async (settings, hint) => {
-  expect(await play(closeUp, settings)).toMatchObject({ isGoalMet: false, hint });
+  expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
 });

@@ -66,9 +66,15 @@ export const solutions: Readonly<Record<string, readonly Settings[]>> = {
   'status-patch': [{ probe: true }, { probe: true, periodSeconds: 1 }],
 
   // Part two
-  'first-request': [{ withoutNginx: ['web-2'], hasProbe: false }],
-  deleting: [{ handler: 'sleep 10; exit 0', preStopSeconds: 25, graceSeconds: 40 }],
-  'coming-back': [{ second: 'relabel', isPaused: true }],
-  rollout: [{ startSeconds: 2, preStopSeconds: 3 }],
-  'node-dies': [{ failure: 'network', downSeconds: 380 }],
+  'first-request': [{ withoutNginx: ['web-1', 'web-2'] }, { withoutNginx: ['web-2'], hasProbe: false }],
+  deleting: [
+    { handler: 'sleep 10; exit 0', graceSeconds: 5 },
+    { handler: 'sleep 10; exit 0', preStopSeconds: 25, graceSeconds: 40 },
+  ],
+  'coming-back': [
+    { left: 'label POD app=debug --overwrite' },
+    { right: 'label POD app=debug --overwrite', isPaused: true },
+  ],
+  rollout: [{ preStopSeconds: 2 }, { startSeconds: 2, preStopSeconds: 3 }],
+  'node-dies': [{ downSeconds: 240 }, { failure: 'network', downSeconds: 380 }],
 };

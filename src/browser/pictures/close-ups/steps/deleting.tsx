@@ -18,7 +18,8 @@ const PAUSE_MS = 25_000;
 const SAVE_MS = 10_000;
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'life/delete-a-pod.ts',
+  program: 'steps/deleting.ts',
+  subject: 'app',
   subjects: deletedPods,
   read,
   stops,
@@ -39,9 +40,15 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
+      text: 'Get SIGKILL despite a handler.',
+      isMet: ({ stop, killedAt }) => stop?.effect === 'handled' && killedAt !== undefined,
+      finding: 'A handler only gets the time that’s left.',
+      hint: ({ stop }) => (stop?.effect === 'handled' ? 'It ended in time. What if it had less?' : undefined),
+    },
+    {
       text: 'Delay SIGTERM 25\u00a0s. Lose no work.',
       isMet: (facts) => isDelayed(facts) && hasSaved(facts),
-      finding: 'preStop and the handler share one grace period.',
+      finding: 'preStop uses up the grace period, too.',
       hint(facts) {
         const { stop, killedAt, hasPreStop } = facts;
         if (!stop) return undefined;

@@ -10,8 +10,11 @@ const ports: readonly Option[] = [
   [8080, '8080'],
 ];
 
+const podsReached = ({ requests }: Facts): number => new Set(requests.map(({ address }) => address)).size;
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'life/first-request.ts',
+  program: 'steps/first-request.ts',
+  subject: 'Service web',
   subjects,
   read,
   stops,
@@ -32,9 +35,19 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
+      text: 'Make one Pod answer every request.',
+      isMet: (facts) => failedIn(facts) === 0 && podsReached(facts) === 1,
+      finding: 'Only ready Pods get a rule.',
+      hint(facts) {
+        if (failedIn(facts) > 0)
+          return facts.hasRule ? 'Leave one Pod that’s ready, and only one.' : undefined;
+        return podsReached(facts) < facts.backends.length ? 'That Pod lost its rule. Keep going.' : undefined;
+      },
+    },
+    {
       text: 'Make only some requests fail.',
       isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.requests.length,
-      finding: 'A rule doesn’t check whether its Pod answers.',
+      finding: 'A rule doesn’t check if its Pod answers.',
       hint(facts) {
         if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';
         if (failedIn(facts) > 0) return 'They all failed. Leave a Pod that can answer.';

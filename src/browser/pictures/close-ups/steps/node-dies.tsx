@@ -16,7 +16,8 @@ const outages: readonly Option[] = [
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  program: 'life/lose-a-node.ts',
+  program: 'steps/node-dies.ts',
+  subject: 'node-1',
   subjects: failedNodes,
   read,
   stops,
@@ -31,6 +32,16 @@ export const closeUp: CloseUp<Facts> = {
   ),
   Drawing,
   goals: [
+    {
+      text: 'Get NotReady, but no replacement.',
+      isMet: ({ taintedAt, evictedAt, backAt }) =>
+        taintedAt !== undefined && evictedAt === undefined && backAt !== undefined,
+      finding: 'The wait lets a node come back.',
+      hint({ taintedAt, backAt }) {
+        if (backAt === undefined) return undefined;
+        return taintedAt === undefined ? 'It came back before it was missed.' : 'It came back too late.';
+      },
+    },
     {
       text: 'Run three copies, but only briefly.',
       isMet: (facts) => hasExtra(facts) && lastIn(facts).running === facts.wanted,

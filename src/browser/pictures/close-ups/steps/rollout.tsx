@@ -2,13 +2,26 @@
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './rollout/drawing.tsx';
-import { type Facts, lostIn, read, stopsTooSoon, subjects } from './rollout/facts.ts';
+import { type Backend, type Facts, lostIn, read, stopsTooSoon, subjects } from './rollout/facts.ts';
 import { stops } from './rollout/stops.tsx';
 
 const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
 
+/** It listened a whole second longer than its rule needed. */
+function lingers({ deletedAt, listening, routed }: Backend): boolean {
+  if (deletedAt === undefined) return false;
+  const secondsUntil = (end = deletedAt): number => (end - deletedAt) / 1000;
+  return Math.round(secondsUntil(listening.at(-1)?.to)) > Math.ceil(secondsUntil(routed.at(-1)?.to));
+}
+
+const isSafe = (facts: Facts): boolean =>
+  lostIn(facts) === 0 &&
+  facts.backends.some(({ deletedAt }) => deletedAt !== undefined) &&
+  !facts.backends.some(stopsTooSoon);
+
 export const closeUp: CloseUp<Facts> = {
-  program: 'life/rollout.ts',
+  program: 'steps/rollout.ts',
+  subject: 'Service web',
   subjects,
   read,
   stops,
@@ -17,13 +30,19 @@ export const closeUp: CloseUp<Facts> = {
     'Requests ride along a belt, and fall through funnels, the rules, onto Pods. Below, bars show when each Pod listened and had a rule.',
   Controls: () => (
     <>
-      <Switch setting="probe" label="readiness probe" />
       <Slider setting="preStopSeconds" label="preStop" options={seconds(0, 1, 2, 3, 5)} />
+      <Switch setting="hasProbe" label="readiness probe" />
       <Slider setting="startSeconds" label="nginx starts in" options={seconds(0, 1, 2, 3)} />
     </>
   ),
   Drawing,
   goals: [
+    {
+      text: 'Lose no requests, with the shortest preStop.',
+      isMet: (facts) => isSafe(facts) && !facts.backends.some(lingers),
+      finding: 'The Pod only has to outlast its rule.',
+      hint: (facts) => (isSafe(facts) ? 'None is lost. Would a shorter sleep do?' : undefined),
+    },
     {
       text: 'Lose requests at the new Pod only.',
       isMet: (facts) =>

@@ -6,7 +6,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
+import { Box, PassOrFail, Reason } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import type { Finding } from './turn.ts';
 
@@ -35,9 +35,11 @@ interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
   /** The controller's roof. */
   readonly roof: Spot;
   readonly bars: readonly Tone[];
+  /** Those of what the controller creates. */
+  readonly newBars: readonly Tone[];
 }
 
-export function Desk({ facts, progress, roof, bars }: Props): ComponentChildren {
+export function Desk({ facts, progress, roof, bars, newBars }: Props): ComponentChildren {
   const { count, failure, next } = facts;
   const read = Math.max(progress('Count'), progress('Read'));
   const again = during(progress('Again'), 0.65, 0.95);
@@ -46,11 +48,8 @@ export function Desk({ facts, progress, roof, bars }: Props): ComponentChildren 
   const found = (again > 0.9 ? next?.count : count)?.found.length;
   if (failure)
     return (
-      <At spot={thrown(roof, [roof[0], 188], during(read, 0.3, 0.8))} opacity={during(read, 0.3, 0.6)}>
-        <Box tone="bad" width={184} height={62} stroke="var(--solid)" />
-        <Text tone="bad" width={170} lines={3}>
-          {failure.error.slice(0, 200)}
-        </Text>
+      <At spot={thrown(roof, [roof[0], 222], during(read, 0.3, 0.8))} opacity={during(read, 0.3, 0.6)}>
+        <Reason width={300}>{failure.error}</Reason>
       </At>
     );
   return (
@@ -88,7 +87,7 @@ export function Desk({ facts, progress, roof, bars }: Props): ComponentChildren 
               scale={0.6 + 0.4 * arrived}
               opacity={Math.min(4 * arrived, isFilledLater ? 1 : 1 - again)}
             >
-              <Document bars={bars} isCopy />
+              <Document bars={isFilled ? bars : newBars} isCopy />
             </At>
           </g>
         );
@@ -99,7 +98,7 @@ export function Desk({ facts, progress, roof, bars }: Props): ComponentChildren 
             size={17}
             color="var(--ink)"
             isBold
-          >{`wants ${count.wanted}, finds ${read > 0.8 ? found : '…'}`}</Text>
+          >{`wants ${count.wanted}, ${facts.isOwn ? 'has' : 'finds'} ${read > 0.8 ? found : '…'}`}</Text>
           <At spot={[78, 0]} opacity={found === count.wanted ? 1 : 0}>
             <PassOrFail isGood shown={during(progress('Again'), 0.9, 1)} />
           </At>

@@ -5,22 +5,27 @@ import { Document, Slip } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { ApiServer } from '../../kit/components.tsx';
 import { At, along, type Spot, slot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
+import { Box, CallPill, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import { Desk } from './desk.tsx';
-import { type Facts, type Item, shortName } from './facts.ts';
+import { type Facts, type Item, isDeleted, shortName } from './facts.ts';
 import { Loop, waysOf } from './loop.tsx';
 
 const ITEMS_MAX = 4;
 const SHELF_HEIGHT = 120;
 /** The middle of a document on the shelf. */
 const SHELF_Y = 56;
+/** The API server's tower stands at the shelf's left end. */
+const SERVER_ROOM = 48;
 
-export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { subject, items, controller, isOwn, wasStopped, refused } = facts;
   const tone: Tone = isOwn ? 'reader' : 'scheduler';
-  const bars: Tone[] = [tone, tone, tone, 'server', 'server'];
+  const bars = barsOf(tone);
+  // A ReplicaSet's first Pods come from the built-in controller.
+  const oldBars = facts.count ? barsOf('scheduler') : bars;
   const { pipe, road } = waysOf(width);
   const [changed, watched, written, again] = [
     progress('Change'),
@@ -30,11 +35,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   ];
   const read = Math.max(progress('Count'), progress('Read'));
   const roof: Spot = [width / 2, 266];
-  const shown = [subject, ...items.slice(-ITEMS_MAX)];
-  const shelf = Math.min(width - 12, 480);
-  const room = shelf / Math.max(shown.length, 3) + 6;
+  // Of many objects, it shows those that have a part in this turn.
+  const rankOf = ({ change, write, earlier }: Item): number => (change || write ? 2 : earlier ? 0 : 1);
+  const best = items.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-ITEMS_MAX);
+  const shown = [subject, ...items.filter((item) => best.includes(item))];
+  const shelf = Math.min(width - 8, 500);
+  const [left, right] = [(width - shelf) / 2 + SERVER_ROOM, (width + shelf) / 2 - 2];
+  const room = (right - left) / Math.max(shown.length, 3) + 6;
   const placed = shown.map((item, index) => {
-    const x = slot(index, Math.max(shown.length, 3), (width - shelf) / 2 + 8, (width + shelf) / 2 - 4);
+    const x = slot(index, Math.max(shown.length, 3), left, right);
     return { item, spot: [x, SHELF_Y] as Spot };
   });
   const writes = placed.filter(({ item }) => item.write);
@@ -52,8 +61,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         write
       </Text>
       <At spot={[width / 2, 4 + SHELF_HEIGHT / 2]}>
-        <Box tone="server" width={shelf} height={SHELF_HEIGHT} radius={14} stroke="var(--mid)" />
-        <Text x={12 - shelf / 2} y={-47} anchor="start" tone="server" isBold>
+        <Box
+          tone="server"
+          width={shelf}
+          height={SHELF_HEIGHT}
+          radius={14}
+          fill="var(--wash)"
+          stroke="var(--mid)"
+        />
+        <At spot={[SERVER_ROOM / 2 + 3 - shelf / 2, 12]} scale={0.46}>
+          <ApiServer />
+        </At>
+        <Text x={8 - shelf / 2} y={-45} anchor="start" tone="server" isBold>
           API server
         </Text>
         {items.length > ITEMS_MAX && (
@@ -67,9 +86,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             title={
               index === 0 ? item.kind : items.length < ITEMS_MAX ? titleOf(item, room) : shortName(item.name)
             }
-            bars={index === 0 ? ['kubectl', 'kubectl', 'server'] : bars}
+            bars={index === 0 ? ['kubectl', 'kubectl', 'server'] : item.write === 'created' ? bars : oldBars}
             label={facts.label}
-            room={room}
+            room={index === 0 ? room + 16 : room}
             changed={changed}
             written={during(written, 0.85, 1)}
           />
@@ -83,9 +102,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         />
       </At>
       <Text x={roof[0]} y={328} tone={tone} width={200} isBold>
-        {isOwn ? controller : 'controller'}
+        {isOwn && controller !== 'yours' ? controller : `${isOwn ? 'your' : 'ReplicaSet'} controller`}
       </Text>
-      <Desk facts={facts} progress={progress} roof={roof} bars={bars} />
+      <Desk facts={facts} progress={progress} roof={roof} bars={oldBars} newBars={bars} />
+      <At spot={[roof[0], 240]}>
+        <CallPill call={call} width={250} />
+      </At>
 
       {placed
         .filter(({ item }) => item.change)
@@ -96,7 +118,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             share={staggered(watched, index, 1)}
             scale={0.8}
           >
-            <Document bars={bars} isCopy />
+            <Document bars={oldBars} isCopy />
           </Traveler>
         ))}
       <At
@@ -139,6 +161,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
+const barsOf = (author: Tone): Tone[] => [author, author, author, 'server', 'server'];
+
 const titleOf = ({ kind, name }: Item, room: number): string =>
   [`${kind} ${shortName(name)}`].find((title) => widthOf(title) < room - 18) ?? shortName(name);
 
@@ -178,18 +202,18 @@ interface StoredProps {
   readonly written: number;
 }
 
-function Stored({ item, title, bars, label, room, changed, written }: StoredProps): ComponentChildren {
-  const { change, write } = item;
+function Stored({ item, title, bars, label, room, written, ...props }: StoredProps): ComponentChildren {
+  const { earlier, change = earlier, write } = item;
+  const changed = earlier ? 1 : props.changed;
   const appeared =
     write === 'created' ? Math.min(1, 20 * written) : change === 'new' ? during(changed, 0, 0.7) : 1;
-  const isDeleted = change === 'gone' || change === 'terminating';
-  const removed = isDeleted ? during(changed, 0.2, 0.9) : write === 'deleted' ? written : 0;
+  const removed = isDeleted(item) ? during(changed, 0.2, 0.9) : write === 'deleted' ? written : 0;
   const moved = change === 'relabeled' ? during(changed, 0.2, 0.9) : 0;
   const isWritten = write !== undefined && written > 0 && change !== 'relabeled';
   const note = isWritten
     ? write
     : changed > 0.6 && change !== 'new'
-      ? isDeleted
+      ? isDeleted(item)
         ? 'deleted'
         : change
       : undefined;

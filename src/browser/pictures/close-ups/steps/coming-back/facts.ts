@@ -1,10 +1,11 @@
 /** What the trace says about one turn of a control loop: what woke the controller, what it read, and what it wrote. */
-import type { KubeObject } from '#engine';
+import type { KubeObject, ReplicaSet } from '#engine';
 import { requestBehind } from '../../../../../programs/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
 import { ownTurns } from './own-turns.ts';
-import { pauseAround, replicaSetTurns } from './replica-set-turns.ts';
-import { answerTo, type Change, type Finding, type Turn } from './turn.ts';
+import { podsEverOf } from './replica-set-pods.ts';
+import { replicaSetTurns } from './replica-set-turns.ts';
+import { answerTo, type Change, type Finding, isLoss, type Turn } from './turn.ts';
 
 /** An object in the API server that has a part in the turn. */
 export interface Item {
@@ -12,6 +13,8 @@ export interface Item {
   readonly name: string;
   /** What happened to it that woke the controller. */
   readonly change?: Change['what'] | undefined;
+  /** It was deleted or relabeled before this turn. */
+  readonly earlier?: Change['what'] | undefined;
   readonly label?: Change['label'];
   /** What the controller did to it. */
   readonly write?: 'created' | 'changed' | 'deleted' | undefined;
@@ -22,8 +25,6 @@ export interface Facts extends Omit<Finding, 'changes'> {
   readonly isOwn: boolean;
   /** The controller wasn't running during the changes. */
   readonly wasStopped: boolean;
-  /** In the turn before this one, it made up for another Pod of the same ReplicaSet. */
-  readonly hasReplaced: boolean;
   /** The object that's reconciled. */
   readonly subject: Item;
   readonly items: readonly Item[];
@@ -32,22 +33,18 @@ export interface Facts extends Omit<Finding, 'changes'> {
   readonly next?: Omit<Finding, 'changes'> | undefined;
 }
 
-const TURNS_MAX = 8;
+const SUBJECTS_MAX = 8;
 
-/** A reader's own turns come last, so that one of them is shown first. */
+/** The latest turn for each object that a controller looks after. */
 function turnsOf(run: Run): Map<string, Turn> {
-  const named = (turns: readonly Turn[]): [string, Turn][] =>
-    turns
-      .map((turn, index): [string, Turn] => [`${turn.isOwn ? turn.controller : 'Loop'} #${index + 1}`, turn])
-      .slice(-TURNS_MAX);
-  return new Map([...named(replicaSetTurns(run)), ...named(ownTurns(run))]);
+  const turns = [...replicaSetTurns(run), ...ownTurns(run)].sort((a, b) => a.start.id - b.start.id);
+  return new Map(turns.map((turn) => [turn.title, turn]));
 }
 
-export const subjects = (run: Run): string[] => [...turnsOf(run).keys()];
+export const subjects = (run: Run): string[] => [...turnsOf(run).keys()].slice(-SUBJECTS_MAX);
 
-export function read(run: Run, name: string): Facts | undefined {
-  const turns = turnsOf(run);
-  const turn = turns.get(name);
+export function read(run: Run, title: string): Facts | undefined {
+  const turn = turnsOf(run).get(title);
   const object = turn?.subject();
   if (!turn || !object) return undefined;
   const { changes, ...finding } = turn.finding();
@@ -59,6 +56,11 @@ export function read(run: Run, name: string): Facts | undefined {
     ...(finding.count?.found ?? []).map((pod) => ({ kind: 'Pod', name: pod })),
     ...changes.map(({ what, ...item }) => ({ ...item, change: what })),
   ];
+  const pods = finding.count ? podsEverOf(run, object as ReplicaSet, turn.start.id) : [];
+  for (const { what, ...pod } of pods) {
+    const isKnown = known.some(({ name }) => name === pod.name);
+    if (isKnown || isLoss(what)) note({ ...pod, earlier: isKnown ? undefined : what });
+  }
   for (const item of known.toSorted((a, b) => a.name.localeCompare(b.name))) note(item);
   // A new object can take the name of one that's gone.
   for (const item of writtenIn(run, turn))
@@ -69,20 +71,13 @@ export function read(run: Run, name: string): Facts | undefined {
     ...finding,
     controller: turn.controller,
     isOwn: turn.isOwn,
-    wasStopped: !turn.isOwn && pauseAround(run, turn.start) !== undefined,
-    hasReplaced:
-      !turn.isOwn && isReplacement([...turns.values()][[...turns.keys()].indexOf(name) - 1], object),
+    wasStopped: turn.wasStopped,
     subject: first,
     items: others,
     refused: turn.writes.filter((write) => (answerTo(run, write)?.data.status ?? 0) >= 400).length,
     next: turn.next(),
   };
 }
-
-const isReplacement = (turn: Turn | undefined, set: KubeObject): boolean =>
-  turn !== undefined &&
-  turn.subject()?.metadata.uid === set.metadata.uid &&
-  turn.finding().changes.some(({ what }) => what === 'terminating' || what === 'relabeled');
 
 const keyOf = ({ kind, name }: Item): string => `${kind} ${name}`;
 
@@ -106,6 +101,9 @@ function writtenIn(run: Run, { start, writes }: Turn): Item[] {
 
 export const withWrite = ({ subject, items }: Facts, write?: Item['write']): Item[] =>
   [subject, ...items].filter((item) => (write ? item.write === write : item.write));
+
+export const isDeleted = ({ change, earlier }: Item): boolean =>
+  ['gone', 'terminating'].includes(change ?? earlier ?? '');
 
 export const changedIn = ({ subject, items }: Facts): Item[] =>
   [subject, ...items].filter(({ change }) => change);

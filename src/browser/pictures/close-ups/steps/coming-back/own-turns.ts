@@ -1,66 +1,70 @@
 /** The turns of a reader's controllers. Each one runs a reconcile at a time, so its events are in order. */
-import type { KubeObject, TraceEvent } from '#engine';
-import { nameOf, type Run } from '../../../../../programs/questions/run.ts';
+import type { KubeObject, ReplicaSet, TraceEvent } from '#engine';
+import type { Run } from '../../../../../programs/questions/run.ts';
 import { objectsOf } from '../../../../../programs/questions/versions.ts';
-import type { Change, Finding, Turn } from './turn.ts';
+import { keyOf, reasonsIn } from './reasons.ts';
+import { countOf, labelOf } from './replica-set-pods.ts';
+import { type Finding, type Turn, titleOf } from './turn.ts';
 
-const words = { ADDED: 'new', MODIFIED: 'changed', DELETED: 'gone' } as const;
-
-const keyOf = ({ metadata: { namespace, name } }: KubeObject) => (namespace ? `${namespace}/${name}` : name);
-
-/** The turns that wrote or failed. If there are none, the last one. */
+/** The turns that wrote, failed or learned of a loss. If there are none, the last one. */
 export function ownTurns(run: Run): Turn[] {
   const turns: Turn[] = [];
+  const eventful = new Set<Turn>();
   const ends = new Map<Turn, TraceEvent>();
   const running = new Map<string, Turn>();
-  const queued = new Map<string, Map<string, Change>>();
+  const reasons = reasonsIn(run);
   for (const event of run.events) {
     const current = running.get(event.actor);
-    if (event.kind === 'reconcile.queued') {
-      const { key, change } = event.data;
-      const [kind, name] = [change.kind, nameOf(change.key)];
-      const changes = queued.get(event.actor + key) ?? new Map<string, Change>();
-      queued.set(event.actor + key, changes.set(`${kind} ${name}`, { kind, name, what: words[change.type] }));
-    } else if (event.kind === 'reconcile.started') {
+    if (event.kind === 'reconcile.started') {
       const { controller, kind, key } = event.data;
-      const changes = [...(queued.get(event.actor + key)?.values() ?? [])];
-      queued.delete(event.actor + key);
+      const { changes, wasStopped = false, hasLoss } = reasons.get(event.id) ?? {};
       const turn: Turn = {
         controller,
         isOwn: true,
+        title: titleOf(kind, key),
+        wasStopped,
         start: event,
         writes: [],
         subject: () => objectsOf(run, kind, event.id).find((object) => keyOf(object) === key),
-        finding: () => ({ changes, ...outcomeOf(ends.get(turn)) }),
+        finding() {
+          const set = kind === 'ReplicaSet' ? (turn.subject() as ReplicaSet | undefined) : undefined;
+          return {
+            changes: [...(changes?.values() ?? [])],
+            ...outcomeOf(ends.get(turn)),
+            ...(set && { count: countOf(run, set, event.id), label: labelOf(set)[1] }),
+          };
+        },
         next() {
-          const next = turns.find(({ start }) => start.id > event.id && isSame(start, event));
-          const finding = next?.finding();
-          const isWritten = ({ name }: Change): boolean =>
-            turn.writes.some(
-              ({ data }) =>
-                data.path.includes(`/${name}`) ||
-                name === (data.body as KubeObject | undefined)?.metadata?.name,
-            );
-          return finding?.changes.some(isWritten) ? finding : undefined;
+          const finding = turns.find(({ start }) => start.id > event.id && isSame(start, event))?.finding();
+          return finding?.changes.some(({ name }) => hasWritten(turn, name)) ? finding : undefined;
         },
       };
       turns.push(turn);
       running.set(event.actor, turn);
-    } else if (current && event.kind === 'request.sent' && event.data.method !== 'GET')
+      if (hasLoss) eventful.add(turn);
+    } else if (current && event.kind === 'request.sent' && event.data.method !== 'GET') {
       current.writes.push(event);
-    else if (current && (event.kind === 'reconcile.finished' || event.kind === 'reconcile.failed'))
+      eventful.add(current);
+    } else if (current && (event.kind === 'reconcile.finished' || event.kind === 'reconcile.failed')) {
       ends.set(current, event);
+      if (event.kind === 'reconcile.failed') eventful.add(current);
+    }
   }
-  const eventful = turns.filter((turn) => turn.writes[0] || ends.get(turn)?.kind === 'reconcile.failed');
-  return eventful.length > 0 ? eventful : turns.slice(-1);
+  return eventful.size > 0 ? [...eventful] : turns.slice(-1);
 }
+
+const hasWritten = ({ writes }: Turn, name: string): boolean =>
+  writes.some(({ data: { path, body } }) => {
+    const { name: given, generateName } = (body as KubeObject | undefined)?.metadata ?? {};
+    return path.includes(`/${name}`) || name === given || (generateName && name.startsWith(generateName));
+  });
 
 const isSame = (a: TraceEvent, b: TraceEvent<'reconcile.started'>): boolean =>
   a.kind === b.kind && a.actor === b.actor && a.data.key === b.data.key;
 
 function outcomeOf(end: TraceEvent | undefined): Omit<Finding, 'changes'> {
-  if (end?.kind === 'reconcile.finished') return { reads: end.data.reads };
+  if (end?.kind === 'reconcile.finished') return { call: end.id, reads: end.data.reads };
   if (end?.kind !== 'reconcile.failed') return {};
   const { error, retryAfter } = end.data;
-  return { failure: { error, ...(retryAfter !== undefined && { retryAfter }) } };
+  return { call: end.id, failure: { error, ...(retryAfter !== undefined && { retryAfter }) } };
 }

@@ -1,10 +1,11 @@
 /** The turns in which the ReplicaSet controller changed Pods. Writes with the same watch event as their cause are one turn. */
-import type { KubeObject, Pod, ReplicaSet, TraceEvent } from '#engine';
-import { causesOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import type { Pod, ReplicaSet, TraceEvent } from '#engine';
+import { causesOf, ofKind, PODS, type Run } from '../../../../../programs/questions/run.ts';
 import { objectsOf } from '../../../../../programs/questions/versions.ts';
-import { answerTo, type Change, type Finding, ownerOf, type Turn } from './turn.ts';
+import { countOf, labelOf, whatOf } from './replica-set-pods.ts';
+import { answerTo, type Change, type Finding, ownerOf, type Turn, titleOf } from './turn.ts';
 
-export const MANAGER = 'kube-controller-manager';
+const MANAGER = 'kube-controller-manager';
 const CONTROLLER = 'replicaset-controller';
 
 type Write = TraceEvent<'request.sent'>;
@@ -15,16 +16,25 @@ export function replicaSetTurns(run: Run): Turn[] {
       .filter(({ data }) => data.user.endsWith(`:${CONTROLLER}`))
       .map(({ data }) => data.request),
   );
+  const owners = new Map<string, string>();
+  for (const { data } of ofKind(run.events, 'etcd.put')) {
+    const owner = ownerOf(data.value);
+    if (owner) owners.set(data.key, owner.name);
+  }
   const turns = new Map<number, Turn>();
   for (const write of ofKind(run.events, 'request.sent')) {
-    const { request, method, path } = write.data;
+    const { request, method, path, body } = write.data;
     if (!requests.has(request) || method === 'GET' || !/\/pods(?:\/|$)/.test(path)) continue;
     const start = startOf(run, write);
+    const [, namespace, pod] = /namespaces\/([^/]+)\/pods\/?([^/?]*)/.exec(path) ?? [];
+    const owner = ownerOf(body)?.name ?? owners.get(`${PODS}${namespace}/${pod}`);
     const subject = () => setBehind(run, write);
     const finding = () => findingOf(run, subject(), start, write);
     const turn: Turn = turns.get(start.id) ?? {
       controller: CONTROLLER,
       isOwn: false,
+      title: titleOf('ReplicaSet', `${namespace}/${owner}`),
+      wasStopped: pauseAround(run, start) !== undefined,
       start,
       writes: [],
       subject,
@@ -56,23 +66,6 @@ function setBehind(run: Run, { id, data: { path, body } }: Write): ReplicaSet | 
   return objectsOf<ReplicaSet>(run, 'ReplicaSet', id).find(({ metadata }) => metadata.uid === uid);
 }
 
-const matches = ({ metadata: { labels } }: KubeObject, { spec }: ReplicaSet): boolean =>
-  Object.entries(spec?.selector?.matchLabels ?? {}).every(([key, value]) => labels?.[key] === value);
-
-/** The Pods that count as the ReplicaSet's, just before an event. */
-function countOf(run: Run, set: ReplicaSet, before: number): NonNullable<Finding['count']> {
-  const { uid, namespace } = set.metadata;
-  const found = objectsOf<Pod>(run, 'Pod', before).filter(
-    (pod) =>
-      pod.metadata.namespace === namespace &&
-      (ownerOf(pod)?.uid ?? uid) === uid &&
-      matches(pod, set) &&
-      !pod.metadata.deletionTimestamp &&
-      !['Succeeded', 'Failed'].includes(pod.status?.phase ?? ''),
-  );
-  return { wanted: set.spec?.replicas ?? 1, found: found.map(({ metadata }) => metadata.name ?? '') };
-}
-
 function afterWrites(run: Run, set: ReplicaSet | undefined, { writes }: Turn): Finding | undefined {
   const last = writes
     .flatMap((write) => answerTo(run, write) ?? [])
@@ -83,7 +76,7 @@ function afterWrites(run: Run, set: ReplicaSet | undefined, { writes }: Turn): F
 function findingOf(run: Run, set: ReplicaSet | undefined, start: TraceEvent, firstWrite: Write): Finding {
   if (!set) return { changes: [] };
   const { uid } = set.metadata;
-  const [key = '', label] = Object.entries(set.spec?.selector?.matchLabels ?? {})[0] ?? [];
+  const [key = '', label] = labelOf(set);
   // While the controller is paused, changes pile up.
   const since = pauseAround(run, start)?.id ?? start.id;
   const changes = new Map<string, Change>();
@@ -100,15 +93,8 @@ function findingOf(run: Run, set: ReplicaSet | undefined, start: TraceEvent, fir
   return { changes: [...changes.values()], count: countOf(run, set, firstWrite.id), label };
 }
 
-function whatOf(type: string, object: KubeObject, set: ReplicaSet): Change['what'] {
-  if (type === 'DELETED') return 'gone';
-  if (object.metadata.deletionTimestamp) return 'terminating';
-  if (type === 'ADDED') return 'new';
-  return object.kind !== 'Pod' || matches(object, set) ? 'changed' : 'relabeled';
-}
-
 /** The event that stopped kube-controller-manager, if it was still stopped at this one. */
-export function pauseAround(run: Run, { id }: TraceEvent): TraceEvent | undefined {
+function pauseAround(run: Run, { id }: TraceEvent): TraceEvent | undefined {
   const last = ofKind(run.events.slice(0, id), 'fault.began', 'fault.ended').findLast(
     ({ data }) => 'component' in data && data.component === MANAGER,
   );

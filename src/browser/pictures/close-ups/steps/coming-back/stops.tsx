@@ -1,5 +1,6 @@
 /** Step 26's stops: once around the loop, and halfway around again. */
 import type { ComponentChildren } from 'preact';
+import type { Call } from '../../../../../programs/questions/calls.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
@@ -8,11 +9,16 @@ import { changedIn, type Facts, type Item, shortName, withWrite } from './facts.
 export function stops(facts: Facts): Stop[] {
   const { subject, count, failure, next, wasStopped } = facts;
   const changed = changedIn(facts);
+  const plays = ({ event }: Call): boolean => event === facts.call;
   const all: (Stop | false)[] = [
-    { name: 'Start', caption: startOf(facts) },
+    {
+      name: 'Start',
+      caption: startOf(facts),
+      shows: [facts.isOwn, facts.items.flatMap(({ earlier }) => earlier ?? [])],
+    },
     changed.length > 0 && {
       name: 'Change',
-      caption: `${changeOf(changed)}${wasStopped ? ' while the controller is paused' : ''}.`,
+      caption: `${changeOf(changed, facts)}${wasStopped ? ' while the controller is paused' : ''}.`,
       shows: [changed, wasStopped],
     },
     {
@@ -24,8 +30,20 @@ export function stops(facts: Facts): Stop[] {
           : `The ${subject.kind}’s name is in the queue again.`,
       seconds: 1.8,
     },
-    { name: count ? 'Count' : 'Read', caption: findingOf(facts), seconds: 1.5 },
-    (!failure || withWrite(facts).length > 0) && { name: 'Write', caption: writeOf(facts), seconds: 1.9 },
+    {
+      name: count ? 'Count' : 'Read',
+      caption: findingOf(facts),
+      shows: [count, failure],
+      plays,
+      seconds: 1.5,
+    },
+    (!failure || withWrite(facts).length > 0) && {
+      name: 'Write',
+      caption: writeOf(facts),
+      shows: withWrite(facts),
+      plays,
+      seconds: 1.9,
+    },
     failure?.retryAfter !== undefined && {
       name: 'Retry',
       caption: `It will try again in ${Math.round(failure.retryAfter / 1000)}\u00a0ms.`,
@@ -34,19 +52,45 @@ export function stops(facts: Facts): Stop[] {
       next !== undefined && {
         name: 'Again',
         caption: next.count
-          ? `The controller counts again, and finds ${next.count.found.length}.`
+          ? summaryOf(facts, next.count.found.length)
           : 'Its own write wakes your controller again.',
+        plays: ({ event }) => event === next.call,
         seconds: 2.4,
       },
   ];
   return all.filter((stop) => stop !== false);
 }
 
-function startOf({ subject, count, label, hasReplaced }: Facts): string {
+function startOf({ subject, count, label, items }: Facts): string {
   if (!count) return `Your controller looks after a ${subject.kind}.`;
-  if (hasReplaced) return 'The controller has already replaced one Pod.';
-  return `The ReplicaSet asks for ${counted(count.wanted, 'Pod')}${label ? ` labeled ${label}` : ''}.`;
+  const pods = counted(count.wanted, 'Pod');
+  const lost = items.filter(({ earlier }) => earlier).length;
+  if (lost > 0)
+    return `The ReplicaSet has lost ${counted(lost, 'Pod')} before. It still asks for ${count.wanted}.`;
+  return `The ReplicaSet asks for ${pods}${label ? ` labeled ${label}` : ''}.`;
 }
+
+/** The trace says which Pods a ReplicaSet had. How a reader's code counted them isn't in it. */
+function summaryOf(facts: Facts, now: number): ComponentChildren {
+  const { isOwn, count } = facts;
+  const [created, deleted] = [withWrite(facts, 'created').length, withWrite(facts, 'deleted').length];
+  if (!count || created + deleted === 0) return `The ReplicaSet now has ${counted(now, 'Pod')}.`;
+  const [found, wanted] = [count.found.length, counted(count.wanted, 'Pod')];
+  const did =
+    created > 0 ? `created ${created === 1 && found > 0 ? 'another' : created}` : `deleted ${deleted}`;
+  return isOwn ? (
+    <>
+      With {leftOf(count)}, <Name tone="reader">your ReplicaSet controller</Name> {did}.
+    </>
+  ) : (
+    <>
+      <Name tone="scheduler">The ReplicaSet controller</Name> wanted {wanted}, counted {found}, and {did}.
+    </>
+  );
+}
+
+const leftOf = ({ wanted, found: { length } }: NonNullable<Facts['count']>): string =>
+  `${length > wanted ? counted(length, 'Pod') : `${length} of ${counted(wanted, 'Pod')}`} left`;
 
 const verbs = {
   new: 'created',
@@ -56,12 +100,14 @@ const verbs = {
   gone: 'deleted',
 };
 
-function changeOf([first, ...others]: readonly Item[]): string {
+function changeOf([first, ...others]: readonly Item[], { label }: Facts): string {
   if (!first?.change || others.length > 0) return `${others.length + 1} objects change`;
+  if (first.change === 'relabeled' && label && first.label !== label)
+    return `A ${first.kind} loses the label ${label}, but keeps running`;
   return `A ${first.kind} is ${verbs[first.change]}`;
 }
 
-function findingOf({ count, reads = [], failure }: Facts): ComponentChildren {
+function findingOf({ count, reads = [], failure, isOwn }: Facts): ComponentChildren {
   if (failure)
     return failure.retryAfter === undefined ? (
       <>
@@ -72,6 +118,7 @@ function findingOf({ count, reads = [], failure }: Facts): ComponentChildren {
         Your controller <Name tone="bad">fails with an error</Name>.
       </>
     );
+  if (count && isOwn) return `Your reconcile runs, with ${leftOf(count)}.`;
   if (count) return `The controller wants ${counted(count.wanted, 'Pod')}, and finds ${count.found.length}.`;
   const missing = reads.find(({ found }) => found === 0);
   if (missing) return `Your controller looks for a ${missing.kind}, and finds none.`;
@@ -96,5 +143,7 @@ function writeOf(facts: Facts): ComponentChildren {
   if (deleted[0]) return `So it deletes ${counted(deleted.length, deleted[0].kind)}.`;
   return changed[0]
     ? `So it changes the ${changed[0].kind} ${shortName(changed[0].name)}.`
-    : 'Nothing in the API server changes.';
+    : facts.count && facts.count.found.length < facts.count.wanted
+      ? 'Your controller creates nothing, so no Pod comes back.'
+      : 'Nothing in the API server changes.';
 }

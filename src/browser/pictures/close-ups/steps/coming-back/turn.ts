@@ -11,12 +11,14 @@ export interface Change {
   readonly label?: string | undefined;
 }
 
-/** What the controller found. The built-in one counts Pods, and a reader's looks things up and may fail. */
+/** What the controller found. A ReplicaSet has a `count`. A reader's controller looks things up, and may fail. */
 export interface Finding {
   readonly changes: readonly Change[];
   readonly count?: { readonly wanted: number; readonly found: readonly string[] };
   /** The value of the selector's first label. */
   readonly label?: string | undefined;
+  /** The event that shows this call of the reader's `reconcile`. */
+  readonly call?: number;
   readonly reads?: EventData['reconcile.finished']['reads'];
   readonly failure?: { readonly error: string; readonly retryAfter?: number };
 }
@@ -24,6 +26,10 @@ export interface Finding {
 export interface Turn {
   readonly controller: string;
   readonly isOwn: boolean;
+  /** The kind and the name of what's reconciled, such as `ReplicaSet web`. */
+  readonly title: string;
+  /** The controller wasn't running during the changes. */
+  readonly wasStopped: boolean;
   readonly start: TraceEvent;
   readonly writes: TraceEvent<'request.sent'>[];
   /** The object that's reconciled. This and `finding` replay the run, so they're only called for the turn on the screen. */
@@ -32,6 +38,11 @@ export interface Turn {
   /** What the controller found when its own writes woke it, if they did. */
   next(): Finding | undefined;
 }
+
+export const titleOf = (kind: string, key: string): string => `${kind} ${key.replace(/^default\//, '')}`;
+
+export const isLoss = (what: Change['what'] | undefined): boolean =>
+  what === 'terminating' || what === 'gone' || what === 'relabeled';
 
 export const ownerOf = (object: unknown) =>
   (object as KubeObject | undefined)?.metadata?.ownerReferences?.find(({ controller }) => controller);

@@ -31,8 +31,7 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
   const crushed = between(killed, 0.55, 0.7);
   const ended = Math.max(crushed, exited);
   const tone = ended < 0.5 ? 'good' : 'quiet';
-  const shield =
-    stop?.effect === 'dropped' ? during(signaled, HIT - 0.12, HIT) - between(killed, 0.45, 0.55) : 0;
+  const shield = stop?.effect === 'dropped' ? during(signaled, HIT - 0.12, HIT) : 0;
   const struck = pulse(between(signaled, HIT, HIT + 0.15));
   return (
     <>
@@ -45,8 +44,8 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
       </At>
       <At spot={[x, MIDDLE]} opacity={shield} scale={1 - 0.07 * struck}>
         <Line d={`M${-SHIELD} 0a1 1 0 0 1 ${2 * SHIELD} 0`} color="var(--accent)" width={5 + 3 * struck} />
-        <Text x={0.7 * SHIELD} y={-SHIELD} anchor="start" tone="runtime">
-          Linux
+        <Text x={0.62 * SHIELD} y={-SHIELD - 4} anchor="start" tone="runtime">
+          no handler
         </Text>
       </At>
       <At spot={[x, BASE]} scale={stop?.effect === 'handled' ? 1 + 0.1 * struck : 1} opacity={stop ? 1 : 0.4}>
@@ -103,7 +102,7 @@ export function Weight({ progress, x }: Props): ComponentChildren {
 
 const TRAIL_POINTS = 48;
 
-/** It comes from `start`, beside the kubelet that asked for it. */
+/** It comes from `start`, where containerd is. */
 export function StopSignal({
   facts,
   progress,
@@ -119,9 +118,9 @@ export function StopSignal({
   const landing: Spot = [x * 0.62, FLOOR - 14];
   const rest: Spot = [x * 0.48, FLOOR - 14];
   const spotAt = (at: number): Spot => {
-    if (at <= HIT || !isDropped) return thrown(start, hit, between(at, 0, HIT), 80);
+    if (at <= HIT || !isDropped) return thrown(start, hit, between(at, 0, HIT), 44);
     return at < 0.8
-      ? thrown(hit, landing, between(at, HIT, 0.8), 46)
+      ? thrown(hit, landing, between(at, HIT, 0.8), 24)
       : thrown(landing, rest, between(at, 0.8, 1), 14);
   };
   const trail = Array.from({ length: TRAIL_POINTS + 1 }, (_, point) =>
@@ -140,13 +139,7 @@ export function StopSignal({
           <circle r="14" fill="var(--accent)" stroke="var(--card)" stroke-width="1.5" />
           <path d="M3-9-5 1.5h5L-3 9l8-10.5H0z" fill="var(--card)" />
         </At>
-        <Text
-          x={isDropped ? 0 : -18}
-          y={isDropped ? -26 : 6}
-          anchor={isDropped ? 'middle' : 'end'}
-          tone="runtime"
-          isBold
-        >
+        <Text x={isDropped ? 0 : -46} y={isDropped ? -26 : 14} tone="runtime" isBold>
           {stop.signal}
         </Text>
         <At opacity={isDropped ? between(share, 0.9, 1) : 0}>

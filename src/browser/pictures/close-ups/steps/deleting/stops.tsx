@@ -27,10 +27,10 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Hook',
       caption: hasPreStop
-        ? `The preStop hook uses up ${secondsOf(stop.at)}.`
-        : 'The kubelet has no preStop hook to run.',
+        ? `The kubelet runs preStop for ${secondsOf(stop.at)}, then calls containerd.`
+        : 'The kubelet tells containerd to stop the container.',
       shows: secondsOf(stop.at),
-      seconds: hasPreStop ? 1.8 : 1,
+      seconds: hasPreStop ? 1.8 : 1.4,
     },
     { name: 'Signal', caption: signalOf(stop), shows: stop.effect, seconds: 2 },
     ...(left < 1000
@@ -65,15 +65,21 @@ export function stops(facts: Facts): Stop[] {
 
 function signalOf({ signal, effect }: Signal): ComponentChildren {
   const name = <Name tone="runtime">{signal}</Name>;
-  if (effect === 'dropped') return <>PID 1 has no handler, so Linux drops {name}.</>;
-  return <>The kubelet has containerd send {name} to the first process.</>;
+  if (effect === 'dropped') return <>containerd sends {name}. Without a handler, Linux drops it.</>;
+  return <>containerd sends {name} to the first process.</>;
 }
 
-function removalOf({ goneAt, isConfirmed, finalizers, killedAt }: Facts): string {
+function removalOf({ goneAt, isConfirmed, finalizers, killedAt, stop, exit }: Facts): string {
   if (goneAt === undefined)
     return finalizers.length > 0
       ? 'The Pod stays, held by a finalizer.'
       : 'No kubelet confirms, so the Pod stays.';
   if (!isConfirmed) return 'The Pod is removed without its kubelet.';
-  return `After ${killedAt === undefined ? 'the exit' : 'SIGKILL'}, the kubelet removes the Pod.`;
+  if (!stop || !exit) return 'The kubelet removes the Pod.';
+  if (killedAt === undefined)
+    return `${stop.effect === 'handled' ? 'The handler exited' : 'The signal ended it'}, so the Pod is gone after ${secondsOf(goneAt)}.`;
+  const left = secondsOf(killedAt - stop.at);
+  return stop.effect === 'dropped'
+    ? `PID 1 has no ${stop.signal} handler, so containerd waited ${left}, then killed it.`
+    : `The handler wasn’t done after ${left}, so containerd killed it.`;
 }

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { between, during, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { KubeProxy } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -32,16 +33,19 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           stroke="var(--mid)"
         />
       </At>
-      <Text x={width - 16} y={NODE_TOP + 14} anchor="end" tone="kubelet" width={100} isBold>
+      <Text x={16} y={NODE_TOP + 13} anchor="start" tone="kubelet" width={100} isBold>
         {facts.node}
       </Text>
       <Wire way={[client, desk]} tone="server" width={5} isPale drawn={during(progress('Rewrite'), 0, 0.3)} />
-      <At spot={[14, 14]} opacity={1 - arrived}>
-        <Sheet width={SLICE_WIDTH} height={56} />
-        <Text x={10} y={18} anchor="start" tone="server" width={SLICE_WIDTH - 26} isBold>
+      <At spot={[14, 6]}>
+        <Sheet width={SLICE_WIDTH} height={76} />
+        <Text x={8} y={13} anchor="start" tone="server" width={SLICE_WIDTH - 22} isBold>
           {`Service ${facts.service}`}
         </Text>
-        <Text x={10} y={39} anchor="start" width={SLICE_WIDTH - 20}>
+        <Text x={8} y={38} anchor="start" tone="server" width={SLICE_WIDTH - 8}>
+          {`${facts.clusterIP}:${facts.servicePort}`}
+        </Text>
+        <Text x={8} y={60} anchor="start" width={SLICE_WIDTH - 16}>
           {facts.selector}
         </Text>
       </At>
@@ -75,17 +79,17 @@ function Lookup({ facts, progress, layout }: PartProps): ComponentChildren {
   const { askedFor, unknownName, clusterIP } = facts;
   if (!askedFor && !unknownName) return null;
   const asked = progress('DNS');
-  const eye: Spot = [layout.dns[0] + 20, layout.dns[1] - 36];
+  const eye: Spot = [layout.dns[0], layout.dns[1] - 28];
   const [x, y] = besideClient(layout);
   return (
     <>
-      <At spot={layout.dns} scale={0.66}>
+      <At spot={layout.dns} scale={0.52}>
         <Tower tone="scheduler" awake={pulse(asked)} />
       </At>
-      <Text x={layout.dns[0] + 34} y={26} anchor="start" tone="scheduler">
+      <Text x={layout.dns[0]} y={79} tone="scheduler">
         CoreDNS
       </Text>
-      <At spot={[eye[0] + 44, 52]} opacity={unknownName ? 1 : 0}>
+      <At spot={[eye[0] + 18, 16]} opacity={unknownName ? 1 : 0}>
         <PassOrFail isGood={false} shown={during(asked, 0.45, 0.7)} />
       </At>
       {asked > 0 && asked < 0.9 && (
@@ -139,27 +143,33 @@ function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChil
 }
 
 /** kube-proxy lays a label for each usable Pod on that Pod's way out of the node. */
-function Rules({ progress, layout: { proxy, desk, lanes } }: PartProps): ComponentChildren {
+function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): ComponentChildren {
   const written = progress('Rules');
   const roof: Spot = [proxy[0], proxy[1] - 46];
   const usable = lanes.filter(({ isInRules }) => isInRules);
+  const chance = `${Math.round(100 / facts.backends.filter(({ isInRules }) => isInRules).length)}%`;
   return (
     <>
       {usable.map(({ name, way }) => (
         <Wire key={name} way={way} tone="runtime" width={5} isPale drawn={during(written, 0.6, 1)} />
       ))}
-      <At spot={proxy} scale={0.56} opacity={during(written, 0, 0.15)}>
-        <Tower tone="kubelet" awake={pulse(written)} />
+      <At spot={proxy} scale={0.54}>
+        <KubeProxy awake={pulse(written)} />
       </At>
-      <At opacity={during(written, 0, 0.15)}>
-        <Text x={proxy[0]} y={proxy[1] + 22} tone="kubelet">
-          kube-proxy
-        </Text>
-        <Text x={20} y={207} anchor="start" tone="runtime">
+      <Text x={proxy[0]} y={proxy[1] + 23} tone="runtime">
+        kube-proxy
+      </Text>
+      <At opacity={during(written, 0.8, 1)}>
+        <Text x={16} y={213} anchor="start" tone="runtime">
           rules
         </Text>
+        {usable.map(({ name, rule: [x] }) => (
+          <Text key={name} x={x + 8} y={213} anchor="start" tone="runtime" isBold>
+            {chance}
+          </Text>
+        ))}
       </At>
-      {usable.map(({ name, address, row, rule }, index) => (
+      {usable.map(({ name, address, port, row, rule }, index) => (
         <At
           key={name}
           spot={thrown(
@@ -169,10 +179,10 @@ function Rules({ progress, layout: { proxy, desk, lanes } }: PartProps): Compone
           )}
           opacity={during(written, 0.1 * index, 0.1 + 0.1 * index)}
         >
-          <Label tone="runtime">{address}</Label>
+          <Label tone="runtime">{`${address}:${port}`}</Label>
         </At>
       ))}
-      <At spot={[desk[0], 228]} opacity={usable.length === 0 ? during(written, 0.6, 1) : 0}>
+      <At spot={[desk[0], 232]} opacity={usable.length === 0 ? during(written, 0.6, 1) : 0}>
         <Tag tone="bad">reject: no endpoints</Tag>
       </At>
     </>
@@ -193,11 +203,13 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
   const jump = Math.floor(JUMPS * between(rewrite, 0.2, 0.55));
   const considered = picked < 0 ? undefined : usable.at((picked + jump - JUMPS) % usable.length);
   const stuck = considered ? during(rewrite, 0.6, 0.95) : 0;
+  const target = `${considered?.address}:${considered?.port}`;
   const packet = {
     to: name ?? clusterIP,
+    port: facts.port,
     tone: unknownName && progress('DNS') > 0.5 ? 'bad' : name ? 'quiet' : 'server',
     struck: stuck,
-    rewritten: stuck === 1 ? first.address : undefined,
+    rewritten: stuck === 1 ? target : undefined,
   } as const;
   const way = wayOf(facts, layout, first);
   return (
@@ -221,7 +233,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
           spot={thrown(considered.rule, [spot[0], spot[1] + NEW_LABEL_Y], stuck, 16)}
           scale={1 + 0.2 * pulse(stuck)}
         >
-          <Label tone="runtime">{considered.address}</Label>
+          <Label tone="runtime">{target}</Label>
         </At>
       )}
       <At

@@ -11,6 +11,8 @@ type Sync = TraceEvent<'proxy.synced'>;
 export interface Backend {
   readonly name: string;
   readonly address: string;
+  /** The port that its rule leads to. Without a rule, it has none. */
+  readonly port?: number | undefined;
   readonly isReady: boolean;
   /** The rules on the client's node can pick it. */
   readonly isInRules: boolean;
@@ -26,6 +28,7 @@ export interface Facts {
   readonly service: string;
   readonly selector: string;
   readonly clusterIP: string;
+  readonly servicePort: number;
   /** The port that the client asked for. */
   readonly port: number;
   /** The client's node or, without a client, any node. */
@@ -96,6 +99,7 @@ export function read(run: Run, subject: string): Facts | undefined {
       .map((pair) => pair.join('='))
       .join(', '),
     clusterIP,
+    servicePort: port,
     port: last?.port ?? port,
     node,
     client: client && nameOf(client),
@@ -103,10 +107,10 @@ export function read(run: Run, subject: string): Facts | undefined {
     askedFor: ofKind(run.events, 'dns.answered').findLast(
       ({ data }) => data.client === last?.client && data.addresses.includes(clusterIP),
     )?.data.name,
-    backends: listedIn(run, service).map((backend) => ({
-      ...backend,
-      isInRules: endpoints.some(({ address }) => address === backend.address),
-    })),
+    backends: listedIn(run, service).map((backend) => {
+      const endpoint = endpoints.find(({ address }) => address === backend.address);
+      return { ...backend, port: endpoint?.port, isInRules: endpoint !== undefined };
+    }),
     requests: requests.map(({ endpoint, outcome }) => ({
       address: endpoint?.address,
       isAnswered: outcome === 'answered',

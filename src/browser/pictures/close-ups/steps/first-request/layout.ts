@@ -32,13 +32,13 @@ export function layoutOf({ backends, requests }: Facts, width: number): Layout {
     2 * Number(address === requests[0]?.address) +
     Number(requests.some((request) => request.address === address && !request.isAnswered));
   const best = backends.toSorted((a, b) => rank(b) - rank(a)).slice(0, LANES_MAX);
-  const desk: Spot = [width / 2, 148];
+  const desk: Spot = [width / 2, 142];
   const slice: Spot = [width - SLICE_WIDTH - 14, 6];
   return {
-    dns: [width * 0.13, 72],
+    dns: [width / 2, 56],
     slice,
-    client: [width * 0.13, 150],
-    proxy: [width * 0.86, 168],
+    client: [width * 0.13, 144],
+    proxy: [width * 0.86, 160],
     desk,
     lanes: backends
       .filter((backend) => best.includes(backend))
@@ -48,9 +48,9 @@ export function layoutOf({ backends, requests }: Facts, width: number): Layout {
         return {
           ...backend,
           row: [slice[0] + 52, 36 + 17 * index],
-          rule: [x, 232],
+          rule: [x, 236],
           pod,
-          way: [desk, [desk[0], 204], [x, 204], pod],
+          way: [desk, [desk[0], 198], [x, 198], pod],
         };
       }),
   };

@@ -23,6 +23,7 @@ export const Label = ({ tone, children }: { tone: Tone; children: string }): Com
 
 interface PacketProps {
   readonly to: string;
+  readonly port: number;
   readonly tone: Tone;
   /** How much of the destination is crossed out. */
   readonly struck?: number;
@@ -32,7 +33,7 @@ interface PacketProps {
   readonly isTrace?: boolean;
 }
 
-export function Packet({ to, tone, struck = 0, rewritten, isTrace }: PacketProps): ComponentChildren {
+export function Packet({ to, port, tone, struck = 0, rewritten, isTrace }: PacketProps): ComponentChildren {
   const [side, top] = [PACKET_WIDTH / 2, -PACKET_HEIGHT / 2];
   const length = Math.min(widthOf(to), 100) + 8;
   return (
@@ -45,7 +46,8 @@ export function Packet({ to, tone, struck = 0, rewritten, isTrace }: PacketProps
         stroke="var(--ink-soft)"
         isDashed={isTrace}
       />
-      <Line d={`M${5 - side} ${top + 4} 0 ${top + 21}l${side - 5}-17`} color="var(--ink-soft)" width={1.3} />
+      <Line d={`M${5 - side} ${top + 4} 0 ${top + 24}l${side - 5}-20`} color="var(--ink-soft)" width={1.3} />
+      <Text y={top + 9} tone={tone}>{`:${port}`}</Text>
       <At spot={[0, 10 - 14 * struck]}>
         <Text tone={tone} width={110} isBold>
           {to}

@@ -32,7 +32,7 @@ export function wayOf(
   if (lane) return lane.way;
   // On its way out, it passes between the first two rules.
   const gap = (desk[0] * 2) / 3 + 2;
-  return hasRule && !address ? [desk, client] : [desk, [desk[0], 194], [gap, 194], [gap, NODE_BOTTOM + 12]];
+  return hasRule && !address ? [desk, client] : [desk, [desk[0], 189], [gap, 189], [gap, NODE_BOTTOM + 12]];
 }
 
 interface Props {

@@ -17,7 +17,7 @@ export function stops(facts: Facts): Stop[] {
       </>
     ) : (
       <>
-        Later, the client looks up <Name tone="server">the Service’s address</Name>.
+        The client looks up <Name tone="server">the Service’s address</Name>.
       </>
     ),
     shows: unknownName,
@@ -26,13 +26,16 @@ export function stops(facts: Facts): Stop[] {
   const setUp: Stop[] = [
     {
       name: 'Service',
-      caption: first || isLost ? `You create the Service ${service}.` : `No client has used ${service} yet.`,
+      caption:
+        first || isLost
+          ? `No machine has the address of the Service ${service}.`
+          : `No client has used ${service} yet.`,
     },
     {
       name: 'List',
       caption:
         backends.length > 0
-          ? `Its Pods are listed, and ${ready} of ${backends.length} are ready.`
+          ? `A controller lists its Pods: ${ready} of ${backends.length} are ready.`
           : `No Pod matches the selector ${selector}.`,
       shows: backends,
       seconds: 1.3,
@@ -41,7 +44,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Rules',
       caption: (
         <>
-          <Name tone="kubelet">kube-proxy</Name> turns the list into rules on {node}.
+          <Name tone="runtime">kube-proxy</Name> turns the list into rules on {node}.
         </>
       ),
       seconds: 1.5,
@@ -89,10 +92,15 @@ function summaryOf(facts: Facts): ComponentChildren {
   const { requests, areDropped } = facts;
   const failed = failedIn(facts);
   if (areDropped || !requests[0]?.address) return deliveryOf(facts);
-  if (failed === 0) return 'Linux picks again for each new connection.';
+  if (failed === 0)
+    return (
+      <>
+        <Name tone="good">A Pod answers.</Name> Rules on the client’s node swap in its address.
+      </>
+    );
   return (
     <>
-      Linux doesn’t try another Pod:{' '}
+      The rules pick Pods that don’t answer, so{' '}
       <Name tone="bad">
         {failed} of {requests.length} requests fail
       </Name>

@@ -1,6 +1,6 @@
 /** Step 28's drawing: two nodes' records on top, their machines at the bottom, and a stopwatch between them. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, clamp, during, mix, pulse } from '../../../clock/motion.ts';
 import { Slip } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
@@ -37,6 +37,9 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const isReplaced = from.nodes[1]?.pods.length !== to.nodes[1]?.pods.length;
   const target: Spot = [xOf(to.name === 'Replace' ? 1 : 0), to.name === 'Taint' ? RECORD_TOP + 26 : 100];
   const written = parts.write && (to.name !== 'Replace' || isReplaced) ? between(move, ...parts.write) : 0;
+  const now = mix(from.at, to.at, between(move, ...parts.time));
+  const { taintedAt = 0, tolerationSeconds = Number.POSITIVE_INFINITY } = facts;
+  const tolerance = clamp(1 - (now - taintedAt) / Math.max(1, 1000 * tolerationSeconds));
   return (
     <>
       <Text x={width / 2} y={13} tone="server" isBold>
@@ -52,13 +55,18 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         controllers
       </Text>
       <At spot={[width / 2, 202]}>
-        <Stopwatch facts={facts} now={mix(from.at, to.at, between(move, ...parts.time))} />
+        <Stopwatch facts={facts} now={now} />
       </At>
       {to.nodes.map((node, index) => {
         const props = { from: from.nodes[index] ?? node, to: node, width: nodeWidth };
         return (
           <At key={node.name} spot={[xOf(index), 0]}>
-            <NodeRecord {...props} share={during(move, ...parts.record)} hasSettled={move > 0.9} />
+            <NodeRecord
+              {...props}
+              share={during(move, ...parts.record)}
+              hasSettled={move > 0.9}
+              tolerance={index === 0 ? tolerance : undefined}
+            />
             <Machine
               {...props}
               share={during(move, ...parts.machine)}

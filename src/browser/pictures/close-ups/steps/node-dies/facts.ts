@@ -94,15 +94,14 @@ export function read(run: Run, node: string): Facts | undefined {
     ),
   );
   const backAt = since(ofKind(later, 'fault.ended').find((each) => failureOf(each, node)));
-  const lookedAt =
-    since(ofKind(later, 'command.started').findLast(({ data }) => / get /.test(data.line))) ?? end;
+  const looks = ofKind(later, 'command.started').filter(({ data }) => / get /.test(data.line));
 
   const times: [Snapshot['name'], number][] = [['Failure', Math.min(SILENCE_MS, (backAt ?? Infinity) / 2)]];
   if (taintedAt !== undefined) {
     const until = Math.min(evictedAt ?? Infinity, backAt ?? Infinity);
     // The wait is shown at the time when the program ran `kubectl get`, if that was during it.
-    const isLooking = lookedAt > taintedAt && lookedAt < until;
-    times.push(['Taint', taintedAt], ['Wait', isLooking ? lookedAt : (taintedAt + until) / 2]);
+    const lookedAt = looks.map(since).findLast((at = 0) => at > taintedAt && at < until);
+    times.push(['Taint', taintedAt], ['Wait', lookedAt ?? (taintedAt + Math.min(until, end)) / 2]);
   }
   if (evictedAt !== undefined) times.push(['Evict', evictedAt], ['Replace', evictedAt + REPLACEMENT_MS]);
   if (backAt !== undefined) times.push(['Return', backAt + RETURN_MS]);

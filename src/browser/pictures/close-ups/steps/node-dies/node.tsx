@@ -1,12 +1,13 @@
 /** One node, twice: as the API server has it, and as the machine really is. Heartbeats connect the two. */
 import type { ComponentChildren } from 'preact';
-import { pop, pulse } from '../../../clock/motion.ts';
+import { mix, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { Process } from '../../../shapes/process.tsx';
+import { rounded } from '../../../shapes/projection.ts';
 import { At, slot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
+import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import type { NodeState } from './facts.ts';
 
 const PODS_MAX = 2;
@@ -42,14 +43,22 @@ function placeOf(row: readonly [number, number][], index: number, from: number, 
   return slot(index, count, from, to);
 }
 
-/** A new Pod's status is left out until `hasSettled`, because its kubelet reports it last. */
+interface RecordProps extends NodeProps {
+  /** A new Pod's status is left out until then, because its kubelet reports it last. */
+  readonly hasSettled: boolean;
+  /** The share of the first Pod's toleration that's left. */
+  readonly tolerance: number | undefined;
+}
+
 export function NodeRecord({
   from,
   to,
   share,
   width,
   hasSettled,
-}: NodeProps & { hasSettled: boolean }): ComponentChildren {
+  tolerance,
+}: RecordProps): ComponentChildren {
+  const tainted = mix(Number(from.isTainted), Number(to.isTainted), share);
   const { name, isReady, isTainted, pods } = share < 0.5 ? from : to;
   const numbersOf = (state: NodeState): number[] => state.pods.map(({ number }) => number);
   const row = fading(numbersOf(from), numbersOf(to), share);
@@ -82,23 +91,45 @@ export function NodeRecord({
         const isEvicted = status === 'Terminating';
         return (
           <At key={number} spot={[placeOf(row, index, -width / 2, width / 2), 114]} opacity={shown}>
+            {tolerance !== undefined && number === 1 && (
+              <At spot={[0, -27]} opacity={tainted}>
+                <Toleration left={tolerance} />
+              </At>
+            )}
             <At turn={isEvicted ? -10 : 0} scale={old === now ? 1 : 1 + 0.15 * pulse(share)}>
               <Document bars={POD} />
             </At>
             <circle cx="17" cy="-6" r="11" fill="var(--ink)" />
             <Text x={17} y={-6} color="var(--paper)" isBold>{`${number}`}</Text>
-            <Text y={19} tone={isEvicted ? 'bad' : undefined} width={width / row.length}>
+            <Text y={21} tone={isEvicted ? 'bad' : undefined} width={width / row.length}>
               {status}
             </Text>
           </At>
         );
       })}
+      <At spot={[width / 2 - 32, RECORD_BOTTOM + 11]} turn={-6} scale={2 - tainted} opacity={tainted}>
+        <Tag tone="bad">taint</Tag>
+      </At>
       {pods.length > PODS_MAX && (
         <Text x={8 - width / 2} y={66} anchor="start">{`+${pods.length - PODS_MAX}`}</Text>
       )}
     </>
   );
 }
+
+const RING_RADIUS = 35;
+
+/** A ring that protects a Pod from the taint, and runs out. It has the color of that wait on the stopwatch. */
+const Toleration = ({ left }: { left: number }): ComponentChildren => (
+  <g data-tone="scheduler" fill="none" stroke="var(--solid)" transform="rotate(-90) scale(1 -1)">
+    <circle r={RING_RADIUS} stroke-width="1.5" stroke-dasharray="2 5" />
+    <circle
+      r={RING_RADIUS}
+      stroke-width="6"
+      stroke-dasharray={`${rounded(left * 2 * Math.PI * RING_RADIUS)} 999`}
+    />
+  </g>
+);
 
 const HEART = 'M0 9C-17-2-8-15 0-6 8-15 17-2 0 9Z';
 const CUT_Y = 186;

@@ -13,7 +13,7 @@ export const stops = (facts: Facts): Stop[] =>
   }));
 
 function captionOf(
-  { tolerationSeconds, evictedAt, snapshots }: Facts,
+  { tolerationSeconds, taintedAt, evictedAt, snapshots }: Facts,
   snapshot: Snapshot,
 ): ComponentChildren {
   const { name, pods, running, failure } = snapshot.nodes[0];
@@ -22,7 +22,7 @@ function captionOf(
     case 'Before':
       return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
     case 'Failure':
-      return `${name} goes silent, but still counts as Ready.`;
+      return `${name} goes silent, so its last report stays.`;
     case 'Taint':
       return (
         <>
@@ -39,12 +39,14 @@ function captionOf(
     case 'Replace':
       if (snapshot.nodes.every((node) => node.pods.every(({ number }) => known.includes(number))))
         return 'No new Pod takes the old one’s place.';
-      return running.length > 0 && failure
-        ? 'A replacement starts, but the old copy still runs.'
-        : 'A replacement starts. The old Pod stays Terminating.';
+      if (!failure) return `A replacement starts after ${clock(evictedAt ?? 0)}.`;
+      return running.length > 0
+        ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${clock(evictedAt ?? 0)}.`
+        : `Its dead kubelet can’t update the Pod. It’s only replaced after ${clock(evictedAt ?? 0)}.`;
     case 'Return':
-      return evictedAt === undefined
-        ? `${name} is back in time, and keeps its Pod.`
-        : `${name} is back, and removes the old Pod.`;
+      if (evictedAt !== undefined) return `Only now can ${name}’s kubelet remove the old Pod.`;
+      return taintedAt === undefined
+        ? `${name} is back before the control plane notices.`
+        : `${name} is back before the toleration ends, and keeps its Pod.`;
   }
 }

@@ -90,7 +90,7 @@ export function Column({ backend, requests, now, x, radius, client }: Props): Co
           </At>
         ))}
       <At spot={[x, BELT_Y + 4]} scale={rule}>
-        <g data-tone={listens ? 'kubelet' : 'bad'}>
+        <g data-tone={listens ? 'runtime' : 'bad'}>
           <path
             d="M-30 0H30L18 26V50H-18V26Z"
             fill="var(--pen)"

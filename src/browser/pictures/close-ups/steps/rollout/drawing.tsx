@@ -3,9 +3,10 @@ import type { ComponentChildren } from 'preact';
 import { between, track } from '../../../clock/motion.ts';
 import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { KubeProxy } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Sheet, Station, Tower } from '../../kit/things.tsx';
+import { Sheet, Station } from '../../kit/things.tsx';
 import { BELT_Y, Column, SLICE_Y } from './column.tsx';
 import { type Facts, inSeconds } from './facts.ts';
 import { History } from './history.tsx';
@@ -38,16 +39,16 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         width={6}
         isPale
       />
-      <At spot={[CLIENT_X, 218]} scale={0.6}>
-        <Tower tone="kubelet" awake={pending ? 1 : 0} />
+      <At spot={[CLIENT_X, 224]} scale={0.54}>
+        <KubeProxy awake={pending ? 1 : 0} />
       </At>
-      <Text x={CLIENT_X + 2} y={244} tone="kubelet">
+      <Text x={CLIENT_X + 2} y={248} tone="runtime">
         kube-proxy
       </Text>
       {pending && (
-        <At spot={[CLIENT_X - 8, 146]}>
+        <At spot={[CLIENT_X - 8, 140]}>
           <Timer left={1 - between(now, pending.from, pending.to)} />
-          <Text x={18} anchor="start" tone="kubelet" isBold>
+          <Text x={18} anchor="start" tone="runtime" isBold>
             {inSeconds(pending.to - now)}
           </Text>
         </At>
@@ -76,7 +77,7 @@ const TIMER_RADIUS = 6;
 
 /** A pie that shrinks until kube-proxy's next sync. */
 const Timer = ({ left }: { left: number }): ComponentChildren => (
-  <g data-tone="kubelet" transform="rotate(-90)">
+  <g data-tone="runtime" transform="rotate(-90)">
     <circle r={2 * TIMER_RADIUS + 1} fill="var(--card)" stroke="var(--solid)" stroke-width="2" />
     <circle
       r={TIMER_RADIUS}

@@ -1,20 +1,20 @@
 /** What has happened so far: for each Pod, when it listened, when it had a rule, and where only the rule was there. */
 import type { ComponentChildren } from 'preact';
 import { between, mix } from '../../../clock/motion.ts';
-import { Line, repeated } from '../../../shapes/block.tsx';
+import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { Text } from '../../kit/text.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
 import type { Period } from '../pod-status/spans.ts';
-import { type Facts, gapsOf, inSeconds } from './facts.ts';
+import { type Facts, gapsOf } from './facts.ts';
 
-const TOP = 268;
-const BOTTOM = 334;
+const TOP = 263;
+const BOTTOM = 325;
 const LEFT = 50;
 const KEY_WIDTH = 66;
 /** The axis is at least this long, so that a second keeps its length in most runs. */
 const AXIS_MS = 3000;
-const TICKS_MAX = 30;
+const TICKS_MAX = 10;
 
 export function History({
   facts,
@@ -26,7 +26,9 @@ export function History({
   width: number;
 }): ComponentChildren {
   const { axis, backends, requests } = facts;
-  const right = width - KEY_WIDTH - 8;
+  // With more Pods, the bars are too thin to write on.
+  const hasKey = backends.length > 2;
+  const right = width - (hasKey ? KEY_WIDTH + 8 : 20);
   const length = Math.max(AXIS_MS, axis.to - axis.from);
   const xOf = (at: number): number =>
     rounded(mix(LEFT, right, between(Math.min(at, now), axis.from, axis.from + length)));
@@ -36,7 +38,7 @@ export function History({
     tone: Tone,
     top: number,
     height: number,
-    fill = 'var(--solid)',
+    fill = 'var(--pen)',
   ): ComponentChildren =>
     periods
       .filter(({ from, to }) => xOf(to) > xOf(from))
@@ -52,23 +54,31 @@ export function History({
           fill={fill}
         />
       ));
-  const seconds = Math.floor(length / 1000);
+  const label = ([first]: readonly Period[], y: number, text: string): ComponentChildren =>
+    first &&
+    !hasKey &&
+    xOf(first.to) - xOf(first.from) > widthOf(text) + 6 && (
+      <Text x={xOf(first.from) + 4} y={y} anchor="start" color="#fff">
+        {text}
+      </Text>
+    );
+  const every = Math.ceil(length / 1000 / TICKS_MAX);
+  const ticks = Array.from({ length: Math.floor(length / 1000 / every) + 1 }, (_, tick) => ({
+    second: tick * every,
+    x: rounded(mix(LEFT, right, (1000 * every * tick) / length)),
+  }));
   return (
     <>
-      <rect x={-width} y={TOP - 8} width={3 * width} height={200} fill="var(--card)" />
-      {seconds < TICKS_MAX && (
-        <Line
-          d={repeated(
-            seconds + 1,
-            (second) => `M${rounded(mix(LEFT, right, (1000 * second) / length))} ${TOP - 3}V${BOTTOM}`,
-          )}
-          color="var(--rule)"
-          width={1}
-        />
-      )}
+      <rect x={-width} y={TOP - 4} width={3 * width} height={200} fill="var(--card)" />
+      <Line d={ticks.map(({ x }) => `M${x} ${TOP - 3}V${BOTTOM}`).join('')} color="var(--rule)" width={1} />
+      {ticks.map(({ second, x }, index) => (
+        <Text key={second} x={x} y={BOTTOM + 7}>
+          {index === ticks.length - 1 ? `${second}\u00a0s` : `${second}`}
+        </Text>
+      ))}
       {backends.map((backend, index) => {
         const top = TOP + index * pitch;
-        const thick = 0.36 * pitch;
+        const thick = 0.45 * pitch;
         const lost = requests.filter(
           ([at, target, isAnswered]) => target === index && !isAnswered && at <= now,
         );
@@ -77,8 +87,10 @@ export function History({
             <Text x={LEFT - 8} y={top + thick + 1} anchor="end" color="var(--ink)">
               {backend.label}
             </Text>
-            {bars(backend.routed, 'kubelet', top, thick)}
+            {bars(backend.routed, 'runtime', top, thick)}
             {bars(backend.listening, 'good', top + thick + 1, thick)}
+            {label(backend.routed, top + thick / 2, 'rule')}
+            {label(backend.listening, top + 1.5 * thick + 1, 'listens')}
             <g data-tone="bad">
               {bars(gapsOf(backend), 'bad', top + thick + 1, thick, 'var(--tint)')}
               <Line
@@ -93,15 +105,16 @@ export function History({
         );
       })}
       <Line d={`M${xOf(now)} ${TOP - 4}V${BOTTOM}`} color="var(--ink)" width={1.5} />
-      <Text x={right + 10} y={TOP + 4} anchor="start" tone="kubelet" isBold>
-        has rule
-      </Text>
-      <Text x={right + 10} y={TOP + 20} anchor="start" tone="good" isBold>
-        listens
-      </Text>
-      <Text x={right + 10} y={BOTTOM - 10} anchor="start">
-        {inSeconds(now - axis.from)}
-      </Text>
+      {hasKey && (
+        <>
+          <Text x={right + 10} y={TOP + 8} anchor="start" tone="runtime" isBold>
+            rule
+          </Text>
+          <Text x={right + 10} y={TOP + 24} anchor="start" tone="good" isBold>
+            listens
+          </Text>
+        </>
+      )}
     </>
   );
 }

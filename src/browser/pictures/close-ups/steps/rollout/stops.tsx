@@ -78,7 +78,7 @@ function changesOf({ backends }: Facts): Instant[] {
         at: old.deletedAt + 0.7 * (unroutedAt - old.deletedAt),
         caption: (
           <>
-            <Name tone="kubelet">kube-proxy</Name> rewrites rules at most once a second.
+            <Name tone="runtime">kube-proxy</Name> rewrites rules at most once a second.
           </>
         ),
       },
@@ -93,10 +93,10 @@ function changesOf({ backends }: Facts): Instant[] {
 }
 
 const causes: Readonly<Record<Cause, string>> = {
-  stopped: 'at a stopped Pod',
-  early: 'at a starting Pod',
-  'no rule': 'for lack of a rule',
-  other: 'on the way',
+  stopped: 'the node’s rule still led to a stopped Pod',
+  early: 'a rule led to a Pod that didn’t listen yet',
+  'no rule': 'the node had no rule for any Pod',
+  other: 'they failed on the way to their Pod',
 };
 
 function summaryOf(facts: Facts): ComponentChildren {
@@ -106,7 +106,7 @@ function summaryOf(facts: Facts): ComponentChildren {
       'No request is lost, but that’s luck.'
     ) : (
       <>
-        <Name tone="good">No request is lost.</Name> Each rule had a listener.
+        <Name tone="good">No request is lost:</Name> each Pod listened while it had a rule.
       </>
     );
   const [cause, other] = (Object.keys(causes) as Cause[]).filter((each) => facts.lost[each] > 0);
@@ -115,7 +115,7 @@ function summaryOf(facts: Facts): ComponentChildren {
       <Name tone="bad">
         {lost} of {facts.total} requests lost
       </Name>
-      {cause && !other ? `, all ${causes[cause]}.` : ', at more than one Pod.'}
+      {cause && !other ? `: ${causes[cause]}.` : ', for more than one reason.'}
     </>
   );
 }
