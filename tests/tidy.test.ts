@@ -1,6 +1,6 @@
 /** Runs the rules of scripts/lint on the tree, and each on an example that it must refuse. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -21,6 +21,7 @@ import {
   type SourceFile,
   tellingNames,
 } from '../scripts/lint/tidy.ts';
+import { projectFiles } from './project-files.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const rules = {
@@ -42,6 +43,16 @@ describe('the tree', () => {
   test.each(Object.entries(rules))('%s', (_name, rule) => {
     expect(rule(tree).join('\n')).toBe('');
   });
+});
+
+test('a file that Git ignores is no part of the tree, even in a copy without .git', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-tree-'));
+  cpSync(join(root, '.gitignore'), join(folder, '.gitignore'));
+  mkdirSync(join(folder, 'docs'));
+  for (const name of ['one-pod.zip', 'docs/class.sqlite', 'docs/größe.md'])
+    writeFileSync(join(folder, name), '');
+  expect(projectFiles(folder)).toEqual(['.gitignore', 'docs/größe.md']);
+  rmSync(folder, { recursive: true });
 });
 
 test('package-lock.json installs on every platform, without a warning', () => {
@@ -257,20 +268,9 @@ function plugin(text: string): SourceFile {
 
 /** Everything that people write; what is recorded or made by a machine is left out. */
 function readTree(): SourceFile[] {
-  const folders = ['src', 'components', 'content', 'scripts', 'tests', 'docs'];
-  const paths = folders.flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) =>
-        join(entry.parentPath, entry.name)
-          .slice(root.length + 1)
-          .replaceAll('\\', '/'),
-      ),
-  );
-  const atTheRoot = readdirSync(root, { withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== 'package-lock.json')
-    .map((entry) => entry.name);
-  return [...paths, ...atTheRoot]
+  const isWritten = /^(?:src|components|content|scripts|tests|docs)\/|^(?!package-lock\.json)[^/]+$/;
+  return projectFiles()
+    .filter((path) => isWritten.test(path))
     .filter((path) => !path.startsWith('tests/golden/recordings/') && !/\.(?:woff2|png|ico)$/.test(path))
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 }

@@ -43,6 +43,14 @@ test('a container that starts too late is offered for another run', async () => 
   expect(runs).toBe(1);
 });
 
+test('an installation ends when npm exits, although its output stays open', async () => {
+  const started = start('yaml');
+  await client.answer();
+  client.booted[0]?.spawned.find(({ command }) => command.startsWith('npm'))?.exit(0);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(await started).toBe(true);
+});
+
 test('Stop ends the installation of packages', async () => {
   const started = start('yaml');
   await client.answer();

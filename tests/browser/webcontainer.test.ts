@@ -42,16 +42,33 @@ const errors = () =>
     message.type === 'output' && message.output.kind === 'error' ? [message.output.error.message] : [],
   );
 
-test('Node.js never starts', async () => {
-  const container = await start('none');
-  await vi.advanceTimersByTimeAsync(30_000);
+const commandsOf = ({ spawned }: FakeContainer): string[] =>
+  spawned.map(({ command, isKilled }) => `${command}${isKilled ? ' (killed)' : ''}`);
+
+test('Node.js never answers', async () => {
+  await start('none');
+  await vi.advanceTimersByTimeAsync(40_000);
   expect(await run.exit).toBe(exitCodes.failed);
-  expect(errors()).toEqual(['Node.js didn’t start within 30 s. Try again, or reload the page.']);
-  expect(container.spawned).toHaveLength(1);
+  expect(errors()).toEqual([
+    'The WebContainer started, but it doesn’t run programs. Node.js didn’t answer within 30 s.',
+  ]);
 });
 
-test('Node.js never starts the program, and the next one gets another process', async () => {
-  const container = await start('ready');
+test('the fast path doesn’t answer its self-test, so each program gets a process', async () => {
+  const container = await start('plain');
+  await vi.advanceTimersByTimeAsync(11_000);
+  expect(await run.exit).toBe(exitCodes.ok);
+  expect(commandsOf(container)).toEqual([
+    'node engine/runner.js (killed)',
+    'node engine/one-program.js 3 (killed)',
+    'node engine/one-program.js 1',
+  ]);
+});
+
+test('Node.js stops answering, and the next program gets another process', async () => {
+  const container = await start();
+  container.answers = 'none';
+  await start();
   await vi.advanceTimersByTimeAsync(30_000);
   expect(await run.exit).toBe(exitCodes.failed);
   expect(errors()).toEqual(['Node.js didn’t start your program within 30 s. Run it again.']);
@@ -59,7 +76,17 @@ test('Node.js never starts the program, and the next one gets another process', 
   await start();
   await vi.advanceTimersByTimeAsync(0);
   expect(await run.exit).toBe(exitCodes.ok);
-  expect(container.spawned.map(({ isKilled }) => isKilled)).toEqual([true, false]);
+  expect(commandsOf(container)).toEqual(['node engine/runner.js (killed)', 'node engine/runner.js']);
+});
+
+test('a crash is reported, although the output stays open', async () => {
+  const container = await start();
+  container.answers = 'none';
+  await start();
+  await vi.advanceTimersByTimeAsync(0);
+  container.spawned[0]?.exit(7);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(errors()).toEqual(['Node.js exited with code 7, and your program stopped.']);
 });
 
 test('the container has an internal error while Node.js starts', async () => {
@@ -71,7 +98,10 @@ test('the container has an internal error while Node.js starts', async () => {
 });
 
 test('a program that was stopped before it began leaves Node.js alone', async () => {
-  const container = await start('ready');
+  const container = await start();
+  container.answers = 'none';
+  await start();
+  await vi.advanceTimersByTimeAsync(0);
   run.kill();
   await vi.advanceTimersByTimeAsync(60_000);
   expect(container.spawned).toMatchObject([{ isKilled: false }]);

@@ -213,31 +213,41 @@ test('what is completed while a command runs waits for its end', async () => {
   expect(await later).toEqual(completions);
 });
 
-test('a message survives a terminal: in pieces, with carriage returns, beside other text', () => {
-  const message = { type: 'exited' as const, run: 1, exitCode: 0, printed: 'größe=…' };
-  const line = lineFromNode(message);
-  expect(line).toMatch(/^[\0-\x7e]*\n$/);
-  const received: unknown[] = [];
-  const others: string[] = [];
+/** What the page gets from this text, one character at a time. */
+function readByPage(text: string): { received: unknown[]; others: string[] } {
+  const [received, others]: [unknown[], string[]] = [[], []];
   const read = readFromNode(
     (got) => received.push(got),
     (other) => others.push(other),
   );
-  for (const char of `hello\r\n${line.replace('\n', '\r\n')}> ${line}`) read(char);
-  expect(received).toEqual([message, message]);
-  expect(others).toEqual(['hello\r']);
+  for (const char of text) read(char);
+  return { received, others };
+}
+
+const exited = { type: 'exited' as const, run: 1, exitCode: 0, printed: 'größe=… ~\n@one-pod \u0001' };
+
+test('a message survives a terminal: in pieces, with broken lines and escape sequences, beside other text', () => {
+  const line = lineFromNode(exited);
+  expect(line).toMatch(/^\n[ -~]*\n$/);
+  const broken = line.replace(/.{20}/g, '$&\u001b[0K\r\n');
+  expect(readByPage(`hello\r\n${broken}> ${line}`)).toEqual({
+    received: [exited, exited],
+    others: ['hello', '> '],
+  });
 });
 
-test('what a terminal repeats is no message for the page, and no output of the process', () => {
-  const received: unknown[] = [];
-  const others: string[] = [];
-  const read = readFromNode(
-    (got) => received.push(got),
-    (other) => others.push(other),
-  );
-  const sent = lineToNode({ type: 'ping', run: 1 });
-  read(sent);
-  read(sent.replace('\u0001', '^A'));
-  expect(received).toEqual([]);
-  expect(others).toEqual([]);
+test('what a terminal echoes is no message for the page, and no output, even within a message', () => {
+  const [echo, line] = [lineToNode({ type: 'ping', run: 1 }), lineFromNode(exited)];
+  expect(readByPage(echo + line.slice(0, 30) + echo + line.slice(30))).toEqual({
+    received: [exited],
+    others: [],
+  });
+});
+
+test('a damaged message leaves the next one alone', () => {
+  const line = lineFromNode(exited);
+  expect(readByPage(line.replace('"run"', '') + line)).toEqual({
+    received: [exited],
+    others: ['The terminal has damaged a message.'],
+  });
 });

@@ -174,7 +174,7 @@ test.describe('started', () => {
 test.describe('not started', () => {
   test.describe(() => {
     test.use({ bypassCSP: true });
-    test('a WebContainer that does not answer in 60 s is told in words', async ({ page, consoleErrors }) => {
+    test('a WebContainer that does not answer is told in words', async ({ page, consoleErrors }) => {
       const silent = await serve({
         folder: join(import.meta.dirname, '../standin'),
         port: 0,
@@ -191,7 +191,7 @@ test.describe('not started', () => {
       await asked;
       await page.clock.fastForward(60_000);
       const { status } = new LabPage(page);
-      await expect(status).toContainText('start within 60 s', { timeout: 30_000 });
+      await expect(status).toContainText(/StackBlitz didn’t answer|start within 60 s/, { timeout: 30_000 });
       await expect(status).toContainText('for the programs in the steps.');
       await silent.close();
       consoleErrors.length = 0; // The frame's 404.

@@ -1,7 +1,3 @@
-/** Programs that need Node.js: the page runs them in a WebContainer, or says why it can't. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { freePort } from '../../scripts/free-port.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
@@ -17,34 +13,10 @@ const extender = 'handoff/extender.ts';
 test.use({ bypassCSP: true });
 let standIn: TestServer;
 
-/** Stands in for npm, which would need its registry. */
-const npm = `#!/usr/bin/env node
-const { mkdirSync, writeFileSync } = require('node:fs');
-for (const name of process.argv.slice(3).filter((each) => !each.startsWith('-'))) {
-  if (name === 'endless-package') setInterval(() => {}, 1_000);
-  if (name === 'no-such-package') {
-    console.error('npm error code E404\\nnpm error 404 Not Found');
-    process.exit(1);
-  }
-  mkdirSync('node_modules/' + name, { recursive: true });
-  writeFileSync('node_modules/' + name + '/index.js', 'module.exports = { name: ' + JSON.stringify(name) + ' };');
-}
-`;
-let folder: string;
-const path = process.env['PATH'];
-
-// A worker may come back to this file, so nothing is left from the time before.
 test.beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'npm-'));
-  writeFileSync(join(folder, 'npm'), npm, { mode: 0o755 });
-  process.env['PATH'] = `${folder}:${path}`;
   standIn = await serveStandIn();
 });
-test.afterAll(async () => {
-  await standIn?.close();
-  process.env['PATH'] = path;
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(() => standIn?.close());
 test.beforeEach(({ page }) =>
   page.addInitScript((url) => {
     Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url });

@@ -112,6 +112,19 @@ test('an internal error is told, and a restart brings a new container', async ({
   await standIn.close();
 });
 
+test('without raw mode, programs take the plain path, and long commands arrive whole', async ({ page }) => {
+  const standIn = await serveStandIn({ lacks: 'raw mode' });
+  await site.open(page, site.isolated, standIn.origin);
+  expect(await boot(page)).toBeUndefined();
+  expect(await page.evaluate(() => runtimePage.whyPlain())).toBe('Node.js didn’t answer within 10 s.');
+  const long = `run ${'x'.repeat(10_000)}`;
+  const cluster = { files: { 'cell.ts': "import { Cluster } from '#engine';\nnew Cluster();" } };
+  expect((await run(page, { ...cluster, kubectl: [long] })).commands).toMatchObject([
+    { stdout: `ran ${long}\n` },
+  ]);
+  await standIn.close();
+});
+
 test('programs run one after another in one Node process, which takes long commands', async ({ page }) => {
   await site.open(page, site.isolated);
   await boot(page);

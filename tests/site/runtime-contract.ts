@@ -9,6 +9,8 @@ import type { RunRequest, RunResult } from './runtime-page.ts';
 export interface ContractCase {
   name: string;
   request: RunRequest;
+  /** A WebContainer has real timers and a network. */
+  isSandboxOnly?: true;
   check(result: RunResult, places?: Places): void;
 }
 
@@ -241,26 +243,28 @@ export const contract: ContractCase[] = [
       expect(result.exit).toBe(1);
     },
   },
-  failing(
-    'setTimeout',
-    cell('const wait = (ms: number) => {', '  setTimeout(() => {}, ms);', '};', 'wait(5);'),
-    {
+  ...[
+    failing(
+      'setTimeout',
+      cell('const wait = (ms: number) => {', '  setTimeout(() => {}, ms);', '};', 'wait(5);'),
+      {
+        name: 'NotAvailable',
+        message: 'setTimeout waits in real time, but the cluster has its own clock.',
+        file: 'cell.ts',
+        line: 2,
+        column: 3,
+        hint: "Use `await cluster.sleep('2s')`.",
+      },
+    ),
+    failing('fetch', cell("await fetch('data:,hello');"), {
       name: 'NotAvailable',
-      message: 'setTimeout waits in real time, but the cluster has its own clock.',
+      message: "fetch doesn't work here, because programs have no network.",
       file: 'cell.ts',
-      line: 2,
-      column: 3,
-      hint: "Use `await cluster.sleep('2s')`.",
-    },
-  ),
-  failing('fetch', cell("await fetch('data:,hello');"), {
-    name: 'NotAvailable',
-    message: "fetch doesn't work here, because programs have no network.",
-    file: 'cell.ts',
-    line: 1,
-    column: 7,
-    hint: "Talk to the simulated cluster instead: `await cluster.kubectl('get pods')`.",
-  }),
+      line: 1,
+      column: 7,
+      hint: "Talk to the simulated cluster instead: `await cluster.kubectl('get pods')`.",
+    }),
+  ].map((each) => ({ ...each, isSandboxOnly: true as const })),
   failing(
     'a forgotten await',
     cell(

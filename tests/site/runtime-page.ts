@@ -13,7 +13,10 @@ import {
   followContainer,
   restartContainer,
 } from '../../src/programs/webcontainer/page-container.ts';
-import { createWebContainer } from '../../src/programs/webcontainer/webcontainer.ts';
+import {
+  createWebContainer,
+  type WebContainerRuntime,
+} from '../../src/programs/webcontainer/webcontainer.ts';
 
 export interface RunRequest {
   files: Record<string, string>;
@@ -44,6 +47,8 @@ export interface RuntimePage {
   /** Rejects if the runtime doesn't start. */
   boot(kind: CellRuntime['kind'], options?: ContainerOptions): Promise<void>;
   run(request: RunRequest): Promise<RunResult>;
+  /** Why the WebContainer's programs take the plain path, if they do. */
+  whyPlain(): string | undefined;
   dispose(): void;
   restart(): Promise<void>;
   /** What the page was told of its WebContainer, in order. */
@@ -116,6 +121,8 @@ globalThis.runtimePage = {
     else run.kill();
     return { exit, messages, commands: results, firstOutputMs };
   },
+
+  whyPlain: () => (runtime as WebContainerRuntime).whyPlain,
 
   dispose: () => runtime?.dispose(),
 

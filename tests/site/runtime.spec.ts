@@ -1,5 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
+import { freePort } from '../../scripts/free-port.ts';
 import { typesInText } from '../../src/programs/types-in-text.ts';
+import { type StandIn, serveStandIn } from '../standin/servers.ts';
 import { contract, errors, logs } from './runtime-contract.ts';
 import type { RunRequest } from './runtime-page.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
@@ -15,25 +17,48 @@ test.afterAll(() => site?.close());
 
 const alive: RunRequest = { files: { 'cell.ts': "console.log('alive');" } };
 
-for (const kind of ['sandbox', 'webcontainer'] as const) {
-  test.describe(`${kind} runtime`, () => {
+for (const [place, kind, lacks] of [
+  ['the sandbox', 'sandbox'],
+  ['a WebContainer', 'webcontainer'],
+  ['a WebContainer without threads', 'webcontainer', 'threads'],
+] as const) {
+  test.describe(place, () => {
     let page: Page;
+    let standIn: StandIn;
 
     test.beforeAll(async ({ browser }) => {
       page = await browser.newPage();
-      await site.open(page, kind === 'sandbox' ? site.plain : site.isolated);
+      standIn = await serveStandIn({ lacks });
+      await site.open(page, kind === 'sandbox' ? site.plain : site.isolated, standIn.origin);
       await page.evaluate((asked) => runtimePage.boot(asked), kind);
+      expect(await page.evaluate(() => runtimePage.whyPlain())).toEqual(
+        lacks && expect.stringContaining('Worker is not implemented'),
+      );
     });
     test.afterAll(async () => {
       await page.close();
+      await standIn.close();
     });
 
-    for (const { name, request, check } of contract) {
+    for (const { name, request, check, isSandboxOnly } of contract) {
+      if (isSandboxOnly && kind !== 'sandbox') continue;
       test(name, async () => {
         check(await run(page, request));
         expect(logs(await run(page, alive))).toEqual(['alive']);
       });
     }
+
+    if (kind === 'webcontainer')
+      test('has real timers, and the next run gets the ports of the last one', async () => {
+        const port = await freePort();
+        const source = `import { createServer } from 'node:http';
+await new Promise((resolve) => createServer((_, response) => response.end('42')).listen(${port}, resolve));
+await new Promise((resolve) => setTimeout(resolve, 1));
+console.log(await (await fetch('http://localhost:${port}')).text());`;
+        const request = { files: { 'cell.ts': source }, keep: true };
+        expect(logs(await run(page, request))).toEqual(['42']);
+        expect(logs(await run(page, request))).toEqual(['42']);
+      });
   });
 }
 

@@ -14,11 +14,15 @@ import { pathToFileURL } from 'node:url';
 import { signalGroup } from '../process-group.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
 
+/** Without `raw mode`, a process that asks for it gets no error. Without `node`, a program can't be spawned. */
+export type Lack = 'threads' | 'raw mode' | 'node' | 'npm';
+
 interface Session {
   base: string;
   root: string;
   /** Where its servers listen: in the tab each would have the ports to itself, here all tests share them. */
   port: number;
+  lacks: Lack | undefined;
   processes: Map<number, RunningProcess>;
 }
 
@@ -35,7 +39,7 @@ export interface Bridge {
   close(): Promise<void>;
 }
 
-export function createBridge(token: string): Bridge {
+export function createBridge(token: string, lacks?: Lack): Bridge {
   const sessions = new Map<string, Session>();
   /** Each stays open, for the internal errors of a container. */
   const errors = new Set<ServerResponse>();
@@ -53,7 +57,7 @@ export function createBridge(token: string): Bridge {
       const base = await mkdtemp(join(tmpdir(), 'stand-in-'));
       const root = join(base, options.workdirName ?? 'project');
       await mkdir(root);
-      sessions.set(base, { base, root, port: await freePort(), processes: new Map() });
+      sessions.set(base, { base, root, port: await freePort(), lacks, processes: new Map() });
       return { session: base, cwd: root, path };
     },
     read: async (id: string, file: string) => (await readFile(at(id, file))).toString('base64'),
@@ -125,18 +129,27 @@ interface ProcessSpec {
   env?: Record<string, string>;
 }
 
+/** The terminal breaks longer lines. */
+const COLUMNS = 500;
+const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
 const RAW_MODE = pathToFileURL(join(import.meta.dirname, 'raw-mode.ts')).href;
 
 /** Answers with lines of JSON: the process's number, its output as a terminal shows it, its exit code. */
 function runProcess(
-  { root, port, processes }: Session,
+  { root, port, lacks, processes }: Session,
   spec: ProcessSpec,
   path: string,
   response: ServerResponse,
 ): void {
   const say = (line: unknown) => response.write(`${JSON.stringify(line)}\n`);
   const shell = spec.command === 'jsh';
-  const child = spawn(shell ? 'sh' : spec.command, shell ? ['-i'] : spec.args, {
+  const instead: Readonly<Record<string, readonly string[]>> = {
+    jsh: ['sh', '-i'],
+    npm: ['node', join(import.meta.dirname, 'npm.ts'), ...spec.args],
+    ...(lacks === 'node' && { node: ['no-node'] }),
+  };
+  const [command = '', ...args] = instead[spec.command] ?? [spec.command, ...spec.args];
+  const child = spawn(command, args, {
     cwd: join(root, spec.cwd ?? ''),
     env: {
       PATH: path,
@@ -145,6 +158,7 @@ function runProcess(
       KUBERNETES_MASTER: `http://127.0.0.1:${port}`,
       NODE_OPTIONS: `--import=${RAW_MODE} --import=${new URL('known-faults.ts', RAW_MODE)}`,
       STAND_IN_TERMINAL: 'yes',
+      STAND_IN_LACKS: lacks,
       ...spec.env,
     },
     detached: true,
@@ -153,8 +167,9 @@ function runProcess(
   });
   const showText = (text: string) => say({ bytes: Buffer.from(text).toString('base64') });
   const show = (data: Buffer) => {
-    const terminal = data.toString('latin1').replace(/(?<!\r)\n/g, '\r\n');
-    say({ bytes: Buffer.from(terminal, 'latin1').toString('base64') });
+    const text = data.toString('latin1').replace(/(?<!\r)\n/g, '\r\n');
+    const shown = shell ? text : text.replace(ROW, (row) => (row.length === COLUMNS ? `${row}\r\n` : row));
+    say({ bytes: Buffer.from(shown, 'latin1').toString('base64') });
   };
   const terminal = createTerminal(child, showText, { isShell: shell });
   child.stdout?.on('data', show);
@@ -162,7 +177,8 @@ function runProcess(
   let lastHeard = Date.now();
   child.stdio[3]?.on('data', (lines: Buffer) => {
     lastHeard = Date.now();
-    for (const [mode] of lines.toString().matchAll(/raw|cooked/g)) terminal.setRaw(mode === 'raw');
+    for (const [mode] of lines.toString().matchAll(/raw|cooked/g))
+      terminal.setRaw(mode === 'raw' && lacks !== 'raw mode');
   });
   child.on('spawn', () => {
     processes.set(child.pid ?? 0, { child, terminal });

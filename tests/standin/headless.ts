@@ -84,15 +84,19 @@ async function readProcess(response: Response) {
     pid: first.pid,
     async read(output?: (bytes: Uint8Array | null) => void): Promise<number> {
       for await (const line of lines) {
-        if ('bytes' in line) output?.(fromBase64(line.bytes));
-        if ('exit' in line) {
-          output?.(null);
-          return line.exit;
-        }
+        if ('bytes' in line) for (const piece of piecesOf(fromBase64(line.bytes))) output?.(piece);
+        // Nothing says that the real service closes the stream, so this one never does.
+        if ('exit' in line) return line.exit;
       }
       return 1;
     },
   };
+}
+
+/** Cuts output near its start and its end, where a message has its marks, but not within a character. */
+function piecesOf(bytes: Uint8Array): Uint8Array[] {
+  const cuts = [5, bytes.length - 5].filter((at) => bytes.length > 10 && (bytes[at] ?? 0) < 0x80);
+  return [0, ...cuts].map((from, index) => bytes.slice(from, cuts[index]));
 }
 
 async function* linesOf<Line = ProcessLine>(response: Response): AsyncGenerator<Line> {

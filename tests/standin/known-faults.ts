@@ -5,7 +5,7 @@ import https from 'node:https';
 import { registerHooks, syncBuiltinESMExports } from 'node:module';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Worker } from 'node:worker_threads';
+import threads, { Worker } from 'node:worker_threads';
 
 Object.defineProperty(process.versions, 'webcontainer', { value: '1' });
 
@@ -34,6 +34,14 @@ Server.prototype.emit = function (this: Server, event: string, ...args: unknown[
   (args[1] as Duplex).destroy();
   throw new Error('Failed to parse http message');
 } as typeof emit;
+
+// No source says that threads work as the fast path needs them to. A test asks for this.
+if (process.env['STAND_IN_LACKS'] === 'threads')
+  Object.assign(threads, {
+    Worker: function Worker() {
+      throw new Error('Worker is not implemented');
+    },
+  });
 
 // There's no TLS handshake.
 https.createServer = () => {

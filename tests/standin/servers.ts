@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { bundled } from '../../src/build/bundles/build-engine.ts';
-import { createBridge } from './bridge.ts';
+import { createBridge, type Lack } from './bridge.ts';
 
 export interface TestServer {
   origin: string;
@@ -52,6 +52,8 @@ export interface StandInOptions {
   readonly key?: string;
   /** How long a container takes to boot. */
   readonly bootMs?: number;
+  /** What doesn't work in its containers. */
+  readonly lacks?: Lack | undefined;
 }
 
 export interface StandIn extends TestServer {
@@ -60,9 +62,9 @@ export interface StandIn extends TestServer {
 }
 
 /** Stands in for WebContainer's server: give its origin to the client as WEBCONTAINER_API_IFRAME_URL. */
-export async function serveStandIn({ key, bootMs = 0 }: StandInOptions = {}): Promise<StandIn> {
+export async function serveStandIn({ key, bootMs = 0, lacks }: StandInOptions = {}): Promise<StandIn> {
   const token = crypto.randomUUID();
-  const bridge = createBridge(token);
+  const bridge = createBridge(token, lacks);
   const entry = join(import.meta.dirname, 'headless.ts');
   const define = { BRIDGE_TOKEN: JSON.stringify(token), BOOT_MS: String(bootMs) };
   const script = await bundled(entry, { format: 'esm', define });

@@ -1,7 +1,7 @@
 /**
  * The terminal that each process of the stand-in has, as in a WebContainer. It repeats what's typed and keeps a line until
- * Enter, at most as much of it as Linux does. A process that sets raw mode gets everything as it comes, and nothing is
- * repeated. For a shell, it's also the line editor, which WebContainer's own shell has in itself.
+ * Enter, at most as much of it as Linux does. A process that sets raw mode gets everything as it comes, but it's still
+ * repeated, except below a shell. For a shell, it's also the line editor, which WebContainer's own shell has in itself.
  */
 import type { ChildProcess } from 'node:child_process';
 import { signalGroup } from '../process-group.ts';
@@ -18,14 +18,16 @@ const INTERRUPT = '\x03';
 const END = '\x04';
 const LINE_MAX = 4_095;
 
-/** `show` is told what the terminal shows of what's typed. */
+/** `print` is told what the terminal shows of what's typed. */
 export function createTerminal(
   child: ChildProcess,
-  show: (text: string) => void,
+  print: (text: string) => void,
   { isShell }: { isShell: boolean },
 ): Terminal {
   let line = '';
   let raw = false;
+  let echo = '';
+  const show = (text: string): void => void (echo += text);
   // A process that has just been killed can't take its input, and a terminal drops it.
   child.stdin?.on('error', () => {});
   const press = (key: string): void => {
@@ -52,6 +54,9 @@ export function createTerminal(
       if (raw) child.stdin?.write(typed);
       // An arrow or another key that a line editor would know.
       else if (!isShell || !typed.startsWith(ESCAPE)) for (const key of typed) press(key);
+      if (raw && !isShell) show(typed.replaceAll('\n', '\r\n'));
+      if (echo) print(echo);
+      echo = '';
     },
     setRaw(next) {
       raw = next;

@@ -48,6 +48,7 @@ const sandboxScripts = {
 const nodeScripts = {
   'runner.js': 'programs/webcontainer/runner.ts',
   'thread.js': 'programs/webcontainer/thread.ts',
+  'one-program.js': 'programs/webcontainer/one-program.ts',
   'one-pod.js': 'programs/bridge/serve.ts',
   'kubectl.js': 'programs/bridge/kubectl.ts',
 };

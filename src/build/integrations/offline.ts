@@ -15,7 +15,7 @@ const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.j
  * large as the rest of the book. The other files are for hosts, and for sites that show a preview or embed a close-up.
  */
 const leftOut = [
-  /^runtime\/(?:runner|thread|one-pod|kubectl)\.js$/,
+  /^runtime\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
   // on-demand.js has them, too (src/programs/assets.ts).
   /^runtime\/(?:engine-.*|parser|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.zip$/,

@@ -21,7 +21,11 @@ interface Threads {
 }
 
 declare const process:
-  | { getBuiltinModule?(name: string): unknown; readonly stderr?: { write(text: string): void } }
+  | {
+      getBuiltinModule?(name: string): unknown;
+      readonly stderr?: { write(text: string): void };
+      readonly versions?: { readonly webcontainer?: string };
+    }
   | undefined;
 
 const node = typeof process === 'undefined' ? undefined : process;
@@ -61,6 +65,8 @@ let watchdog: Watchdog | undefined;
 
 /** Starts the watchdog on the first call. Returns undefined outside the main thread of Node.js. */
 export function nodeWatchdog(): Watchdog | undefined {
+  // A WebContainer may have neither threads nor an inspector. Its page stops the process.
+  if (node?.versions?.webcontainer) return undefined;
   const threads = node?.getBuiltinModule?.('node:worker_threads') as Threads | undefined;
   if (watchdog || !threads?.isMainThread) return watchdog;
   const shared = new Int32Array(new SharedArrayBuffer(4 * (2 + NAME_MAX)));

@@ -17,9 +17,11 @@ export interface BootFacts {
 const memory =
   'The browser ran out of memory. Close other tabs and reload this page, or open it on a computer with more memory.';
 
+export const offlineWords = 'You’re offline, and WebContainers need an internet connection.';
+
 /** The most likely reason why a boot takes long, or has failed without an error. */
 export function likelyCause({ connected, hasKey, warning, origin, online, browser }: BootFacts): string {
-  if (!online) return 'You’re offline, and WebContainers need an internet connection.';
+  if (!online) return offlineWords;
   if (warning) return `StackBlitz says: ${quoted(warning)}`;
   if (browser === 'iOS')
     return 'iPhones and iPads often don’t have enough memory for it. Close other tabs, or open this page on a computer.';

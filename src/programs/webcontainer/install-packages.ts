@@ -1,5 +1,6 @@
 /** Installs the npm packages that a program imports. They stay in the page's WebContainer until the page is closed. */
 import type { WebContainer } from '@webcontainer/api';
+import { readUntilExit } from './process-output.ts';
 
 /** Node's own modules, which can also be imported without `node:`. */
 const ownModules = new Set(
@@ -39,15 +40,9 @@ export async function installPackages(
   const process = await container.spawn('npm', ['install', '--no-audit', '--no-fund', ...missing]);
   wanted.addEventListener('abort', () => process.kill(), { once: true });
   let printed = '';
-  const read = process.output.pipeTo(
-    new WritableStream({
-      write(text) {
-        printed = `${printed}${text}`.slice(-4_000);
-      },
-    }),
-  );
-  const exitCode = await process.exit;
-  await read;
+  const exitCode = await readUntilExit(process, (text) => {
+    printed = `${printed}${text}`.slice(-4_000);
+  });
   if (exitCode === 0) return missing.forEach((name) => void known.add(name));
   const why = /npm (?:error|ERR!) (?!code\b)(.+)/.exec(printed)?.[1]?.trim();
   throw new Error(`npm couldn’t install ${listed}${why ? `: ${why}` : ''}.`);

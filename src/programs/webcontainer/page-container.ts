@@ -3,7 +3,14 @@
  * only one at a time. `pageContainer` boots it when it's first needed, and `followContainer` says what's happening.
  */
 import type { WebContainer } from '@webcontainer/api';
-import { type BootFacts, browserOf, likelyCause, whyImpossible, wordsOfError } from './boot-words.ts';
+import {
+  type BootFacts,
+  browserOf,
+  likelyCause,
+  offlineWords,
+  whyImpossible,
+  wordsOfError,
+} from './boot-words.ts';
 import { webContainerKey } from './webcontainer-key.ts';
 
 export interface ContainerOptions {
@@ -36,6 +43,8 @@ interface Boot {
 const BOOT_TIMEOUT_MS = 60_000;
 /** From then on, the words name the likely cause. */
 const SLOW_MS = 15_000;
+/** A frame that has loaded, and then stays silent for this long, is probably the browser's error page. */
+const SILENT_MS = 8_000;
 
 let state: ContainerState = { kind: 'off' };
 let current: Boot | undefined;
@@ -122,8 +131,11 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
       throw error;
     },
   );
-  const late = after(bootTimeoutMs).then(() => {
-    const words = `The WebContainer didn’t start within ${bootTimeoutMs / 1000} s. ${facts.cause}`;
+  const late = Promise.race([
+    after(bootTimeoutMs).then(() => `The WebContainer didn’t start within ${bootTimeoutMs / 1000} s.`),
+    facts.silent.then(() => 'StackBlitz didn’t answer, so the WebContainer hasn’t started.'),
+  ]).then((what) => {
+    const words = `${what} ${facts.cause}`;
     if (state.kind === 'starting') change({ kind: 'late', words });
     throw new Error(words);
   });
@@ -139,6 +151,7 @@ async function boots(apiKey: string | undefined, facts: BootObserver): Promise<W
   await Promise.resolve();
   const impossible = await whyImpossible();
   if (impossible) throw new Error(impossible);
+  if (!navigator.onLine) throw new Error(offlineWords);
   await facts.watch();
   try {
     const { WebContainer, configureAPIKey } = await import('@webcontainer/api');
@@ -158,6 +171,11 @@ class BootObserver {
   readonly #stopped = new AbortController();
   #browser: BootFacts['browser'] = 'other';
   #warning: string | undefined;
+  #isSilent = (): void => {};
+  /** Resolves if StackBlitz's frame has loaded and doesn't answer. */
+  readonly silent = new Promise<void>((resolve) => {
+    this.#isSilent = resolve;
+  });
 
   constructor(hasKey: boolean, say: (words: string) => void) {
     this.#hasKey = hasKey;
@@ -167,6 +185,7 @@ class BootObserver {
   async watch(): Promise<void> {
     const { signal } = this.#stopped;
     addEventListener('message', (event) => this.#receive(event), { signal });
+    document.addEventListener('load', ({ target }) => this.#loaded(target), { signal, capture: true });
     this.#browser = await browserOf(navigator);
     this.#say('Starting a WebContainer. It’s downloaded first, which can take a while.');
     const slow = setTimeout(
@@ -195,6 +214,11 @@ class BootObserver {
     return likelyCause(this.now);
   }
 
+  #loaded(target: EventTarget | null): void {
+    if (!(target instanceof HTMLIFrameElement && target.src.startsWith(`${frameOrigin()}/`))) return;
+    setTimeout(() => isConnected || this.#isSilent(), SILENT_MS);
+  }
+
   #receive({ origin, data }: MessageEvent): void {
     if (origin !== frameOrigin()) return;
     if (data?.type === 'warning' && typeof data.message === 'string') this.#warning = data.message;
@@ -204,7 +228,7 @@ class BootObserver {
   }
 }
 
-/** As the client has it; tests bring their own. */
+/** The origin of StackBlitz's frame, computed as the client does. Tests override it. */
 const frameOrigin = (): string =>
   new URL(
     (globalThis as { WEBCONTAINER_API_IFRAME_URL?: string }).WEBCONTAINER_API_IFRAME_URL ??

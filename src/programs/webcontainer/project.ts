@@ -23,7 +23,7 @@ const manifest = {
 
 /** The files of a part: text by path. */
 export async function projectFiles(part: ProjectPart, load: LoadAsset): Promise<Record<string, string>> {
-  if (part === 'runner') return built(['runner.js', 'thread.js'], load);
+  if (part === 'runner') return built(['runner.js', 'thread.js', 'one-program.js'], load);
   if (part === 'commands') {
     const bin = commands.map(
       (command) => [`bin/${command}`, `#!/usr/bin/env node\nimport '../engine/${command}.js';\n`] as const,

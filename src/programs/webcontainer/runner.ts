@@ -1,11 +1,11 @@
 /**
- * The Node process that runs the programs of a page, one after another: `node engine/runner.js`. Each program gets a thread
- * of its own (thread.ts), so that a loop doesn't block this one. The next thread is ready before it's needed.
+ * The fast path's process, which runs all programs of a page: `node engine/runner.js`. Each program gets a thread of its
+ * own (thread.ts), so that a loop doesn't block this one. The next thread is ready before it's needed.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { lineFromNode, readToNode, type ToNode } from './lines.ts';
-import type { FromThread, ToThread } from './thread.ts';
+import type { FromThread } from './thread.ts';
 
 /** How much is kept of what a program writes to stdout and stderr by itself. */
 const PRINTED_MAX = 2_000;
@@ -28,7 +28,7 @@ function receive(message: ToNode): void {
   const { run } = message;
   if (message.type === 'run') start(message);
   else if (message.type === 'kill') gone = Promise.all([gone, end(run)]);
-  else threads.get(run)?.postMessage(message satisfies ToThread);
+  else threads.get(run)?.postMessage(message);
 }
 
 async function end(run: number): Promise<void> {
@@ -65,7 +65,7 @@ function start(program: Extract<ToNode, { type: 'run' }>): void {
     process.stdout.write(lineFromNode({ type: 'exited', run, exitCode, printed }));
   });
   void gone.then(() =>
-    thread.postMessage({ ...program, isBeside: program.isBeside || isStuck } satisfies ToThread),
+    thread.postMessage({ ...program, isBeside: program.isBeside || isStuck } satisfies ToNode),
   );
 }
 

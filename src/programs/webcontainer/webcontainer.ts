@@ -1,54 +1,76 @@
 /**
- * The page's programs in Node.js: the same runtime as the sandbox, in the page's WebContainer. The first run starts a Node
- * process there, and the others use it again.
+ * The page's programs in Node.js: the same runtime as the sandbox, in the page's WebContainer. They take the fast path if
+ * it passes a self-test, and otherwise the plain one.
  */
 import type { WebContainer } from '@webcontainer/api';
-import {
-  type CellRuntime,
-  exitCodes,
-  type Program,
-  type RunningProgram,
-  type RunOptions,
-} from '../protocol.ts';
+import { needsNode } from '../needs-node.ts';
+import { type CellRuntime, exitCodes, type Program, type RunningProgram, type RunOptions } from '../protocol.ts';
 import { type Activity, abortable, createRunState, floodError, type RunState } from '../run-state.ts';
+import { startFastPath } from './fast-path.ts';
 import { fileTree } from './file-tree.ts';
-import { type AboutRun, type NodeProcess, startNodeProcess } from './node-process.ts';
+import { folderOf } from './lines.ts';
+import type { AboutRun, NodePath } from './node-path.ts';
 import { followContainer, restartedWords, unlessLost } from './page-container.ts';
+import { startPlainPath } from './plain-path.ts';
 import { type ProjectOptions, projectContainer } from './project.ts';
+import { selfTest } from './self-test.ts';
 
 /** As in the sandbox's frame. */
 const MESSAGES_MAX = 5_000;
-/** A program that is free answers within this time, through a terminal and a pipe. */
-const PING_MS = 300;
-/** How long Node.js may take to start, and then to start a program. */
+/** A program that is free answers within this time, through a terminal or a file. */
+const PING_MS = 500;
+/** How long the fast path gets to run its self-test. */
+const SELF_TEST_MS = 10_000;
+/** How long Node.js may take to start a program. */
 const START_MS = 30_000;
 
 /** All runtimes of a page share its container, so each run needs a folder of its own. */
 let runs = 0;
 
-export function createWebContainer(options: ProjectOptions): CellRuntime {
+export interface WebContainerRuntime extends CellRuntime {
+  /** Why programs take the plain path, if they do. Known after the boot. */
+  readonly whyPlain: string | undefined;
+}
+
+export function createWebContainer(options: ProjectOptions): WebContainerRuntime {
   /** What the page does if the container is lost. */
   const live = new Map<RunningProgram, (words: string, always: boolean) => void>();
-  let node: { readonly container: WebContainer; readonly process: Promise<NodeProcess> } | undefined;
+  let node: { readonly container: WebContainer; readonly path: Promise<NodePath> } | undefined;
+  let whyPlain: string | undefined;
+  /** Resolves when Node.js has been told to kill the runs that were stopped. */
+  let stopping: Promise<unknown> = Promise.resolve();
 
-  const boot = async (): Promise<NodeProcess> => {
+  const workingPath = async (container: WebContainer, onStuck: () => void): Promise<NodePath> => {
+    if (whyPlain === undefined) {
+      const fast = startFastPath(container, onStuck);
+      whyPlain = await selfTest(container, fast, { run: ++runs, timeoutMs: SELF_TEST_MS });
+      if (whyPlain === undefined) return fast;
+      fast.kill();
+    }
+    const plain = startPlainPath(container);
+    const failure = await selfTest(container, plain, { run: ++runs, timeoutMs: START_MS });
+    if (failure) throw new Error(`The WebContainer started, but it doesn’t run programs. ${failure}`);
+    return plain;
+  };
+
+  const boot = async (): Promise<{ container: WebContainer; path: NodePath }> => {
     const container = await projectContainer(options, ['engine', 'runner']);
     if (node?.container !== container) {
-      const started = { container, process: startNodeProcess(container, () => forget()) };
+      const started = { container, path: workingPath(container, () => forget()) };
       node = started;
       const forget = (): void => {
         if (node === started) node = undefined;
       };
-      started.process.then(({ exit }) => exit.then(forget, forget), forget);
+      started.path.then(({ exit }) => exit.then(forget, forget), forget);
     }
-    return inTime(node.process);
+    return { container, path: await node.path };
   };
-  const booted = (): Promise<NodeProcess> => unlessLost(boot());
+  const booted = () => unlessLost(boot());
 
   const run = (program: Program, runOptions: RunOptions): RunningProgram => {
     const id = ++runs;
-    const folder = `runs/${id}`;
-    let process: NodeProcess | undefined;
+    const folder = folderOf(id);
+    let process: NodePath | undefined;
     let started = false;
     let over = false;
     let late: ReturnType<typeof setTimeout> | undefined;
@@ -60,10 +82,14 @@ export function createWebContainer(options: ProjectOptions): CellRuntime {
         over = true;
         clearTimeout(late);
         live.delete(state.run);
-        pong = (activity) => {
-          kill();
-          state.stopped(activity);
-        };
+        const killed = new Promise<void>((resolve) => {
+          pong = (activity) => {
+            kill();
+            state.stopped(activity);
+            resolve();
+          };
+        });
+        stopping = Promise.all([stopping, killed]);
         setTimeout(() => pong('looping'), PING_MS);
         process?.send({ type: 'ping', run: id });
       },
@@ -78,15 +104,17 @@ export function createWebContainer(options: ProjectOptions): CellRuntime {
       if (always || !started) fail(words);
     });
     const begin = async (): Promise<void> => {
-      process = await booted();
+      const { container, path } = await booted();
+      // The program before may still listen on the same ports.
+      if (needsNode(program.files)) await stopping;
       if (over) return;
+      process = path;
       late = setTimeout(() => {
         fail(`Node.js didn’t start your program within ${START_MS / 1000} s. Run it again.`);
-        // The next program gets another process.
-        process?.kill();
+        // The next program gets another self-test.
+        path.kill();
         node = undefined;
       }, START_MS);
-      const { container } = process;
       const receive = receiver(state, kill, (activity) => pong(activity));
       process.follow(id, (message) => {
         started = true;
@@ -101,7 +129,13 @@ export function createWebContainer(options: ProjectOptions): CellRuntime {
       await container.mount(fileTree(Object.fromEntries(files)));
       if (over) return process.forget(id);
       const { isBeside = false } = runOptions;
-      process.send({ type: 'run', run: id, folder, entry: program.entry, isBeside });
+      process.send({
+        type: 'run',
+        run: id,
+        files: Object.keys(program.files),
+        entry: program.entry,
+        isBeside,
+      });
       const { exitCode, printed } = await process.exit;
       fail(`Node.js exited with code ${exitCode}, and your program stopped.`, printed);
     };
@@ -121,29 +155,22 @@ export function createWebContainer(options: ProjectOptions): CellRuntime {
   return {
     kind: 'webcontainer',
     can: { node: true, http: true, npm: true },
+    get whyPlain() {
+      return whyPlain;
+    },
     boot: async (signal) => {
       await abortable(booted(), signal);
     },
     run,
     dispose() {
       for (const each of [...live.keys()]) each.kill();
-      node?.process.then(
-        (process) => process.kill(),
+      node?.path.then(
+        (path) => path.kill(),
         () => {},
       );
       node = undefined;
     },
   };
-}
-
-/** A process that's late is there for the next program. */
-function inTime(starting: Promise<NodeProcess>): Promise<NodeProcess> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<never>((_resolve, reject) => {
-    const words = `Node.js didn’t start within ${START_MS / 1000} s. Try again, or reload the page.`;
-    timer = setTimeout(() => reject(new Error(words)), START_MS);
-  });
-  return Promise.race([starting, late]).finally(() => clearTimeout(timer));
 }
 
 /** Passes on what the process says about a run. */

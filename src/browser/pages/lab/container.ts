@@ -1,6 +1,7 @@
 /** The Lab's programs in the page's WebContainer, and the control plane that runs there. */
 import type { WebContainer } from '@webcontainer/api';
 import { fileTree } from '../../../programs/webcontainer/file-tree.ts';
+import { readUntilExit } from '../../../programs/webcontainer/process-output.ts';
 import { type ProjectOptions, projectContainer } from '../../../programs/webcontainer/project.ts';
 
 export interface LabOptions extends ProjectOptions {
@@ -38,14 +39,14 @@ export class Lab {
   /** Runs a program of the project and serves its cluster. */
   async serve(file: string, onOutput: (text: string) => void): Promise<ControlPlane> {
     const process = await this.container.spawn('node', ['bin/one-pod', file]);
-    const read = process.output.pipeTo(new WritableStream({ write: onOutput }));
+    const exit = readUntilExit(process, onOutput);
     return {
-      exit: process.exit,
+      exit,
       stop() {
         process.kill();
         return new Promise((resolve) => {
           setTimeout(resolve, STOP_MS, false);
-          void Promise.allSettled([process.exit, read]).then(() => resolve(true));
+          void Promise.allSettled([exit]).then(() => resolve(true));
         });
       },
     };

@@ -1,5 +1,6 @@
 /** A terminal in the page, with a shell of the WebContainer. When the shell exits, Enter starts a new one. */
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
+import { readUntilExit } from '../../../programs/webcontainer/process-output.ts';
 import { openTerminal, type PageTerminal, type TerminalSize } from './xterm.ts';
 
 /**
@@ -26,8 +27,8 @@ export async function openShell(
         const input = shell.input.getWriter();
         write = (text) => void input.write(text);
         resize = (size) => shell.resize(size);
-        void shell.output.pipeTo(new WritableStream({ write: (text) => terminal.write(text) }));
-        terminal.write(`\r\nThe shell exited with code ${await shell.exit}.`);
+        const exitCode = await readUntilExit(shell, (text) => terminal.write(text));
+        terminal.write(`\r\nThe shell exited with code ${exitCode}.`);
       } catch (error) {
         terminal.write(`\r\nThe shell didn’t start: ${error instanceof Error ? error.message : error}`);
       }
@@ -45,7 +46,7 @@ export async function openShell(
 }
 
 /** Starts in the project's folder, where `kubectl` is a command. */
-function startShell(container: WebContainer, terminal: TerminalSize): Promise<WebContainerProcess> {
+export function startShell(container: WebContainer, terminal: TerminalSize): Promise<WebContainerProcess> {
   const { path, workdir } = container;
   return container.spawn('jsh', { terminal, env: { PATH: `${workdir}/bin:${path}` } });
 }

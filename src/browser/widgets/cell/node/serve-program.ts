@@ -4,6 +4,7 @@ import type { LoadAsset } from '../../../../programs/assets.ts';
 import { NODE_RUN_TIMEOUT_MS, type Program } from '../../../../programs/protocol.ts';
 import { fileTree } from '../../../../programs/webcontainer/file-tree.ts';
 import { unlessLost } from '../../../../programs/webcontainer/page-container.ts';
+import { readUntilExit } from '../../../../programs/webcontainer/process-output.ts';
 import { projectContainer } from '../../../../programs/webcontainer/project.ts';
 
 /** The run before may need a moment to give back its ports. */
@@ -34,19 +35,15 @@ async function serve(program: Program, load: LoadAsset, signal: AbortSignal): Pr
 }
 
 /** Resolves when the program has created its cluster, or has failed. */
-function listensOn({ output, exit }: WebContainerProcess): Promise<{ url?: string; printed: string }> {
+function listensOn(server: WebContainerProcess): Promise<{ url?: string; printed: string }> {
   let printed = '';
   return new Promise((resolve) => {
-    void output.pipeTo(
-      new WritableStream({
-        write(text) {
-          printed = `${printed}${text}`.slice(-PRINTED_CHARS_MAX);
-          const url = /the API server listens on (http:\S+)/.exec(printed)?.[1];
-          if (url) resolve({ url, printed });
-        },
-      }),
-    );
-    void exit.then(() => resolve({ printed: printed.trim() }));
+    void readUntilExit(server, (text) => {
+      printed = `${printed}${text}`.slice(-PRINTED_CHARS_MAX);
+      // Without the line's end, the address may still be incomplete.
+      const url = /the API server listens on (http:\S+)\s/.exec(printed)?.[1];
+      if (url) resolve({ url, printed });
+    }).then(() => resolve({ printed: printed.trim() }));
     const late = `It didn’t create a cluster within ${NODE_RUN_TIMEOUT_MS / 1000} s.`;
     setTimeout(() => resolve({ printed: `${printed}${late}` }), NODE_RUN_TIMEOUT_MS);
   });

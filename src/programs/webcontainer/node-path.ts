@@ -1,0 +1,45 @@
+/** What the page needs from Node.js in a WebContainer, on either path, and how it reads a process's messages. */
+import type { WebContainerProcess } from '@webcontainer/api';
+import { type FromNode, readFromNode, type ToNode } from './lines.ts';
+import { readUntilExit } from './process-output.ts';
+
+export type AboutRun = Exclude<FromNode, { type: 'ready' | 'stuck' }>;
+
+export interface Exit {
+  readonly exitCode: number;
+  /** The end of what the process printed, without its messages. */
+  readonly printed: string;
+}
+
+/** Runs programs: see fast-path.ts and plain-path.ts. */
+export interface NodePath {
+  readonly name: 'fast' | 'plain';
+  /** `receive` gets what Node.js says about this run. */
+  follow(run: number, receive: (message: AboutRun) => void): void;
+  forget(run: number): void;
+  send(message: ToNode): void;
+  /** Ends all its runs. */
+  kill(): void;
+  /** Resolves if it can't run any more programs. */
+  readonly exit: Promise<Exit>;
+}
+
+const PRINTED_MAX = 2_000;
+
+/** Resolves when the process has ended, or couldn't be spawned. */
+export async function readMessages(
+  process: Promise<WebContainerProcess>,
+  receive: (message: FromNode) => void,
+): Promise<Exit> {
+  let printed = '';
+  const read = readFromNode(receive, (line) => {
+    printed = `${printed}${line}\n`.slice(-PRINTED_MAX);
+  });
+  try {
+    const exitCode = await readUntilExit(await process, read);
+    read('\n');
+    return { exitCode, printed: printed.trim() };
+  } catch (error) {
+    return { exitCode: 1, printed: String(error) };
+  }
+}

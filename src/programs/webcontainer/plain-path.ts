@@ -1,0 +1,67 @@
+/**
+ * The page's side of one-program.ts. It only writes files, spawns `node` for each program, and reads its output, so it
+ * works without threads and without stdin.
+ */
+import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
+import { type FromNode, lineToNode, messageFile, type ToNode } from './lines.ts';
+import { type AboutRun, type Exit, type NodePath, readMessages } from './node-path.ts';
+
+/** How long a process gets to end. A WebContainer may never report that for one in an endless loop. */
+const END_MS = 1_000;
+
+interface Spawned {
+  readonly process: Promise<WebContainerProcess>;
+  readonly exit: Promise<void>;
+  messages: number;
+}
+
+export function startPlainPath(container: WebContainer): NodePath {
+  const followers = new Map<number, (message: AboutRun) => void>();
+  const spawned = new Map<number, Spawned>();
+  /** Resolves when the processes that were killed are gone, and with them the ports that they listened on. */
+  let gone: Promise<unknown> = Promise.resolve();
+  /** A process that didn't end may still have its ports. */
+  let isStuck = false;
+
+  const write = (message: ToNode, number: number): Promise<void> =>
+    container.fs.writeFile(messageFile(message.run, number), lineToNode(message));
+
+  const exited = (run: number, exit: Exit): void => {
+    if (spawned.delete(run)) followers.get(run)?.({ type: 'exited', run, ...exit });
+  };
+
+  const start = (message: Extract<ToNode, { type: 'run' }>): void => {
+    const { run } = message;
+    const process = gone
+      .then(() => write({ ...message, isBeside: message.isBeside || isStuck }, 1))
+      .then(() => container.spawn('node', ['engine/one-program.js', String(run)]));
+    const receive = (said: FromNode): void => void ('run' in said && followers.get(run)?.(said));
+    const exit = readMessages(process, receive).then((ended) => exited(run, ended));
+    spawned.set(run, { process, exit, messages: 1 });
+  };
+
+  const end = async (run: number): Promise<void> => {
+    const running = spawned.get(run);
+    (await running?.process.catch(() => undefined))?.kill();
+    await Promise.race([running?.exit, new Promise((resolve) => setTimeout(resolve, END_MS))]);
+    isStuck ||= spawned.has(run);
+    exited(run, { exitCode: 1, printed: '' });
+  };
+
+  return {
+    name: 'plain',
+    follow: (run, receive) => void followers.set(run, receive),
+    forget: (run) => void followers.delete(run),
+    send(message) {
+      const running = spawned.get(message.run);
+      if (message.type === 'run') start(message);
+      else if (message.type === 'kill') gone = Promise.all([gone, end(message.run)]);
+      // The folder is gone if the run has just ended.
+      else if (running) write(message, ++running.messages).catch(() => {});
+    },
+    kill() {
+      for (const run of spawned.keys()) void end(run);
+    },
+    exit: new Promise(() => {}),
+  };
+}

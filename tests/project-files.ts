@@ -1,0 +1,18 @@
+/** The files that Git would track. Tests that read the whole project use this, so that a build can't change their result. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+
+/** Paths from the root, with slashes. An empty repository does the listing, so this also works in a download without `.git`. */
+export function projectFiles(root: string = resolve(import.meta.dirname, '..')): string[] {
+  const empty = mkdtempSync(join(tmpdir(), 'one-pod-git-'));
+  const git = (...args: string[]): string =>
+    execFileSync('git', ['--git-dir', empty, '--work-tree', root, ...args], { cwd: root, encoding: 'utf8' });
+  try {
+    git('init', '--quiet');
+    return git('ls-files', '--others', '--exclude-standard', '-z').split('\0').slice(0, -1);
+  } finally {
+    rmSync(empty, { recursive: true });
+  }
+}
