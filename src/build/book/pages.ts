@@ -7,12 +7,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
+import { surroundings } from '../../cli/surroundings.ts';
 import type { BuildMessage } from '../../cli/workshop/build-message.ts';
 import { FIRST_RUN } from '../../programs/assets.ts';
 import { buildRuntimeAssets } from '../bundles/build-engine.ts';
 import { withPolicy } from './content-security-policy.ts';
 import { plainText } from './read-text.ts';
 import { baseOf, makeStylesRelative, withRelativeLinks } from './relative-links.ts';
+import { withUntranslatedNames } from './untranslated.ts';
 
 const tell = (message: BuildMessage): void => void process.send?.(message);
 
@@ -54,7 +56,9 @@ export function pages(): AstroIntegration {
         runtime ??= buildRuntimeAssets(join(folder, 'runtime'));
         runtime.catch(() => {});
       },
-      'astro:build:start': ({ setPrerenderer }) => {
+      'astro:build:start': ({ setPrerenderer, logger }) => {
+        if (!surroundings.site)
+          logger.info('Links to this book get no preview picture. To publish it, set ONE_POD_SITE.');
         setPrerenderer((standard) => {
           let frame = '';
           let version = '';
@@ -117,7 +121,10 @@ function finished(
   { file, base, frame, version }: { file: string; base: string; frame: string; version: string },
 ): string {
   // A browser changes line endings before it checks a script's hash. src/programs/assets.ts reads the version.
-  const html = plainText(rendered).replace('</head>', `<meta name="runtime" content="${version}"></head>`);
+  const html = withUntranslatedNames(plainText(rendered)).replace(
+    '</head>',
+    `<meta name="runtime" content="${version}"></head>`,
+  );
   // A server shows 404.html at any depth, where a relative address would point anywhere.
   const linked = file === '404.html' ? html : withRelativeLinks(html, file, base);
   // The index is read by a worker with a policy of its own; opened from a file, by this page, which has no cells.

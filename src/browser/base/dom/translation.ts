@@ -1,0 +1,70 @@
+/**
+ * Prepares a page for the browser's translation. Code and output get `translate="no"` whenever they appear, and text that
+ * a translator has replaced can still be updated.
+ *
+ * A translator swaps text nodes for `<font>` elements. Preact would then write to nodes that are no longer in the page. So
+ * those nodes go back in, empty. When anything in their parent changes, the translation is removed and their text returns,
+ * and the translator starts over.
+ */
+
+/** The build marks the first four in the HTML, too (src/build/book/untranslated.ts). */
+const UNTRANSLATED =
+  'pre, code, kbd, samp, svg text, .output table, .screen .entry, .inspector, .monaco-editor, .xterm';
+
+/** By their parent: the text nodes that were translated, and what they said. */
+const translated = new WeakMap<Node, Map<Text, string>>();
+
+const observer = new MutationObserver((records) => {
+  const byTranslator = new Set(
+    records.filter(({ addedNodes }) => [...addedNodes].some(isFont)).map(({ target }) => target),
+  );
+  // Backward, so that each node's neighbor is already back in its place.
+  for (const record of [...records].reverse()) {
+    if (byTranslator.has(record.target)) keepTexts(record);
+    else if (record.target instanceof Text)
+      translated.get(record.target.parentNode as Node)?.delete(record.target);
+    for (const added of record.addedNodes) if (added instanceof Element) mark(added);
+  }
+  for (const { target } of records) {
+    const parent = target instanceof Text ? target.parentNode : target;
+    if (parent && !byTranslator.has(parent) && translated.has(parent)) restore(parent, records);
+  }
+  // The changes above are our own.
+  observer.takeRecords();
+});
+
+const isFont = ({ nodeName }: Node): boolean => nodeName === 'FONT';
+
+function mark(root: Element): void {
+  const found = root.matches(UNTRANSLATED) ? [root] : root.querySelectorAll(UNTRANSLATED);
+  for (const element of found) element.setAttribute('translate', 'no');
+}
+
+function keepTexts({ target: parent, removedNodes, nextSibling }: MutationRecord): void {
+  const texts = translated.get(parent) ?? new Map<Text, string>();
+  translated.set(parent, texts);
+  for (const text of removedNodes) {
+    if (!(text instanceof Text) || text.parentNode) continue;
+    if (!texts.has(text)) texts.set(text, text.data);
+    text.data = '';
+    parent.insertBefore(text, nextSibling?.parentNode === parent ? nextSibling : null);
+    observer.observe(text, { characterData: true });
+  }
+}
+
+function restore(parent: Node, records: readonly MutationRecord[]): void {
+  const texts = translated.get(parent) ?? new Map<Text, string>();
+  translated.delete(parent);
+  const changes = records.filter(({ target }) => target === parent);
+  // "Show original" swaps the `<font>` elements for text, which would then be there twice.
+  const isUndone =
+    changes.some(({ removedNodes }) => [...removedNodes].some(isFont)) &&
+    [...texts.keys()].every((text) => text.parentNode === parent);
+  for (const added of isUndone ? changes.flatMap(({ addedNodes }) => [...addedNodes]) : [])
+    if (added instanceof Text && !texts.has(added)) added.remove();
+  for (const child of [...parent.childNodes]) if (isFont(child)) child.remove();
+  for (const [text, data] of texts) text.data = data;
+}
+
+mark(document.body);
+observer.observe(document.body, { childList: true, subtree: true });

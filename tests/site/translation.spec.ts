@@ -1,0 +1,91 @@
+/** Pages under a translator that works as Chrome's does: it swaps each text node for `<font>` elements. */
+import type { Locator, Page } from '@playwright/test';
+import { cell, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { kubectl } from './terminal.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+/** It translates into capital letters, and goes on with whatever text appears. Returns "Show original". */
+async function translate(page: Page): Promise<() => Promise<void>> {
+  const translator = await page.evaluateHandle(() => {
+    const originals = new Map<Element, string>();
+    const timer = setInterval(() => {
+      const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      const texts: Text[] = [];
+      while (walker.nextNode()) texts.push(walker.currentNode as Text);
+      for (const text of texts) {
+        if (
+          !text.data.trim() ||
+          text.parentElement?.closest('font, script, style, textarea, [translate="no"]')
+        )
+          continue;
+        const font = document.createElement('font');
+        font.appendChild(document.createElement('font')).textContent = text.data.toUpperCase();
+        originals.set(font, text.data);
+        text.before(font);
+        text.remove();
+      }
+    }, 100);
+    return () => {
+      clearInterval(timer);
+      for (const [font, text] of originals) font.replaceWith(text);
+    };
+  });
+  await expect(page.locator('h1 font').first()).toBeAttached();
+  return () => translator.evaluate((showOriginal) => showOriginal());
+}
+
+const textOf = async (part: Locator): Promise<string> => ((await part.textContent()) ?? '').toUpperCase();
+
+test('a translated step shows what an untranslated one does, and keeps its code and names', async ({
+  page,
+  context,
+}) => {
+  const file = 'steps/score.ts';
+  const english = await context.newPage();
+  for (const each of [english, page]) await each.goto(pageOf(file));
+  const showOriginal = await translate(page);
+  await expect(page.locator('main p:visible', { hasText: /\bTHE\b.*\b(?:Pod|node-1)\b/ }).first()).toBeVisible();
+  await expect(cell(page, file).locator('pre font')).toHaveCount(0);
+
+  const parts = (each: Page) => [
+    statusOf(cell(each, file)),
+    outputOf(cell(each, file)),
+    each.locator('.close-up-top'),
+    each.locator('.close-up-picture'),
+    each.locator('.close-up-caption'),
+  ];
+  const changes = [
+    (text: string) => `${text}\nthrow new Error('oops');`,
+    (text: string) => text.replace('Weight = 3', 'Weight = 0'),
+  ];
+  for (const change of changes) {
+    for (const each of [english, page]) {
+      await rewrite(cell(each, file), change);
+      await cell(each, file).locator('[data-action="run"]').click();
+    }
+    await expect(async () => {
+      await expect(statusOf(cell(english, file))).toHaveText(/^(?:Ran|Stopped)/, { timeout: 500 });
+      const [ours, theirs] = [page, english].map((each) => Promise.all(parts(each).map(textOf)));
+      expect(await ours).toEqual(await theirs);
+      await expect(statusOf(cell(page, file)).locator('> font')).toHaveCount(1, { timeout: 500 });
+    }).toPass({ timeout: 45_000 });
+  }
+  await expect(outputOf(cell(page, file)).locator(':is(pre, table) font')).toHaveCount(0);
+
+  await showOriginal();
+  expect(await page.locator('h1').textContent()).toBe(await english.locator('h1').textContent());
+  expect(await statusOf(cell(page, file)).textContent()).toBe(
+    await statusOf(cell(english, file)).textContent(),
+  );
+  await run(cell(page, file));
+});
+
+test('the terminal’s commands and answers aren’t translated', async ({ page }) => {
+  await page.goto('0-prologue/');
+  await kubectl(page, 'get nodes');
+  await translate(page);
+  await expect(page.locator('#terminal .entry')).toContainText('control-plane');
+  await expect(page.locator('#terminal .entry font')).toHaveCount(0);
+});
