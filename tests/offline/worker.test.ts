@@ -39,6 +39,11 @@ test('each file is asked for once, and then opens offline', async () => {
   expect(await (await browser.open('3-handoff/score/'))?.text()).toBe(book['3-handoff/score/index.html']);
 });
 
+test('an address with a stray % gets the server’s answer', async () => {
+  await browser.install(book);
+  expect((await browser.open('100%/'))?.status).toBe(404);
+});
+
 test.each<[string, Host]>([
   [
     'adds a script to each page',

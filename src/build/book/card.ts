@@ -10,6 +10,7 @@ import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { formatRgb } from 'culori';
 import { POSTER_WIDTH } from '../../browser/pictures/world/story/poster.tsx';
 import { posterSvg } from '../../browser/pictures/world/story/poster-file.tsx';
+import { surroundings } from '../../cli/surroundings.ts';
 import { stepTitles } from '../../programs/step-titles.ts';
 import type { Story } from '../../programs/story/story.ts';
 import { BuildCache } from './build-cache.ts';
@@ -52,7 +53,7 @@ export const drawCard = (card: Card): Promise<Uint8Array> => draw(svgOf(card));
 /** The title page's picture is the story's poster. */
 export const drawPosterCard = (story: Story): Promise<Uint8Array> =>
   draw(
-    posterSvg(story, (POSTER_WIDTH * HEIGHT) / WIDTH)
+    posterSvg(story, surroundings.site, (POSTER_WIDTH * HEIGHT) / WIDTH)
       .replace('<svg ', `<svg width="${WIDTH}" height="${HEIGHT}" `)
       .replace(/oklch\([^)]*\)/g, (color) => formatRgb(color) ?? color)
       .replaceAll('Source Code Pro', mono)

@@ -2,8 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
-const addresses =
-  /(\s(?:href|src|action|data-[a-z-]*(?:url|src|href)|property="og:image" content)=")(\/(?!\/)[^"]*)"/g;
+const addresses = /(\s(?:href|src|action|data-[a-z-]*(?:url|src|href))=")(\/(?!\/)[^"]*)"/g;
 
 /** `page` is the page's path from the root, such as `1-client/index.html`; `base` begins and ends with a slash. */
 export function withRelativeLinks(html: string, page: string, base: string): string {

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { posterLinesOf } from '../../pictures/world/story/poster-lines.ts';
+import { bookAddress } from './book-address.ts';
 import { deployment } from './examples.ts';
 import { begin } from './first-screen.tsx';
 import type { PageProps } from './page.ts';
@@ -31,7 +32,7 @@ export function Poster({ page }: PageProps): ComponentChildren {
   const fail = (): void => setFailure('Couldn’t draw the poster. Check your connection and try again.');
   const save = (): Promise<void> =>
     import('../../pictures/world/story/save-poster.ts')
-      .then(({ savePoster }) => savePoster(story))
+      .then(({ savePoster }) => savePoster(story, bookAddress()))
       .catch(fail);
   const print = (): Promise<void> =>
     import('./print-poster.tsx').then(({ printPoster }) => printPoster(story)).catch(fail);

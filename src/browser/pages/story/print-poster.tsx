@@ -2,10 +2,11 @@
 import { render } from 'preact';
 import type { Story } from '../../../programs/story/story.ts';
 import { Poster } from '../../pictures/world/story/poster.tsx';
+import { bookAddress } from './book-address.ts';
 
 export function printPoster(story: Story): void {
   const sheet = Object.assign(document.createElement('div'), { className: 'printed-poster' });
-  render(<Poster story={story} />, sheet);
+  render(<Poster story={story} address={bookAddress()} />, sheet);
   document.body.append(sheet);
   addEventListener('afterprint', () => sheet.remove(), { once: true });
   print();

@@ -50,8 +50,17 @@ self.addEventListener('fetch', (event) => {
 const withIsolation = (response) => (isolates ? isolated(response) : response);
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
+/** An address with a stray `%` can't be decoded. It names no file, so the server answers it. */
+function decoded(path) {
+  try {
+    return decodeURI(path);
+  } catch {
+    return path;
+  }
+}
+
 async function answer(request) {
-  const path = decodeURI(request.url.slice(root.length).replace(/[?#].*/, ''));
+  const path = decoded(request.url.slice(root.length).replace(/[?#].*/, ''));
   const file = path === '' || path.endsWith('/') ? `${path}index.html` : path;
   // The links of a page are relative to its folder.
   if (!files[file] && files[`${path}/index.html`]) return Response.redirect(`${root}${path}/`);

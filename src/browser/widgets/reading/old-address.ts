@@ -4,7 +4,7 @@
  */
 
 function lead(): void {
-  const place = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+  const place = document.getElementById(location.hash.slice(1));
   const link = place?.closest('.step-list li')?.querySelector('a');
   if (link) location.replace(link.href);
 }

@@ -6,8 +6,8 @@ import tones from '../../shapes/tones.css?raw';
 import { POSTER_HEIGHT, Poster } from './poster.tsx';
 
 /** The poster as an SVG file in the light scheme. It needs no style sheet, only the fonts. */
-export const posterSvg = (story: Story, height = POSTER_HEIGHT): string =>
-  withPlainColors(renderToString(<Poster story={story} height={height} />), tokens + tones).replaceAll(
-    'class="world-code"',
-    `font-family="'Source Code Pro'"`,
-  );
+export const posterSvg = (story: Story, address?: string, height = POSTER_HEIGHT): string =>
+  withPlainColors(
+    renderToString(<Poster story={story} address={address} height={height} />),
+    tokens + tones,
+  ).replaceAll('class="world-code"', `font-family="'Source Code Pro'"`);

@@ -15,9 +15,12 @@ const LONGEST_COMMAND = 62;
 
 export function Poster({
   story,
+  address,
   height = POSTER_HEIGHT,
 }: {
   story: Story;
+  /** Where the book is published. */
+  address?: string | undefined;
   height?: number;
 }): ComponentChildren {
   const lines = posterLinesOf(story);
@@ -90,6 +93,11 @@ export function Poster({
             {line}
           </text>
         ))}
+        {address && (
+          <text data-tone="kubectl" y={height - 50} font-size="18" font-weight="600" fill="var(--accent)">
+            {address.replace(/^https:\/\/|\/$/g, '')}
+          </text>
+        )}
         <text y={height - 26} font-size="15" fill="var(--ink-soft)">
           <tspan font-weight="600" fill="var(--ink)">
             One Pod

@@ -6,11 +6,11 @@ import { posterSvg } from './poster-file.tsx';
 
 const SCALE = 2;
 
-export async function savePoster(story: Story): Promise<void> {
+export async function savePoster(story: Story, address: string | undefined): Promise<void> {
   const canvas = Object.assign(document.createElement('canvas'), {
     width: POSTER_WIDTH * SCALE,
     height: POSTER_HEIGHT * SCALE,
   });
-  await drawSvg(canvas, posterSvg(story), new DOMRect(0, 0, canvas.width, canvas.height));
+  await drawSvg(canvas, posterSvg(story, address), new DOMRect(0, 0, canvas.width, canvas.height));
   await downloadCanvas(canvas, 'one-pod-poster');
 }
