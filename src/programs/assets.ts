@@ -80,7 +80,7 @@ async function fetchTextOf(url: URL): Promise<string> {
   const response = await fetch(url).catch(() => undefined);
   if (!response?.ok) {
     const why = response ? `the server answered with ${response.status}` : 'the network isn’t available';
-    throw new Error(`Couldn’t load ${url.pathname}: ${why}. Check your connection and reload.`);
+    throw new Error(`Couldn’t load ${url.pathname}: ${why}. Check your connection and try again.`);
   }
   return response.text();
 }

@@ -48,6 +48,13 @@ test('a command that fails in the setup is named', async () => {
   await expect(startMystery(variant)).rejects.toThrow(/setup failed:\n\$ kubectl rum client/);
 });
 
+test('a setup that edits a static Pod’s manifest without kubeSystem is told about the option', async () => {
+  const setup = ['ssh control-plane sudo sed -i s/a/b/ /etc/kubernetes/manifests/kube-scheduler.yaml'];
+  await expect(startMystery({ ...variantOf(parsed(example), 1), setup })).rejects.toThrow(
+    /No such file or directory\nThese files only exist if the mystery has `kubeSystem: true`/,
+  );
+});
+
 test('the programs only import the engine, whatever text the mystery has', () => {
   const variant = { ...variantOf(parsed(example), 1), story: '"\'`); import "node:fs"; //\u2028' };
   const names = { engine: { values: Object.keys(engine), types: [] } };

@@ -57,6 +57,24 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
 });
 
+test('on a small projector, no line of a program wraps, and a run leaves them all in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${pageOf('steps/score.ts')}#projector`);
+  const shown = page.locator('one-pod-cell[data-projected]');
+  await shown.waitFor();
+  await page.keyboard.press('Enter');
+  await expect(statusOf(shown)).toHaveText('Ran');
+  await expect(shown.locator('.result')).toBeInViewport({ ratio: 0.99 });
+  const heights = new Set<number>();
+  for (const line of await shown.locator('.code .line:visible').all()) {
+    await expect(line).toBeInViewport({ ratio: 0.99 });
+    if ((await line.textContent())?.trim()) heights.add(Math.round((await line.boundingBox())?.height ?? 0));
+  }
+  expect(heights.size).toBe(1);
+});
+
 test('the pack, the class view and a handout of one page are where an instructor looks', async ({
   page,
   request,

@@ -6,7 +6,7 @@ import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
 import { variantOf } from '../../src/programs/mystery/variant.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
-import { desktop, expect, overflow, phone, test, violations } from './fixtures.ts';
+import { desktop, everythingFetched, expect, overflow, phone, test, violations } from './fixtures.ts';
 import { fileOf, kubectl, lineOf, logOf, replaceText, terminalOf } from './terminal.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -255,4 +255,13 @@ test('a goal that is lost for good says so, and a reload keeps the login on a no
   await page.getByLabel('Command on node-1').fill('hostname');
   await page.keyboard.press('Enter');
   await expect(page.locator('.answer').last()).toHaveText('node-1');
+});
+
+test('a running mystery doesn’t need its server for the first ssh', async ({ page, context }) => {
+  await page.goto('mysteries/play/#stuck-pending/1');
+  await button(page, 'Start').click();
+  await everythingFetched(page);
+  await context.setOffline(true);
+  await kubectl(page, 'ssh east systemctl is-active kubelet');
+  await expect(page.locator('.answer').last()).toHaveText('active');
 });

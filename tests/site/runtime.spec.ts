@@ -157,7 +157,7 @@ test.describe('sandbox', () => {
       runtimePage.boot('sandbox').catch((error: Error) => error.message),
     );
     expect(failed).toBe(
-      'Couldn’t load /first-run.json: the network isn’t available. Check your connection and reload.',
+      'Couldn’t load /first-run.json: the network isn’t available. Check your connection and try again.',
     );
     await page.unroute('**/first-run.json');
     await page.evaluate(() => runtimePage.boot('sandbox'));

@@ -12,6 +12,7 @@ import { Zip, ZipPassThrough } from 'fflate';
 import { rolldown } from 'rolldown';
 import { ON_DEMAND, partsIn } from '../../programs/assets.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
+import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -34,7 +35,7 @@ export async function pack(dist: string): Promise<number> {
   const contents: Record<string, Uint8Array> = {
     'README.txt': readFileSync(join(workshop, 'README.txt')),
     LICENSE: readFileSync(join(root, 'LICENSE')),
-    'docs/mysteries.md': readFileSync(join(root, 'docs/mysteries.md')),
+    ...Object.fromEntries(Object.entries(packedDocs(root)).map(([path, text]) => [path, Buffer.from(text)])),
     'serve.mjs': Buffer.from(await nodeServer()),
     'serve.py': readFileSync(join(workshop, 'serve.py')),
     ...filesOf(dist),

@@ -40,7 +40,7 @@ export async function startMystery(variant: Variant): Promise<Started> {
       const { stderr, exitCode } = await cluster.kubectl('apply -f -', { stdin: manifests });
       if (exitCode !== 0) throw new Error(`The mystery’s manifests couldn’t be applied:\n${stderr}`);
     }
-    for (const step of setup) await takeStep(cluster, step, workstation);
+    for (const step of setup) await takeStep(cluster, step, workstation, variant);
   }
   await cluster.sleep(variant.wait as Duration);
   const before: (string | undefined)[] = [];
@@ -79,10 +79,20 @@ export async function unchangedFields(
   return exitCode === 0 ? stdout : undefined;
 }
 
-async function takeStep(cluster: Cluster, step: SetupStep, workstation: Workstation): Promise<void> {
+async function takeStep(
+  cluster: Cluster,
+  step: SetupStep,
+  workstation: Workstation,
+  { kubeSystem }: Variant,
+): Promise<void> {
   if (typeof step !== 'string') return cluster.setFaults([...activeFaults(cluster), ...step.faults]);
   const { output, exitCode } = await runLine(cluster, step, workstation);
-  if (exitCode !== 0) throw new Error(`A command in the mystery’s setup failed:\n$ ${step}\n${output}`);
+  if (exitCode === 0) return;
+  const hint =
+    !kubeSystem && step.includes('/etc/kubernetes')
+      ? 'These files only exist if the mystery has `kubeSystem: true`. Add that line to it.'
+      : '';
+  throw new Error(`A command in the mystery’s setup failed:\n$ ${step}\n${output}${hint}`);
 }
 
 function activeFaults({ trace }: Cluster): Fault[] {

@@ -94,6 +94,8 @@ export class Game {
       this.#set({ cluster: 'running' });
       this.#save({ commands: repeated });
       void this.#check();
+      // Commands such as ssh need more of the engine, and a workshop's server may be gone by then.
+      this.store.runtimes.warmEngine().catch(console.warn);
     } catch (error) {
       if (isCurrent()) this.#set({ cluster: 'none', trouble: (error as Error).message });
     }
