@@ -103,7 +103,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
       await page.goto(score);
       await openKubectl(page);
       // Only commands and their output: the rest is in the Playground.
-      await expect(terminalOf(page).locator('select, one-pod-runtime')).toHaveCount(0);
+      await expect(terminalOf(page).locator('select')).toHaveCount(0);
       await kubectl(page, 'run web --image nginx');
       await expect(lastAnswer(page)).toHaveText('pod/web created');
       await kubectl(page, 'plugin list');

@@ -1,77 +1,116 @@
-/** Where programs run: the reader's choice in the Playground, and what the page says if a WebContainer has problems. */
-import type { Page } from '@playwright/test';
+/** Where programs run: the menu on a card, and what the card says if a WebContainer has problems. */
+import { resolve } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { freePort } from '../../scripts/free-port.ts';
+import { serve } from '../../src/cli/workshop/site-server.ts';
 import { serveSilence, serveStandIn } from '../standin/servers.ts';
-import { cell, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
+import { expect, overflow, smallest, test, violations } from './fixtures.ts';
+import { choose, containersAt, menuOf } from './runtime-menu.ts';
 
-test.use({ bypassCSP: true }); // The policy of the pages knows the real one's address, not the stand-in's.
+test.use({ bypassCSP: true });
 
-const containersAt = (page: Page, origin: string) =>
-  page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
+const file = 'prologue/first.ts';
+const noticeOf = (card: Locator): Locator => card.locator('.notice');
 
-const switchWords = (page: Page) => page.locator('one-pod-runtime [data-part="notice"]');
-
-/** With one of the book's programs. */
-async function openPlayground(page: Page): Promise<void> {
-  await page.goto('playground/#typescript');
-  await page.getByText('Tell the scheduler which nodes you prefer', { exact: true }).click();
-}
-
-/** What a program says of where it runs. */
-async function expectRunsIn(page: Page, where: 'Node.js' | 'the browser'): Promise<void> {
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
+/** With a program that says where it runs. */
+async function open(page: Page, site = ''): Promise<Locator> {
+  await page.goto(site + pageOf(file));
+  const card = cell(page, file);
   await rewrite(card, () => "console.log(typeof process === 'undefined' ? 'the browser' : 'Node.js');");
-  await run(card);
-  await expect(outputOf(card)).toHaveText(where);
+  return card;
 }
 
-test('the last choice holds, also on the next page', async ({ page }) => {
-  const slow = await serveStandIn({ bootMs: 2_000 });
-  await containersAt(page, slow.origin);
-  await openPlayground(page);
-  await page.getByLabel('WebContainer').check();
-  await expect(switchWords(page)).toContainText('Node.js is starting');
-  await page.getByLabel('on this page').check();
-  await expect(switchWords(page)).toHaveText('Programs run on this page, even offline.');
-  await page.waitForTimeout(2_500);
-  await expect(switchWords(page)).toHaveText('Programs run on this page, even offline.');
-  await expectRunsIn(page, 'the browser');
-
-  await page.getByLabel('WebContainer').check();
-  await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
-  await expectRunsIn(page, 'Node.js');
-  await slow.close();
+test('the menu works by keyboard, and fits a phone', async ({ page }) => {
+  await page.setViewportSize(smallest);
+  const card = await open(page);
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await menuOf(card).press('Enter');
+  const choices = card.getByRole('group', { name: 'Where programs run' });
+  await expect(choices).toContainText('real Node.js, with npm and HTTP servers');
+  await expect(choices).toBeInViewport({ ratio: 1 });
+  expect(await overflow(page)).toBe(0);
+  expect(await violations(page, { part: '.go' })).toEqual([]);
+  await page.keyboard.press('Tab');
+  await expect(choices.getByRole('button', { pressed: true })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(choices).toBeHidden();
+  await expect(menuOf(card)).toBeFocused();
 });
 
-test('a program that waits for a WebContainer says so, and can run in the browser', async ({ page }) => {
+test('the choice holds on the next page, and an internal error offers a restart', async ({ page }) => {
+  const standIn = await serveStandIn();
+  await containersAt(page, standIn.origin);
+  let card = await open(page);
+  await choose(card, 'WebContainer');
+  await expect(outputOf(card)).toHaveText('Node.js');
+
+  card = await open(page);
+  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+  await run(card);
+  standIn.fail('The kernel is gone');
+  await expect(noticeOf(card)).toContainText('StackBlitz says: “The kernel is gone.”');
+  await card.getByRole('button', { name: 'Restart the WebContainer' }).click();
+  await run(card);
+  await expect(outputOf(card)).toHaveText('Node.js');
+
+  await choose(card, 'Sandbox');
+  await expect(outputOf(card)).toHaveText('the browser');
+  await standIn.close();
+});
+
+test('while a WebContainer boots, the card says so and offers the sandbox', async ({ page }) => {
   const silent = await serveSilence();
   await containersAt(page, silent.origin);
-  await page.addInitScript(() => {
-    if (window === top) localStorage.setItem('one-pod.runtime', 'webcontainer');
-  });
-  await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(card.locator('.notice')).toContainText('Starting a WebContainer');
-  await card.getByRole('button', { name: 'Run on this page' }).click();
-  await expect(statusOf(card)).toHaveText('Ran');
-  await expect(card.locator('.notice')).toBeHidden();
+  const card = await open(page);
+  await choose(card, 'WebContainer');
+  await expect(noticeOf(card)).toContainText('Starting a WebContainer');
+  await card.getByRole('button', { name: 'Use the sandbox' }).click();
+  await expect(outputOf(card)).toHaveText('the browser');
+  await expect(noticeOf(card)).toBeHidden();
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
   await silent.close();
 });
 
-test('an internal error is told where programs run, with a button that restarts it', async ({ page }) => {
-  const ready = 'Programs run in a WebContainer, with all of Node.js.';
-  const failing = await serveStandIn();
-  await containersAt(page, failing.origin);
-  await openPlayground(page);
-  await page.getByLabel('WebContainer').check();
-  await expect(switchWords(page)).toHaveText(ready, { timeout: 20_000 });
-  failing.fail('The kernel is gone');
-  await expect(switchWords(page)).toHaveText(
-    'The WebContainer has a problem. StackBlitz says: “The kernel is gone.”',
+test('if StackBlitz can’t be reached, the card says so, and the program still runs', async ({ page }) => {
+  await containersAt(page, `http://localhost:${await freePort()}`);
+  const card = await open(page);
+  await runBy(card, () => choose(card, 'WebContainer'));
+  await expect(noticeOf(card)).toContainText(
+    'StackBlitz didn’t answer, so the WebContainer hasn’t started. Your browser or your network may be blocking StackBlitz.',
   );
-  await page.locator('one-pod-runtime').getByRole('button', { name: 'Restart the WebContainer' }).click();
-  await expect(switchWords(page)).toHaveText(ready, { timeout: 20_000 });
-  await expectRunsIn(page, 'Node.js');
-  await failing.close();
+  await expect(noticeOf(card)).toContainText('Your program runs in the sandbox instead.');
+  await expect(outputOf(card)).toHaveText('the browser');
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await expect(menuOf(await open(page))).toHaveText('Runs in: Sandbox');
+});
+
+test.describe('on a host that can’t send the headers', () => {
+  test.use({ serviceWorkers: 'allow' });
+  test('the menu adds them with the service worker, and removes it again', async ({ page }) => {
+    const folder = resolve(import.meta.dirname, '../../dist');
+    const host = await serve({
+      folder,
+      port: 0,
+      host: 'localhost',
+      base: '/book/',
+      isolation: false,
+      strictPort: false,
+    });
+    const standIn = await serveStandIn();
+    await containersAt(page, standIn.origin);
+    const card = await open(page, host.url);
+    await menuOf(card).click();
+    await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
+    await card.getByRole('button', { name: 'Add the headers with a service worker' }).click();
+    await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+    await expect(card).toContainText('typeof process');
+    await run(card);
+    await expect(outputOf(card)).toHaveText('Node.js');
+    await menuOf(card).click();
+    await card.getByRole('button', { name: 'Remove the service worker' }).click();
+    await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+    expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
+    await Promise.all([host.close(), standIn.close()]);
+  });
 });

@@ -1,52 +1,51 @@
-/** The book's own programs in a WebContainer, which the reader chose in the Playground. */
-import type { Page } from '@playwright/test';
-import { serveStandIn, type TestServer } from '../standin/servers.ts';
-import { cell, outputOf, rewrite, run, wantNode2 } from './cell-card.ts';
+/** A step's own program in a WebContainer, on both paths: an edit gives the same picture as in the sandbox. */
+import { serveStandIn } from '../standin/servers.ts';
+import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
+import { choose, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
 
-test.describe('on a WebContainer, chosen in the Playground', () => {
-  test.use({ bypassCSP: true }); // The policy of the pages knows the real one's address, not the stand-in's.
-  let standIn: TestServer;
-  test.beforeAll(async () => {
-    standIn = await serveStandIn();
-  });
-  test.afterAll(() => standIn?.close());
-  test.beforeEach(({ page }) =>
-    page.addInitScript(
-      (url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }),
-      standIn.origin,
-    ),
-  );
+// A picture then stands at its last stop.
+test.use({ bypassCSP: true, reducedMotion: 'reduce' });
 
-  /** The Playground has the switch, and some of the book's programs to start from. */
-  async function openInWebContainer(page: Page, title: string): Promise<void> {
-    await page.goto('playground/#typescript');
-    await page.getByText(title, { exact: true }).click();
-    await page.getByLabel('WebContainer').check();
-    await expect(page.locator('one-pod-runtime [data-part="notice"]')).toContainText(
-      'Programs run in a WebContainer',
-      {
-        timeout: 20_000,
-      },
-    );
-  }
+const steps = [
+  {
+    file: 'steps/score.ts',
+    edit: ['return 0;', "return node.name === 'node-2' ? 100 : 0;"],
+    command: 'get pods -o wide',
+    answer: /nginx .* node-2/,
+  },
+  {
+    file: 'steps/mutating-admission.ts',
+    edit: ["team: 'web'", "team: 'night'"],
+    command: 'get pods --show-labels',
+    answer: /team=night/,
+  },
+] as const;
 
-  test('Score: the Pod moves, and the prompt asks that cluster', async ({ page }) => {
-    await openInWebContainer(page, 'Tell the scheduler which nodes you prefer');
-    const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-    await rewrite(card, wantNode2);
-    await run(card);
-    await expect(outputOf(card)).toContainText('node-2 ✓');
-    await kubectl(page, 'get pods -o wide');
-    await expect(page.locator('#terminal')).toContainText(/nginx .* node-2/);
-  });
+for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)
+  for (const { file, edit, command, answer } of steps)
+    test(`${file} on the ${path} path`, async ({ page }) => {
+      const standIn = await serveStandIn({ lacks });
+      await containersAt(page, standIn.origin);
+      await page.goto(pageOf(file));
+      const card = cell(page, file);
+      const picture = page.locator('.close-up-stage');
+      const shown = async () => [await picture.textContent(), await outputOf(card).textContent()];
 
-  test('Mutating admission: the stored object changes', async ({ page }) => {
-    await openInWebContainer(page, 'Change Pods with a webhook');
-    const card = cell(page, 'gate/add-team.ts');
-    await rewrite(card, (source) => source.replace("= 'web'", "= 'night'"));
-    await run(card);
-    await expect(outputOf(card)).toContainText('team: night');
-  });
-});
+      await runBy(card, () => choose(card, 'WebContainer'));
+      const before = await picture.textContent();
+      await rewrite(card, (source) => source.replace(edit[0], edit[1]));
+      await run(card);
+      await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+      await expect.poll(() => picture.textContent()).not.toBe(before);
+      const inNode = await shown();
+      await kubectl(page, command);
+      await expect(page.locator('#terminal')).toContainText(answer);
+      expect(standIn.spawned.includes('node engine/one-program.js')).toBe(path === 'plain');
+
+      await page.keyboard.press('Escape');
+      await runBy(card, () => choose(card, 'Sandbox'));
+      await expect.poll(shown).toEqual(inNode);
+      await standIn.close();
+    });

@@ -1,4 +1,4 @@
-/** The Lab as a reader uses it; its tests and the smoke test of the real WebContainer do the same things in it. */
+/** The Lab as a reader uses it. */
 import type { Locator, Page } from '@playwright/test';
 
 export class LabPage {

@@ -1,13 +1,12 @@
 /** The Lab, on the stand-in for WebContainer's server: its client, its page and the project in it are the real ones. */
 import { join, resolve } from 'node:path';
-import type { Page } from '@playwright/test';
-import { smokeChecks } from '../../scripts/smoke-webcontainer.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
 import { type StandIn, serveStandIn } from '../standin/servers.ts';
 import { cell, pageOf, run, statusOf } from './cell-card.ts';
 import { desktop, errorsOf, expect, overflow, phone, test, violations } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { containersAt } from './runtime-menu.ts';
 
 let standIn: StandIn;
 test.beforeAll(async () => {
@@ -15,10 +14,6 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => standIn?.close());
 test.beforeEach(({ page }) => containersAt(page, standIn.origin));
-
-async function containersAt(page: Page, origin: string): Promise<void> {
-  await page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
-}
 
 const oneNode = `import { Cluster } from '#engine';
 new Cluster({ nodes: [{ name: 'alone' }] });
@@ -262,23 +257,15 @@ test.describe('on a host that cannot set headers', () => {
     });
   });
 
-  test("the Playground's switch stays on the browser, and says where to read on", async ({ page }) => {
-    await page.goto(`${host.url}playground/#typescript`);
-    await page.getByRole('radio', { name: 'WebContainer' }).click();
-    const notice = page.locator('one-pod-runtime [data-part="notice"]');
-    await expect(notice).toContainText(
-      'Programs still run on this page. The Lab page explains what you can do.',
-    );
-    await expect(page.getByRole('radio', { name: 'on this page' })).toBeChecked();
-  });
-
-  test('a link that asks for a WebContainer says the same at its program, which runs', async ({ page }) => {
+  test('a link that asks for a WebContainer explains that at its program, which runs', async ({ page }) => {
     const file = 'steps/score.ts';
     await page.goto(`${host.url}${pageOf(file)}${await encodeLink({ cell: file, runtime: 'webcontainer' })}`);
     const card = cell(page, file);
     await card.getByRole('button', { name: 'Use a WebContainer' }).click();
-    await expect(card.locator('[data-notice="runtime"]')).toContainText('Programs still run on this page.');
     await run(card);
+    await expect(card.locator('[data-notice="runtime"]')).toContainText(
+      'You can add them in the “Runs in” menu.',
+    );
     await expect(statusOf(card)).toHaveText('Ran');
   });
 
@@ -290,7 +277,7 @@ test.describe('on a host that cannot set headers', () => {
   });
 });
 
-test.describe('the smoke test of the real WebContainer', () => {
+test.describe('in a WebContainer with faults', () => {
   test.use({ bypassCSP: true }); // The policy of the pages knows the real one's address, not the stand-in's.
   test('a WebSocket that fails leaves the cluster running', async ({ page }) => {
     const lab = new LabPage(page);
@@ -302,34 +289,4 @@ test.describe('the smoke test of the real WebContainer', () => {
     await expect(lab.terminal).toContainText('node/node-1', { timeout: 60_000 });
     await expect(lab.terminal).toContainText('WebSockets');
   });
-
-  test('passes on the stand-in', async ({ page }) => {
-    test.slow();
-    const results = await smokeChecks(page, test.info().project.use.baseURL ?? '', { npm: false });
-    expect(results.map(({ name, failure }) => failure ?? name)).toEqual([
-      'the server sends the headers',
-      'the Lab starts and its API server listens',
-      'the shell has Node',
-      'a Pod runs, by kubectl in the terminal',
-      'kubectl exec works',
-      'an error names its line',
-      'an endless loop starts in the Lab',
-      'an edited program is served',
-      'programs and the kubectl prompt of the Playground use it',
-      'an endless loop doesn’t block the next program',
-      'a program that needs Node.js reaches its own server',
-    ]);
-  });
-});
-
-test('the smoke test says what to do if a step fails', async ({ page }) => {
-  const folder = resolve(import.meta.dirname, '../../dist');
-  const options = { folder, port: 0, host: 'localhost', base: '/', isolation: false, strictPort: false };
-  const bare = await serve(options);
-  const [first, ...others] = await smokeChecks(page, bare.url, { npm: false });
-  expect(others).toEqual([]);
-  expect(first?.failure).toContain('the page says: The Lab needs two headers');
-  expect(first?.advice).toContain('docs/deploy.md#headers');
-  await expect(page.locator('one-pod-lab').getByRole('link', { name: 'the Playground' })).toBeVisible();
-  await bare.close();
 });

@@ -448,9 +448,8 @@ test.describe('on a phone', () => {
     await expect(nodes).toHaveCSS('overflow-x', 'auto');
   });
 
-  test('the Playground has the built-ins, and the choice of where programs run', async ({ page }) => {
+  test('the Playground has the built-ins', async ({ page }) => {
     await page.goto('playground/#typescript');
-    await expect(page.getByLabel('in a WebContainer')).toBeVisible();
     await expect(page.getByRole('combobox', { name: 'Built-in' })).toBeVisible();
   });
 });

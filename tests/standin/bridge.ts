@@ -34,6 +34,8 @@ interface RunningProcess {
 export interface Bridge {
   /** Whether the request was for the bridge. */
   handle(request: IncomingMessage, response: ServerResponse): Promise<boolean>;
+  /** Each process that was asked for: its command and first argument. */
+  readonly spawned: readonly string[];
   /** Tells each container that it has an internal error. */
   fail(message: string): void;
   close(): Promise<void>;
@@ -84,7 +86,9 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
     await rm(closing.base, { recursive: true, force: true });
   };
 
+  const spawned: string[] = [];
   return {
+    spawned,
     async handle(request, response) {
       const url = new URL(request.url ?? '/', 'http://localhost');
       if (!url.pathname.startsWith('/bridge')) return false;
@@ -97,8 +101,10 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
         errors.add(response);
         response.on('close', () => errors.delete(response));
         response.flushHeaders();
-      } else if (url.pathname === '/bridge/run') runProcess(session(body.session), body.spec, path, response);
-      else response.end(JSON.stringify(await answer(methods, body)));
+      } else if (url.pathname === '/bridge/run') {
+        spawned.push(`${body.spec.command} ${body.spec.args[0]}`);
+        runProcess(session(body.session), body.spec, path, response);
+      } else response.end(JSON.stringify(await answer(methods, body)));
       return true;
     },
     fail(message) {

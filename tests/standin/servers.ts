@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { bundled } from '../../src/build/bundles/build-engine.ts';
-import { createBridge, type Lack } from './bridge.ts';
+import { type Bridge, createBridge, type Lack } from './bridge.ts';
 
 export interface TestServer {
   origin: string;
@@ -59,6 +59,7 @@ export interface StandInOptions {
 export interface StandIn extends TestServer {
   /** Each container has an internal error. */
   fail(message: string): void;
+  readonly spawned: Bridge['spawned'];
 }
 
 /** Stands in for WebContainer's server: give its origin to the client as WEBCONTAINER_API_IFRAME_URL. */
@@ -87,6 +88,7 @@ export async function serveStandIn({ key, bootMs = 0, lacks }: StandInOptions = 
   return {
     origin: server.origin,
     fail: bridge.fail,
+    spawned: bridge.spawned,
     async close() {
       await bridge.close();
       await server.close();

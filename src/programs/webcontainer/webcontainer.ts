@@ -4,7 +4,13 @@
  */
 import type { WebContainer } from '@webcontainer/api';
 import { needsNode } from '../needs-node.ts';
-import { type CellRuntime, exitCodes, type Program, type RunningProgram, type RunOptions } from '../protocol.ts';
+import {
+  type CellRuntime,
+  exitCodes,
+  type Program,
+  type RunningProgram,
+  type RunOptions,
+} from '../protocol.ts';
 import { type Activity, abortable, createRunState, floodError, type RunState } from '../run-state.ts';
 import { startFastPath } from './fast-path.ts';
 import { fileTree } from './file-tree.ts';

@@ -4,8 +4,8 @@ import { fetchAssets } from '../../../programs/assets.ts';
 import type { ContainerState } from '../../../programs/webcontainer/page-container.ts';
 import { keepProgram, keptPrograms } from '../../state/saved-work/lab-programs.ts';
 import { askToKeep } from '../../state/saved-work/persistence.ts';
+import { type Isolation, isolation } from '../../widgets/offline/isolation.ts';
 import type { ControlPlane, Lab } from './container.ts';
-import { type Isolation, isolation } from './isolation.ts';
 import { programs } from './programs.ts';
 
 const ASSETS = new URL(import.meta.env.DEV ? '/runtime/' : '../runtime/', import.meta.url);

@@ -1,7 +1,7 @@
 /** The Lab: first what it needs to start, and then its programs and a terminal. */
 import { render, type VNode } from 'preact';
+import { isolateByWorker, stopIsolating } from '../../widgets/offline/isolation.ts';
 import { Bench } from './bench.tsx';
-import { isolateByWorker, stopIsolating } from './isolation.ts';
 import { LabSession } from './lab-session.ts';
 
 export function showLab(element: HTMLElement): void {
@@ -20,7 +20,7 @@ function LabView({
   const [isolation, phase, lab] = [session.isolation.value, session.phase.value, session.lab.value];
   const isUnavailable =
     (isolation !== undefined && isolation.kind !== 'isolated') ||
-    ['late', 'failed', 'broken'].includes(phase);
+    ['starting', 'late', 'failed', 'broken'].includes(phase);
   return (
     <>
       {(!lab || phase === 'failed') && (

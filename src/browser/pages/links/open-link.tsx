@@ -9,6 +9,7 @@ import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
+import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, type Place } from '../../widgets/permalink/link.ts';
@@ -51,7 +52,13 @@ async function show(cell: Cell, link: Link): Promise<void> {
         ? [{ label: own === undefined ? 'Show the book’s program' : 'Show my own program', press: giveBack }]
         : []),
       ...(link.runtime === 'webcontainer' && offersWebContainer
-        ? [{ label: 'Use a WebContainer', stays: true, press: () => void chooseWebContainer(cell) }]
+        ? [
+            {
+              label: 'Use a WebContainer',
+              stays: true,
+              press: () => chooseRuntime(cell.store, 'webcontainer'),
+            },
+          ]
         : []),
     ],
   });
@@ -103,20 +110,6 @@ function goToAfterRun(cell: Cell, place: Place): void {
     };
     cell.notices.show('place', notices[how]);
   });
-}
-
-/** A page that has the switch shows the choice there, and any other page on the card. */
-async function chooseWebContainer(cell: Cell): Promise<void> {
-  const choice = document.querySelector<HTMLInputElement>('one-pod-runtime input[value="webcontainer"]');
-  if (choice) return choice.click();
-  const { chooseRuntime } = await import('../../widgets/cell/node/choose-runtime.ts');
-  await chooseRuntime(cell.store, 'webcontainer', ({ words, restart }) =>
-    cell.notices.show('runtime', {
-      tone: 'plain',
-      words,
-      ...(restart && { actions: [{ label: 'Restart the WebContainer', press: restart }] }),
-    }),
-  );
 }
 
 function showError(words: string): void {

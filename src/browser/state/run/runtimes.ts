@@ -13,8 +13,6 @@ export class Runtimes {
   node: CellRuntime | undefined;
   /** It has booted for all programs. */
   isNodeReady = false;
-  /** Why it didn't boot, if the reader has been told. */
-  knownFailure: string | undefined;
   /** Closes the shell that's open in it, whose servers would hold the next run's ports. */
   shell: AbortController | undefined;
   #choice = new AbortController();
@@ -38,10 +36,10 @@ export class Runtimes {
     return this.#choice.signal;
   }
 
-  newChoice(): AbortSignal {
+  choose(kind: CellRuntime['kind']): void {
+    this.kind.value = kind;
     this.#choice.abort();
     this.#choice = new AbortController();
-    return this.choice;
   }
 
   /** The only runtime that can repeat a run up to an event. */

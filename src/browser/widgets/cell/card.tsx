@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Cell } from './cell.ts';
 import type { Colors } from './code-lines.tsx';
 import { EditorPane } from './editor-pane.tsx';
+import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
 import { fileNameOf, isStepProgram, linesInView } from './source.ts';
@@ -79,6 +80,7 @@ export function Card({ cell, colors }: Props): VNode {
           {status?.words}
         </span>
         {check && cell.isSolved.value && <span class="solved">✓ solved</span>}
+        <RuntimeMenu cell={cell} />
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}
       {cell.panel.value && <div class="panel">{cell.panel.value}</div>}

@@ -5,7 +5,7 @@
 import { outsideImports } from '../../../../programs/needs-node.ts';
 import { NODE_RUN_TIMEOUT_MS } from '../../../../programs/protocol.ts';
 import { abortable } from '../../../../programs/run-state.ts';
-import { missingHeaders, whyImpossible } from '../../../../programs/webcontainer/boot-words.ts';
+import { missingHeaders, offlineWords, whyImpossible } from '../../../../programs/webcontainer/boot-words.ts';
 import { installPackages } from '../../../../programs/webcontainer/install-packages.ts';
 import {
   followContainer,
@@ -15,6 +15,7 @@ import {
 import { webContainerKey } from '../../../../programs/webcontainer/webcontainer-key.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
+import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 import { bootForAll, containerOf, restart } from './container.ts';
 
 type Place = Pick<RunRequest, 'runtime' | 'timeoutMs'>;
@@ -47,26 +48,33 @@ async function waitForChosen(cell: Cell, wanted: AbortSignal): Promise<Place> {
   const { choice } = runtimes;
   const waiting = new AbortController();
   for (const signal of [wanted, choice]) signal.addEventListener('abort', () => waiting.abort(), waiting);
-  const skip = (): void => {
-    runtimes.kind.value = 'sandbox';
-    waiting.abort();
+  const say = (words: string): void => {
+    const actions = [{ label: 'Use the sandbox', press: () => chooseRuntime(cell.store, 'sandbox') }];
+    cell.notices.show('runtime', { words, tone: 'plain', actions });
+    cell.say('Waiting for Node.js…', 'running');
   };
-  followContainer((state) => {
-    if (state.kind !== 'starting') return;
-    const actions = [{ label: 'Run on this page', press: skip }];
-    cell.notices.show('runtime', { words: state.words, tone: 'plain', actions });
-  }, waiting.signal);
+  if (!runtimes.isNodeReady) say('Starting Node.js in a WebContainer.');
+  followContainer((state) => state.kind === 'starting' && say(state.words), waiting.signal);
   const failure = await bootForAll(runtimes, waiting.signal).catch((error: Error) => error.message);
-  const isNews = failure && failure !== runtimes.knownFailure && !waiting.signal.aborted;
+  const hasFailed = failure && !waiting.signal.aborted;
   waiting.abort();
-  if (isNews) runtimes.knownFailure = failure;
   cell.notices.show(
     'runtime',
-    isNews ? { words: `${failure} Your program ran on this page.`, tone: 'warning' } : undefined,
+    hasFailed
+      ? { words: `${withWayOut(failure)} Your program runs in the sandbox instead.`, tone: 'warning' }
+      : undefined,
   );
+  if (hasFailed) {
+    // The next page shouldn't make the reader wait again.
+    rememberRuntime(undefined);
+    runtimes.choose('sandbox');
+  }
   const hasChosenAgain = choice.aborted && !wanted.aborted && runtimes.kind.peek() === 'webcontainer';
   return hasChosenAgain ? waitForChosen(cell, wanted) : {};
 }
+
+const withWayOut = (failure: string): string =>
+  failure === missingHeaders ? `${failure} You can add them in the “Runs in” menu.` : failure;
 
 async function waitForNode(
   cell: Cell,
@@ -75,7 +83,9 @@ async function waitForNode(
   runAgain: () => void,
 ): Promise<Place | undefined> {
   const why = `This program imports ${imports.join(', ').replace(/, ([^,]+)$/, ' and $1')}, so it needs Node.js.`;
-  const say = (words: string): void => cell.notices.show('node', { words: `${why} ${words}`, tone: 'plain' });
+  const actions = [{ label: 'Stop waiting', press: () => cell.running.peek()?.abort() }];
+  const say = (words: string): void =>
+    cell.notices.show('node', { words: `${why} ${words}`, tone: 'plain', actions });
   const following = new AbortController();
   cell.say('Waiting for Node.js…', 'running');
   let isRunning = false;
@@ -110,9 +120,9 @@ async function waitForNode(
 /** What the page can know without starting a container. */
 async function whatIsMissing(): Promise<string | undefined> {
   if (webContainerKey === '') return 'This copy of the book was built without WebContainers.';
-  if (!navigator.onLine) return 'You’re offline, and WebContainers need an internet connection.';
+  if (!navigator.onLine) return offlineWords;
   const why = await whyImpossible();
-  return why === missingHeaders ? `${why} The Lab page explains what you can do.` : why;
+  return why && withWayOut(why);
 }
 
 /** A container that starts after its time is up is there for the next run. */

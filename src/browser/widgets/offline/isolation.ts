@@ -1,9 +1,9 @@
 /**
  * Cross-origin isolation, which a page needs for shared memory. The headers for it come from the server, or from the book's
- * service worker, which adds them to what the page loads (src/browser/widgets/offline/worker.js).
+ * service worker, which adds them to what the page loads (worker.js).
  */
 
-import { SERVICE_WORKER } from '../../widgets/offline/offline.ts';
+import { SERVICE_WORKER } from './offline.ts';
 
 export type Isolation =
   | { readonly kind: 'isolated'; readonly byWorker: boolean }
@@ -16,7 +16,7 @@ const WORKER = new URL(`${SERVICE_WORKER.href}?isolated`);
 
 export async function isolation(): Promise<Isolation> {
   if (crossOriginIsolated) return { kind: 'isolated', byWorker: (await registered()) !== undefined };
-  if (!isSecureContext) {
+  if (!isSecureContext || location.protocol === 'file:') {
     return {
       kind: 'impossible',
       why: 'Your browser only allows this on HTTPS and on localhost.',

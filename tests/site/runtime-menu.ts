@@ -1,0 +1,13 @@
+/** A card's "Runs in" menu, and the stand-in that a page finds in place of StackBlitz. */
+import type { Locator, Page } from '@playwright/test';
+
+/** The page also needs `bypassCSP`, because its policy only knows the real address. */
+export const containersAt = (page: Page, origin: string) =>
+  page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
+
+export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^Runs in/ });
+
+export async function choose(card: Locator, runtime: 'Sandbox' | 'WebContainer'): Promise<void> {
+  await menuOf(card).click();
+  await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
+}
