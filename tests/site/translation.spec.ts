@@ -46,7 +46,9 @@ test('a translated step shows what an untranslated one does, and keeps its code 
   const english = await context.newPage();
   for (const each of [english, page]) await each.goto(pageOf(file));
   const showOriginal = await translate(page);
-  await expect(page.locator('main p:visible', { hasText: /\bTHE\b.*\b(?:Pod|node-1)\b/ }).first()).toBeVisible();
+  await expect(
+    page.locator('main p:visible', { hasText: /\bTHE\b.*\b(?:Pod|node-1)\b/ }).first(),
+  ).toBeVisible();
   await expect(cell(page, file).locator('pre font')).toHaveCount(0);
 
   const parts = (each: Page) => [
