@@ -65,6 +65,7 @@ test('while a WebContainer boots, the card says so and offers the sandbox', asyn
   const card = await open(page);
   await choose(card, 'WebContainer');
   await expect(noticeOf(card)).toContainText('Starting a WebContainer');
+  await expect(card.locator('.go')).toContainText('Use the sandbox');
   await card.getByRole('button', { name: 'Use the sandbox' }).click();
   await expect(outputOf(card)).toHaveText('the browser');
   await expect(noticeOf(card)).toBeHidden();

@@ -19,29 +19,41 @@ export class Notices {
   }
 }
 
+/** The notice `runtime` isn't listed, because it appears next to the card's menu (node/runtime-menu.tsx). */
 export function NoticeList({ notices }: { readonly notices: Notices }): VNode {
   return (
     <div class="notices" data-part="notices" role="status">
-      {Object.entries(notices.byName.value).map(
-        ([name, notice]) =>
-          notice && (
-            <div key={name} class={`notice ${notice.tone}`} data-notice={name}>
-              <p>{notice.words}</p>
-              {[...(notice.actions ?? []), { label: 'Close', stays: false, press() {} }].map((action) => (
-                <button
-                  key={action.label}
-                  type="button"
-                  onClick={() => {
-                    if (!action.stays) notices.show(name, undefined);
-                    action.press();
-                  }}
-                >
-                  {action.label}
-                </button>
-              ))}
-            </div>
-          ),
+      {Object.keys(notices.byName.value).map(
+        (name) => name !== 'runtime' && <NoticeView key={name} notices={notices} name={name} />,
       )}
+    </div>
+  );
+}
+
+export function NoticeView({
+  notices,
+  name,
+}: {
+  readonly notices: Notices;
+  readonly name: string;
+}): VNode | null {
+  const notice = notices.byName.value[name];
+  if (!notice) return null;
+  return (
+    <div class={`notice ${notice.tone}`} data-notice={name}>
+      <p>{notice.words}</p>
+      {[...(notice.actions ?? []), { label: 'Close', stays: false, press() {} }].map((action) => (
+        <button
+          key={action.label}
+          type="button"
+          onClick={() => {
+            if (!action.stays) notices.show(name, undefined);
+            action.press();
+          }}
+        >
+          {action.label}
+        </button>
+      ))}
     </div>
   );
 }

@@ -33,19 +33,12 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
   };
   const [imported] = outsideImports(cell.program.files);
   const current = imported ? 'webcontainer' : cell.store.runtimes.kind.value;
-  const choose = async (kind: CellRuntime['kind']): Promise<void> => {
+  const choose = (kind: CellRuntime['kind']): void => {
     leave();
     if (kind === current) return;
     chooseRuntime(cell.store, kind);
     // Someone else's code waits for Run.
-    if (cell.isForeign.peek()) return;
-    await cell.run();
-    // If the WebContainer didn't start, the reason is at the top of the card.
-    if (button.current === document.activeElement)
-      button.current
-        ?.closest('.card')
-        ?.querySelector('[data-notice="runtime"]')
-        ?.scrollIntoView({ block: 'center' });
+    if (!cell.isForeign.peek()) void cell.run();
   };
   const choice = (kind: CellRuntime['kind'], name: string, words: string, isPossible: boolean): VNode => (
     <button

@@ -1,8 +1,9 @@
-/** "Runs in: Sandbox" on a program's card. It opens the choices, which load on demand. */
+/** "Runs in: Sandbox" on a program's card. It opens the choices, which load on demand, and says how a boot is going. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { needsNode } from '../../../../programs/needs-node.ts';
 import type { Cell } from '../cell.ts';
+import { NoticeView } from '../notices.tsx';
 import { programWith } from '../source.ts';
 import type { ChoicesProps } from './runtime-choices.tsx';
 import './runtime-menu.css';
@@ -21,6 +22,9 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
         Runs in: {isNode ? 'WebContainer' : 'Sandbox'}
       </button>
       {open && <open.RuntimeChoices cell={cell} button={button} close={() => setOpen(undefined)} />}
+      <div class="runtime-notice" role="status">
+        <NoticeView notices={cell.notices} name="runtime" />
+      </div>
     </>
   );
 }
