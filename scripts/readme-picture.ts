@@ -1,0 +1,42 @@
+/** Takes the README's picture from the built book: `npm run generate:readme-picture`. In it, a reader's plugin makes node-3 win. */
+import { resolve } from 'node:path';
+import { chromium } from '@playwright/test';
+import type { CellElement } from '../src/browser/widgets/cell/cell-element.tsx';
+import { serve } from '../src/cli/workshop/site-server.ts';
+import { installedChromium } from './chromium.ts';
+
+const root = resolve(import.meta.dirname, '..');
+const server = await serve({
+  folder: resolve(root, 'dist'),
+  port: 0,
+  host: 'localhost',
+  base: '/',
+  isolation: true,
+  strictPort: false,
+});
+const browser = await chromium.launch({
+  executablePath: installedChromium(),
+  args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+});
+// With reduced motion, the picture stands at its last stop.
+const page = await browser.newPage({
+  viewport: { width: 1360, height: 800 },
+  reducedMotion: 'reduce',
+  serviceWorkers: 'block',
+});
+await page.goto(`${server.url}3-handoff/score/`);
+const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
+await card.evaluate(({ cell }: CellElement) =>
+  cell.write(
+    cell.source.original.replace("'none'", "'node-3'").replace('yourWeight = 1', 'yourWeight = 4'),
+    'typed',
+  ),
+);
+await card.getByRole('button', { name: 'Run', exact: true }).click();
+await card.getByText('Ran with your change').waitFor();
+await card.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
+await page.mouse.move(0, 0);
+await page.waitForTimeout(2_000);
+await page.screenshot({ path: resolve(root, 'docs/your-plugin.png') });
+await browser.close();
+await server.close();
