@@ -374,6 +374,7 @@ export const contract: ContractCase[] = [
       timeoutMs: 600_000,
     },
     check(result) {
+      expect(errors(result)).toEqual([]);
       expect(result.exit).toBe(143);
       expect(result.commands[0]?.stderr).toBe('This program has stopped. Run it again to use its cluster.\n');
     },

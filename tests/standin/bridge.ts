@@ -194,8 +194,9 @@ function runProcess(
   child.on('close', (code, signal) => {
     processes.delete(child.pid ?? 0);
     // A process that's killed in an endless loop never exits (stackblitz/webcontainer-core#1121).
-    if (signal === 'SIGKILL' && spec.command === 'node' && Date.now() - lastHeard > 1_000) return;
-    say({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
+    const isStuck = signal === 'SIGKILL' && spec.command === 'node' && Date.now() - lastHeard > 1_000;
+    if (!isStuck) say({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
+    // A browser only has six connections to this server.
     response.end();
   });
 }

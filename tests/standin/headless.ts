@@ -88,7 +88,8 @@ async function readProcess(response: Response) {
         // Nothing says that the real service closes the stream, so this one never does.
         if ('exit' in line) return line.exit;
       }
-      return 1;
+      // The process was killed in an endless loop.
+      return new Promise(() => {});
     },
   };
 }
