@@ -11,6 +11,7 @@ import { cell, codeOf, pageOf, run, solve, use, write } from './cell-card.ts';
 import { errorsOf, expect, onePageOfEachKind, stepPages, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { resultOf } from './run-column.ts';
+import { menuOf } from './runtime-menu.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
 
 // One zip, one room and one browser for all of them.
@@ -98,11 +99,11 @@ for (const [[name, words], details] of oneThenSoak(servers)) {
 test('over plain http nothing is offered that cannot be had, and links, files and search have their way', async () => {
   const { port } = await start([process.execPath, 'serve.mjs', '--port', '0']);
   const page = await open(port);
-  await page.goto('playground/#typescript');
-  await expect(page.getByText('Browsers only allow WebContainers on HTTPS')).toBeAttached();
-  await expect(page.getByRole('radio', { name: 'WebContainer' })).toBeHidden();
   await page.goto(pageOf('steps/score.ts'));
   const card = cell(page, 'steps/score.ts');
+  await menuOf(card).click();
+  await expect(card.getByText('only allows this on HTTPS and on localhost')).toBeVisible();
+  await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
   await write(card, edit);
   await use(card, 'Find');
   await expect(card.locator('.find-widget.visible, .cm-search')).toBeVisible();
