@@ -14,7 +14,7 @@ export interface CloseUp<Facts = unknown> {
   /** The picture's program, below content/cells. The controls change its settings. */
   readonly program: string;
   /** What the picture is about: a Pod's name or a command, in which `*` stands for any text. */
-  readonly subject?: string;
+  readonly subject: string;
   /** The Pods or commands that it could draw. By default, the run's Pods. */
   subjects?(run: Run): readonly string[];
   /** What the trace says about the step, as plain JSON. Undefined if the subject never got there. */

@@ -36,8 +36,8 @@ export function sceneOf(closeUp: CloseUp, run: Run, picked?: string, named = clo
 }
 
 /** A run with one subject needs no name, and a run with none has the empty one. */
-function onlyMatch(subjects: readonly string[], named: string | undefined): string | undefined {
-  if (subjects.length <= 1 || named === undefined) return subjects.at(-1) ?? '';
+function onlyMatch(subjects: readonly string[], named: string): string | undefined {
+  if (subjects.length <= 1) return subjects[0] ?? '';
   const pattern = new RegExp(`^${named.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
   const matches = subjects.filter((each) => pattern.test(each) || pattern.test(nameOf(each)));
   return matches.length === 1 ? matches[0] : undefined;
