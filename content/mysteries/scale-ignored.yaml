@@ -44,7 +44,7 @@ causes:
     hints:
       - The controller manager has no log, because its program never started. `kubectl describe` says why.
     explanation: >-
-      The quota only looked full, because the controller manager updates its status. That program also creates a
+      The quota refused Pods because of a stale status, which the controller manager updates. That program also creates a
       Deployment's Pods, and it wasn't running: its manifest misspelled the command as `kube-controller-manger`.
     find:
       - &stale { run: kubectl get quota team -o yaml, shows: 'pods: "6"' }
@@ -68,7 +68,7 @@ causes:
     hints:
       - The log says that a file is missing, but the node has it. Which of the node's folders does the container get?
     explanation: >-
-      The quota only looked full, because the controller manager updates its status, and that program kept exiting. Its
+      The quota refused Pods because of a stale status. The controller manager updates it, and that program kept exiting. Its
       volume `k8s-certs` named the wrong folder of the node. With `DirectoryOrCreate`, the kubelet mounted a new, empty one.
     find:
       - *stale
@@ -88,7 +88,7 @@ causes:
     hints:
       - The controller manager is `Running`, but read its log. It only reads its kubeconfig when it starts.
     explanation: >-
-      The quota only looked full, because the controller manager updates its status. That program was `Running`, but its
+      The quota refused Pods because of a stale status, which the controller manager updates. That program was `Running`, but its
       kubeconfig had the port 6444, so it never reached the API server. After the file is fixed, it needs a restart.
     find:
       - *stale

@@ -97,16 +97,32 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   await expect(scene(friend, 'store')).toContainText('pod/shop created');
 });
 
-test('a Pod that fits no node gets the scheduler’s reasons from the engine’s own copy', async ({ page }) => {
+test('a summary leads to the YAML and the Playground, and a Pod gets stuck without an assumption', async ({
+  page,
+}) => {
   await page.goto('');
   await button(page, 'Paste your own YAML').click();
-  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 60}}}]}';
-  await page
-    .getByRole('dialog')
-    .getByRole('textbox')
-    .fill(`apiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}`);
+  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
+  const field = page.getByRole('dialog').getByRole('textbox');
+  await field.fill(`\`\`\`yaml\napiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}\n\`\`\``);
   await button(page, 'Run it').click();
-  await expect(scene(page, 'schedule')).toContainText(/3 nodes don.t have enough CPU/);
+  const summary = page.locator('.summary');
+  await expect(summary).toContainText('Pod app: Ready.');
+  await button(summary, 'Line 3').click();
+  await expect
+    .poll(() =>
+      field.evaluate((each: HTMLTextAreaElement) => each.value.slice(each.selectionStart, each.selectionEnd)),
+    )
+    .toBe('kind: Pod');
+  await button(page, 'Close').click();
+  const size = summary.getByRole('checkbox', { name: /4 CPUs/ });
+  await size.uncheck();
+  await expect(summary).toContainText(/3 nodes don.t have enough CPU/);
+  await size.check();
+  await expect(summary).toContainText('Pod app: Ready.');
+  await page.locator('one-pod-story a[href*="playground"]').click();
+  await expect(page.getByRole('textbox', { name: 'your.yaml' })).toContainText('cpu: 4');
+  await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });
 
 test('on a phone, Run is on the first screen, and each scene’s heading is below the picture', async ({

@@ -69,7 +69,8 @@ test('objects in a namespace that’s missing, with a Service and an unknown kin
     ),
   );
   expect(story.documents.map(({ outcome }) => outcome)).toEqual(['unknown', 'created', 'created']);
-  expect(story.notes.join(' ')).toMatch(/namespace `shop`.*no definition of `Widget`/);
+  expect(story.notes.join(' ')).toContain('no definition of `Widget`');
+  expect(story.summary?.assumptions).toMatchObject([{ text: 'The namespace `shop` exists.', line: 4 }]);
   expect(ids(story)).toEqual(expect.arrayContaining(['owners-Deployment', 'owners-ReplicaSet', 'request']));
   expect(story.pods.map(({ name }) => name)).toContain(story.request?.pod);
   expect(story.verdict).toBeUndefined();
@@ -104,9 +105,12 @@ test('a private image is a stand-in without a size', async () => {
 test('a byte order mark, CRLF, empty documents and a List give the same story', async () => {
   const plain = `apiVersion: v1\nkind: Pod\nmetadata: {name: web, labels: {app: web}}\nspec: {containers: [${NGINX}]}\n`;
   const list = `\ufeff# A comment\r\n---\r\n---\r\napiVersion: v1\r\nkind: List\r\nitems:\r\n- ${pod(`containers: [${NGINX}]`)}\r\n---\r\n`;
-  expect(await tellStory({ command: '', manifest: list })).toEqual(
-    await tellStory({ command: '', manifest: plain }),
-  );
+  // The summaries differ in their line numbers.
+  const storyOf = async (manifest: string) => ({
+    ...(await tellStory({ command: '', manifest })),
+    summary: undefined,
+  });
+  expect(await storyOf(list)).toEqual(await storyOf(plain));
 });
 
 test.for<[string, string, RegExp]>([

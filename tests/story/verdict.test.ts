@@ -224,6 +224,45 @@ const cases: Record<string, readonly [StoryInput, string, string, string]> = {
     'missing',
     'the condition `example.com/lb`',
   ],
+  'a quota that counts CPU': [
+    pasted(
+      '{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {cpu: 1}}}',
+      workload('Deployment', ''),
+    ),
+    'owners-ReplicaSet',
+    'mistake',
+    'Add `resources.requests.cpu` to each container',
+  ],
+  'a quota that is too small': [
+    pasted(
+      '{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: 0}}}',
+      workload('Deployment', ''),
+    ),
+    'owners-ReplicaSet',
+    'mistake',
+    'or raise it',
+  ],
+  'a Pod Security level': [
+    pasted(
+      '{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: restricted}}}',
+      pod(`containers: [${NGINX}]`, 'namespace: shop'),
+    ),
+    'check',
+    'mistake',
+    'Set `securityContext.allowPrivilegeEscalation=false`',
+  ],
+  'an unsafe sysctl': [
+    pasted(nginxWith('', 'securityContext: {sysctls: [{name: net.core.somaxconn, value: "1024"}]}')),
+    'sandbox',
+    'missing',
+    'Remove it from `spec.securityContext.sysctls`',
+  ],
+  'a named node without room': [
+    pasted(nginxWith('resources: {requests: {cpu: 64}}', 'nodeName: node-1')),
+    'sandbox',
+    'missing',
+    "doesn't have enough `cpu` left. Request less.",
+  ],
   'a wrong selector': [
     pasted(nginxWith(''), service('app: shop', 'port: 80')),
     'request',

@@ -262,6 +262,7 @@ function sent(context: RequestContext, response: ApiResponse): void {
     status: response.status,
     ...(kind === 'Status' && reason && { reason }),
     ...(kind === 'Status' && message && { message }),
+    ...(context.warnings.length > 0 && { warnings: [...context.warnings] }),
   });
   auditResponse(context, response);
   // The trace is paused while the cluster starts. Don't count those early requests.

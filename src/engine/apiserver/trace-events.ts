@@ -109,6 +109,7 @@ export interface ApiServerEvents {
     readonly status: number;
     readonly reason?: string;
     readonly message?: string;
+    readonly warnings?: readonly string[];
   };
   'watch.opened': {
     readonly watch: number;

@@ -81,7 +81,11 @@ const rulesOf = ({ spec }: Policy, type: Direction): readonly Rule[] =>
     : spec?.egress?.map(({ ports, to }) => ({ ports, peers: to }))) ?? [];
 
 /** Whether a rule's port matches the connection. A named port is looked up in the destination Pod. */
-function isPort(rule: DeepReadonly<NetworkPolicyPort>, connection: Connection, { pod }: End): boolean {
+export function isPort(
+  rule: DeepReadonly<NetworkPolicyPort>,
+  connection: Pick<Connection, 'port' | 'protocol'>,
+  { pod }: End,
+): boolean {
   const { protocol = 'TCP', port, endPort } = rule;
   if (connection.port === undefined || protocol !== (connection.protocol ?? 'TCP')) return false;
   if (port === undefined) return true;

@@ -12,6 +12,8 @@ export interface Reference {
   readonly namespace?: string;
   /** The keys of a Secret or a ConfigMap that are read. */
   readonly keys: readonly string[];
+  /** Other files in its volume that a `subPath` or a command names. */
+  readonly files?: readonly string[];
   /** Whether the Pod starts without it. */
   readonly isOptional: boolean;
   /** The containers that read all of it, as files or as variables. */
@@ -62,9 +64,14 @@ export function referencesOf(template: Template): Reference[] {
     ) => {
       const { secretName, name = secretName, key, items, optional } = source ?? {};
       if (name === 'kube-root-ca.crt') return;
-      const keys = key ? [key] : (items?.map((item) => item.key) ?? files);
+      const keys = key ? [key] : (items?.map((item) => item.key) ?? []);
       const place = { document: template.document, path: [...path, secretName ? 'secretName' : 'name'] };
-      add(sourceKinds[field], name, place, { keys, isOptional: optional === true, readers });
+      add(sourceKinds[field], name, place, {
+        keys,
+        files: items ? [] : files,
+        isOptional: optional === true,
+        readers,
+      });
     };
     for (const { container, place } of containers) {
       for (const [index, { valueFrom }] of (container.env ?? []).entries())
@@ -110,7 +117,10 @@ function usesOf({ containers }: Template, volume: string): { names: string[]; fi
   };
 }
 
-export const refersTo = ({ kind, name, namespace }: Reference, object: KubeObject): boolean =>
+export const refersTo = (
+  { kind, name, namespace }: Pick<Reference, 'kind' | 'name' | 'namespace'>,
+  object: KubeObject,
+): boolean =>
   object.kind === kind && object.metadata.name === name && (!namespace || namespaceOf(object) === namespace);
 
 /**

@@ -156,7 +156,7 @@ export function objectsFor(missing: readonly Reference[], assume: Assume): Stand
     const objects = new Map<string, StandIn>();
     for (const { name, namespace } of own) {
       const keys = own.flatMap((each) =>
-        each.name === name && each.namespace === namespace ? each.keys : [],
+        each.name === name && each.namespace === namespace ? [...each.keys, ...(each.files ?? [])] : [],
       );
       const metadata = { name, ...(namespace && { namespace }) };
       objects.set(`${namespace}/${name}`, { apiVersion: 'v1', kind, metadata, ...body(keys) });

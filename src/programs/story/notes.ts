@@ -1,14 +1,13 @@
 /** What a reader should know about a run besides its story: what didn't work, and what we only imitate. */
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
-import { isHelmHook, wantedBy } from '../manifest/workloads.ts';
+import { wantedBy } from '../manifest/workloads.ts';
 import { causeWords } from '../why/causes/words.ts';
 import { code, series } from '../why/words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
-import { familyOf, hasArrived } from './read/family.ts';
 
 export async function notesOn(outcome: Outcome): Promise<string[]> {
-  const { run, attempts, followed, family } = outcome;
+  const { run, attempts, family } = outcome;
   const owner = family.owners.at(-1)?.last;
   const wanted = (owner && wantedBy(owner)) ?? 0;
   const refusal = run
@@ -18,23 +17,11 @@ export async function notesOn(outcome: Outcome): Promise<string[]> {
     const why = stored && idleKinds[kindNameOf(stored.last)];
     return why ? [idleNote(stored.last.kind, why)] : [];
   });
-  const unready = attempts
-    .filter((each) => {
-      if (each === followed || !each.makesPods || isHelmHook(each.object)) return false;
-      const [pod] = familyOf(run, each.stored).pods;
-      return pod && !hasArrived(pod.last);
-    })
-    .map(({ kind, name }) => `the ${kind} ${code(name)}`);
   const isShort = family.pods.length > 0 && family.pods.length < wanted;
   return [
     ...(await onSkippedKinds(outcome)),
     ...(isShort && refusal
       ? [`Only ${family.pods.length} of ${wanted} Pods could be created. ${code(refusal.last.message)}`]
-      : []),
-    ...(unready.length > 0
-      ? [
-          `Elsewhere in the manifest, ${series(unready)} ${unready.length > 1 ? "weren't" : "wasn't"} ready when we stopped watching.`,
-        ]
       : []),
     ...new Set(idle),
   ];

@@ -1,8 +1,12 @@
 /** Finds the Service in front of a Pod, and sends it a request from another node. */
 import type { Cluster } from '#engine';
 import type { Pod, Service } from '../../engine/api/generated/core-v1.ts';
+import type { NetworkPolicy } from '../../engine/api/generated/networking-v1.ts';
 import { objectKey } from '../../engine/api/object.ts';
-import type { PodTemplate } from '../manifest/workloads.ts';
+import { labelSelector } from '../../engine/api/selectors.ts';
+import { isPort } from '../../engine/cni/network-policies.ts';
+import type { Mismatch } from '../manifest/mismatches.ts';
+import { type PodTemplate, templateOf } from '../manifest/workloads.ts';
 import type { Attempt } from './read/documents.ts';
 import { definedOnly } from './read/pods.ts';
 import type { RunIndex } from './read/run.ts';
@@ -14,34 +18,98 @@ export const selects = ({ spec }: Service, { metadata }: PodTemplate): boolean =
 const tcpPort = ({ spec }: Service): number | undefined =>
   spec?.ports?.find(({ protocol }) => protocol === 'TCP')?.port;
 
-/** A Service that selects the Pod. If there's only one workload and one Service, they're meant for each other. */
+/** A Service that selects the Pod. Otherwise, one that seems to be meant for its workload. */
 export function serviceFor(
   attempts: readonly Attempt[],
-  template: PodTemplate,
-  namespace: string,
+  followed: Attempt,
+  pod: Pod | undefined,
+  mismatches: readonly Mismatch[],
 ): Service | undefined {
-  const services = attempts
-    .flatMap(({ stored }) => (stored?.last.kind === 'Service' ? [stored.last as Service] : []))
-    .filter(
-      ({ metadata, spec }) =>
-        metadata.namespace === namespace && Object.keys(spec?.selector ?? {}).length > 0,
+  const template = pod ?? templateOf(followed.stored?.last ?? followed.object);
+  const services = attempts.flatMap(({ stored }, document) => {
+    const service = stored?.last.kind === 'Service' ? (stored.last as Service) : undefined;
+    const { selector = {}, clusterIP = '' } = service?.spec ?? {};
+    const isUsable = service && Object.keys(selector).length > 0 && /^\d/.test(clusterIP) && tcpPort(service);
+    return isUsable && service.metadata.namespace === followed.namespace ? [{ service, document }] : [];
+  });
+  const isMeant = (document: number): boolean =>
+    mismatches.some(
+      ({ place, workload = -1 }) => place.document === document && attempts[workload] === followed,
     );
-  const isPair = services.length === 1 && attempts.filter(({ makesPods }) => makesPods).length === 1;
-  return services.find(
-    (service) =>
-      /^\d/.test(service.spec?.clusterIP ?? '') && tcpPort(service) && (isPair || selects(service, template)),
-  );
+  const found =
+    services.find(({ service }) => template && selects(service, template)) ??
+    services.find(({ document }) => isMeant(document));
+  return found?.service;
 }
 
+/** The seconds between tries, for a Pod that counts as ready before it listens. */
+const RETRIES = [1, 1, 2, 2, 4, 5, 5, 10, 15, 15, 30, 30];
+/** The rules pick an endpoint at random, so it can take a while to get one on the client's node. */
+const LOCAL_TRIES = 30;
+const NODES = ['node-2', 'node-1', 'node-3', 'control-plane'];
+
+/** `pods` are those of the followed workload, with the followed one first. */
 export async function sendRequest(
   cluster: Cluster,
   run: RunIndex,
   service: Service,
+  pods: readonly Pod[],
+): Promise<ServiceRequest | undefined> {
+  const home = pods[0]?.spec.nodeName ?? '';
+  const isLocal = service.spec?.internalTrafficPolicy === 'Local';
+  const send = (node: string) => connect(cluster, run, service, node);
+  let first = await send(isLocal ? home : (NODES.find((node) => node !== home) ?? ''));
+  const policies = pods[0] && first?.targetPort ? policiesFor(run, pods[0], first.targetPort) : undefined;
+  if (first && policies && policies.clients !== 'all') {
+    // A policy may be meant to let only certain Pods in. Then we ask from the Pod's own node, which it can't keep out.
+    const isOpen = policies.clients === 'some';
+    const node = isOpen ? home : NODES.find((each) => !pods.some(({ spec }) => spec.nodeName === each));
+    for (let tries = 0; node && !isLocal && tries < LOCAL_TRIES; tries++)
+      if (first && (first.outcome === 'timed out') === isOpen) first = await send(node);
+    first &&= { ...first, policy: policies.name };
+  }
+  if (first?.outcome !== 'refused') return first;
+  for (const seconds of RETRIES) {
+    await cluster.sleep(`${seconds}s`);
+    const later = await send(first.fromNode);
+    if (later?.outcome === 'answered') return { ...first, ...later, refusedFor: later.sentAt - first.sentAt };
+  }
+  return first;
+}
+
+/** The first of the NetworkPolicies that cover a Pod, and whom their rules let reach a port. */
+function policiesFor(
+  run: RunIndex,
   pod: Pod,
+  port: number,
+): { name: string; clients: 'none' | 'some' | 'all' } | undefined {
+  const policies = run
+    .all<NetworkPolicy>('NetworkPolicy')
+    .map(({ last }) => last)
+    .filter(
+      ({ apiVersion, metadata, spec }) =>
+        apiVersion === 'networking.k8s.io/v1' &&
+        metadata.namespace === pod.metadata.namespace &&
+        spec?.policyTypes?.includes('Ingress') &&
+        labelSelector(spec.podSelector).matches(pod.metadata.labels),
+    );
+  if (!policies[0] || pod.spec.hostNetwork) return undefined;
+  const rules = policies
+    .flatMap(({ spec }) => spec?.ingress ?? [])
+    .filter(
+      ({ ports }) => !ports?.length || ports.some((each) => isPort(each, { port }, { address: '', pod })),
+    );
+  const clients = rules.length === 0 ? 'none' : rules.some(({ from }) => !from?.length) ? 'all' : 'some';
+  return { name: policies[0].metadata.name ?? '', clients };
+}
+
+async function connect(
+  cluster: Cluster,
+  run: RunIndex,
+  service: Service,
+  fromNode: string,
 ): Promise<ServiceRequest | undefined> {
   const [address = '', port = 0] = [service.spec?.clusterIP, tcpPort(service)];
-  const isLocal = service.spec?.internalTrafficPolicy === 'Local';
-  const fromNode = (isLocal && pod.spec.nodeName) || (pod.spec.nodeName === 'node-2' ? 'node-1' : 'node-2');
   await cluster.ssh(fromNode, `curl -s -m 2 ${address}:${port}`);
   const traffic = run.ofKind('traffic.sent').findLast(({ data }) => !data.client && data.to === address);
   if (!traffic) return undefined;

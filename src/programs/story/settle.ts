@@ -28,14 +28,17 @@ export async function settle(cluster: Cluster, run: RunIndex, root: Stored<Workl
   return notes;
 }
 
-async function startCronJob(cluster: Cluster, run: RunIndex, { last }: Stored<Workload>): Promise<string[]> {
+async function startCronJob(
+  cluster: Cluster,
+  run: RunIndex,
+  { first, last }: Stored<Workload>,
+): Promise<string[]> {
   if (last.spec?.suspend) return [];
-  for (let waited = 0; waited < CRON_WAIT; waited++) {
-    if (run.childrenOf(last, 'Job').length > 0) return [];
-    await cluster.sleep('1s');
-  }
+  const hasJob = (): boolean => run.childrenOf(last, 'Job').length > 0;
+  while (!hasJob() && (run.since(cluster.now) - first.at) / 1e6 < CRON_WAIT) await cluster.sleep('1s');
+  if (hasJob()) return [];
   const { name, namespace } = last.metadata;
-  await cluster.kubectl(`create job ${name}-now --from cronjob/${name} -n ${namespace}`);
+  await cluster.kubectl(`create job ${name?.slice(0, 52)}-now --from cronjob/${name} -n ${namespace}`);
   return [
     `The CronJob wasn't due within a minute, so we skipped ahead with \`kubectl create job --from cronjob/${name}\`.`,
   ];

@@ -5,6 +5,7 @@
 
 import type { GateName } from '../questions/requests.ts';
 import type { Role } from '../questions/versions.ts';
+import type { Summary } from './summary.ts';
 import type { StoryVerdict } from './verdict.ts';
 
 /** The scenes, in their order. `owners` comes once for each controller on the way to the Pod. */
@@ -59,6 +60,8 @@ export interface Story {
   readonly scenes: readonly StoryScene[];
   /** Why the story stops early. Missing if the Pod got all the way. */
   readonly verdict?: StoryVerdict;
+  /** Only for a manifest. */
+  readonly summary?: Summary;
   /** What `kubectl get pods` printed at the end. */
   readonly table: string;
   /** What we did for the reader or can't simulate, such as a namespace that we created. `code` is in backticks. */
@@ -198,6 +201,8 @@ export interface StoryPod {
   readonly sandbox: { readonly askedAt?: number; readonly cabledAt?: number; readonly readyAt?: number };
   readonly ip?: string;
   readonly usesHostNetwork: boolean;
+  /** The kind of its owner at the end. A ReplicaSet may have adopted it. */
+  readonly owner?: string;
   /** Init containers first. */
   readonly containers: readonly StoryContainer[];
   /** kubectl's STATUS and READY columns, each time that one of them changed. */
@@ -252,6 +257,10 @@ export interface ServiceRequest {
   /** The Pod that the rule picked. */
   readonly pod?: string;
   readonly targetPort?: number;
+  /** How long before this request the first one was refused, because the Pod didn't listen yet. */
+  readonly refusedFor?: number;
+  /** A NetworkPolicy that keeps our nodes out. It doesn't apply to a request from the Pod's own node. */
+  readonly policy?: string;
 }
 
 /** The document that the story is about at a moment: the Pod, or its owner until the Pod is sent. */

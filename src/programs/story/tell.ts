@@ -5,32 +5,34 @@
  * 2. settle.ts waits for the Pods of the followed document, and service.ts sends them a request.
  * 3. judge/ says why the story stops early, if it does. For a Pod that exists, it asks `why`.
  * 4. read/ turns the trace into the fields of a Story.
+ * 5. summarize.ts repeats steps 2 and 3 for a manifest's other workloads.
  */
 
 import { Cluster, host, type MutatingHook, type ScorePlugin } from '#engine';
 import { objectKey } from '../../engine/api/object.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
+import { withNewPods } from '../manifest/exported-pods.ts';
 import { fitCluster, prepare } from '../manifest/fit.ts';
+import { mismatchesOf } from '../manifest/mismatches.ts';
 import { readManifest } from '../manifest/read.ts';
-import { isHelmHook, makesPods, templateOf, type Workload, wantedBy } from '../manifest/workloads.ts';
+import { isHelmHook, makesPods, type Workload, wantedBy } from '../manifest/workloads.ts';
 import { decisionsOf } from '../questions/scheduling.ts';
 import { checkedCommand, namespaceNamedIn } from './command.ts';
 import type { StoryInput } from './input.ts';
 import { judge } from './judge/judge.ts';
 import { notesOn } from './notes.ts';
-import type { Outcome } from './outcome.ts';
+import { type Outcome, outcomeOf } from './outcome.ts';
 import { type Attempt, attemptsOf, builtObjects } from './read/documents.ts';
-import { familyOf, hasArrived, ownersOf } from './read/family.ts';
+import { ownersOf } from './read/family.ts';
 import { cardLines } from './read/lines.ts';
 import { nodesOf } from './read/nodes.ts';
-import { bodyOf, isRejected, passageOf, requestOf, type Sent, savedByMembers } from './read/passage.ts';
+import { passageOf, savedByMembers } from './read/passage.ts';
 import { definedOnly, podOf, statusesOf, tableOf } from './read/pods.ts';
 import { RunIndex, type Stored } from './read/run.ts';
 import { scenesOf } from './read/scenes.ts';
 import { watchersOf, writesOf } from './read/writes.ts';
-import { sendRequest, serviceFor } from './service.ts';
-import { settle } from './settle.ts';
 import { PLUGIN_WEIGHT, type Story } from './story.ts';
+import { type Ending, summarize } from './summarize.ts';
 
 /** The two programs that a reader can switch on. */
 export interface ReaderCode {
@@ -74,8 +76,9 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   const run = new RunIndex(cluster.trace);
   await prepare(cluster, fit);
   run.enter(cluster.now);
+  const text = manifest ? withNewPods(manifest) : '';
   const { stdout, stderr, exitCode } = await cluster.kubectl(command, {
-    files: { [FILE]: manifest?.text ?? '' },
+    files: { [FILE]: text },
     interruptAfter: '2m',
   });
   const printed = { text: (stdout + stderr).trimEnd(), exitCode, at: run.since(cluster.now) };
@@ -89,42 +92,26 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
       "Nothing was stored, so there's no story to tell. If this is a dry run, leave out `--dry-run`.",
     );
 
-  const root = followed.makesPods ? (followed.stored as Stored<Workload> | undefined) : undefined;
-  const waited = root ? await settle(cluster, run, root) : [];
-  const family = familyOf(run, root);
-  const template = root && templateOf(root.last);
-  const namespace = followed.namespace ?? 'default';
-  const service = template && serviceFor(attempts, template, namespace);
-  const pod = family.pods[0]?.last;
-  const request =
-    service && pod && hasArrived(pod) ? await sendRequest(cluster, run, service, pod) : undefined;
-  const outcome = {
-    cluster,
-    run,
-    attempts,
-    followed,
-    family,
-    podSent: podRequest(run, family),
-    service,
-    request,
+  const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? []) };
+  const endingOf = async (attempt: Attempt): Promise<Ending & { table: string }> => {
+    const outcome = await outcomeOf(applied, attempt);
+    // Judging takes time on the cluster's clock, in which the Pods could change.
+    const table = tableOf(outcome.family.pods, cluster.now);
+    return { outcome, table, verdict: await judge(outcome, code.webhook?.name, gaps.slice(gapsInFields)) };
   };
-  // Judging takes time on the cluster's clock, in which the Pods could change.
-  const table = tableOf(family.pods, cluster.now);
-  const verdict = await judge(outcome, code.webhook?.name, gaps.slice(gapsInFields));
-  const notes = [
-    ...fit.assumptions.map(({ text }) => text),
-    ...waited,
-    ...(await notesOn(outcome)),
-    ...gaps.slice(0, GAPS_MAX),
-  ];
-  const story = {
-    command,
-    printed,
-    notes,
-    ...(verdict && { verdict }),
-    table,
+  const ending = await endingOf(followed);
+  const { outcome, table, verdict } = ending;
+  const assumed = manifest ? [] : fit.assumptions.map(({ text }) => text);
+  const notes = [...assumed, ...outcome.waited, ...(await notesOn(outcome)), ...gaps.slice(0, GAPS_MAX)];
+  const story = read(outcome, { command, printed, notes, ...(verdict && { verdict }), table }, code);
+  if (!manifest) return story;
+  const summary = await summarize(manifest, fit, outcome, stderr, async (attempt) =>
+    attempt === followed ? ending : endingOf(attempt),
+  );
+  return {
+    ...story,
+    summary: { ...summary, cluster: { ...summary.cluster, ...(text !== input.manifest && { text }) } },
   };
-  return read(outcome, story, code);
 }
 
 function checkReplicas(objects: readonly Workload[], command: string): void {
@@ -141,17 +128,6 @@ const mostTelling = (attempts: readonly Attempt[]): Attempt | undefined =>
   attempts.find(({ makesPods }) => makesPods) ??
   attempts.find(({ outcome }) => outcome !== 'created') ??
   attempts[0];
-
-/** A controller's request for the followed Pod, or its first one that was rejected. */
-function podRequest(run: RunIndex, { owners, pods: [pod] }: Outcome['family']): Sent | undefined {
-  const uid = owners.at(-1)?.last.metadata.uid;
-  if (!uid) return undefined;
-  if (pod) return requestOf(run, pod.first);
-  return run.ofKind('request.sent').find((sent) => {
-    const { kind, metadata } = bodyOf(sent);
-    return kind === 'Pod' && metadata?.ownerReferences?.[0]?.uid === uid && isRejected(run, sent);
-  });
-}
 
 function read(
   { run, attempts, followed, family, podSent, service, request }: Outcome,

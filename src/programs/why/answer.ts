@@ -10,6 +10,8 @@ export interface Answer {
   readonly summary: string;
   /** The step that the Pod is at. */
   readonly step: AnswerStep;
+  /** Whether the Pod is ready without a restart, or has succeeded. */
+  readonly isWell?: boolean;
   /** What the sentences say, as data. */
   readonly causes?: readonly Cause[];
   readonly notes?: readonly Note[];

@@ -27,6 +27,7 @@ export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
     headline: `${code(pod.metadata.name)} is ${state}.`,
     summary: capitalized(state),
     step,
+    ...((stage === 'ready' || stage === 'succeeded') && { isWell: true }),
     causes: cause ? [cause] : [],
     notes: [{ text: `${where} ${explanation(found, pod)}`, quote, command: commandFor(found, pod) }],
     timings: timingsOf(cluster, pod, cluster.eventsOf(pod), isDone ? undefined : step),

@@ -10,16 +10,19 @@ import { firstManifest, MANIFEST_NAME } from './manifest.ts';
 const FOLLOWED_MS = 60_000;
 
 export class Bench {
+  /** The file's name. */
+  readonly name: string;
   readonly text: Signal<string> = signal(firstManifest);
   /** What went wrong, until the next button is pressed. */
   readonly problem: Signal<string> = signal('');
   readonly #terminal: Terminal;
   #turn: Promise<void> = Promise.resolve();
 
-  constructor(terminal: Terminal) {
+  constructor(terminal: Terminal, file = { name: MANIFEST_NAME, text: firstManifest }) {
+    this.name = file.name;
     this.#terminal = terminal;
     terminal.followedMs = FOLLOWED_MS;
-    terminal.files.addExample(MANIFEST_NAME, firstManifest);
+    terminal.files.addExample(file.name, file.text);
     // The terminal's editor and its commands can change the file, too.
     effect(() => {
       void [terminal.file.value?.text.value, terminal.file.value, terminal.running.value];
@@ -28,19 +31,19 @@ export class Bench {
   }
 
   reload(): void {
-    this.text.value = this.#terminal.files.read(MANIFEST_NAME) ?? '';
+    this.text.value = this.#terminal.files.read(this.name) ?? '';
   }
 
   write(text: string): void {
     this.text.value = text;
-    const isKept = this.#terminal.files.write(MANIFEST_NAME, text);
+    const isKept = this.#terminal.files.write(this.name, text);
     this.#terminal.reloadFile();
     this.problem.value = isKept ? '' : "Your browser won't keep this file. Copy its text before you leave.";
   }
 
   async apply(): Promise<void> {
     this.problem.value = '';
-    await this.#terminal.submit(`kubectl apply -f ${MANIFEST_NAME}`);
+    await this.#terminal.submit(`kubectl apply -f ${this.name}`);
     const { exitCode = 0, stderr = '' } = this.#terminal.store.answer.value ?? {};
     if (exitCode !== 0) this.problem.value = stderr.trim().split('\n')[0] ?? '';
   }

@@ -6,7 +6,6 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { editorGround } from '../../widgets/editor/codemirror-ground.ts';
 import { manifestSupport } from '../../widgets/editor/yaml.ts';
 import type { Bench } from './bench.ts';
-import { MANIFEST_NAME } from './manifest.ts';
 
 /** Replaces what's in `parent`. */
 export function showManifestEditor(bench: Bench, parent: HTMLElement): EditorView {
@@ -27,7 +26,7 @@ export function showManifestEditor(bench: Bench, parent: HTMLElement): EditorVie
       lineNumbers(),
       search({ top: true }),
       indentUnit.of('  '),
-      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': MANIFEST_NAME }),
+      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': bench.name }),
       EditorView.updateListener.of(({ docChanged, state }) => {
         if (docChanged && !state.toText(bench.text.peek()).eq(state.doc)) bench.write(state.doc.toString());
       }),

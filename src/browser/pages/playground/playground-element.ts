@@ -6,6 +6,7 @@ import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { keptFiles } from '../../state/terminal/page-files.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
+import { type Brought, broughtManifest } from './brought.ts';
 import type { Experiment } from './experiments.ts';
 import { PLAYGROUND_PROGRAM, playgroundRun } from './first-run.ts';
 import { MANIFEST_NAME } from './manifest.ts';
@@ -19,17 +20,19 @@ export class PlaygroundElement extends HTMLElement {
     const hasProgram = readMarker().texts.includes(program.dataset['file'] ?? '');
     if (!location.hash && hasProgram && !(MANIFEST_NAME in keptFiles(browserStorage()))) reveal(program);
     const store = storeOf(this);
-    store.firstRun = playgroundRun;
+    const brought = broughtManifest();
+    store.firstRun = () => playgroundRun(brought);
     store.runtimes.rememberTypes(PLAYGROUND_PROGRAM, '');
     // After a reload, the map shows the cluster that the next command will talk to.
     if (sessionShelf(location.pathname).read() && store.runtimes.kind.peek() === 'sandbox') void store.open();
-    this.#start().catch((error: unknown) => {
+    this.#start(brought).catch((error: unknown) => {
       console.warn(error);
       this.#part('.problem').textContent = "Couldn't load the editor. Check your connection and reload.";
     });
   }
 
-  async #start(): Promise<void> {
+  async #start(brought: Brought | null | undefined): Promise<void> {
+    const isNew = !sessionShelf(location.pathname).read();
     await customElements.whenDefined('one-pod-terminal');
     const [terminal, { Bench }, { showManifestEditor }] = await Promise.all([
       (document.querySelector('one-pod-terminal') as TerminalElement).load(),
@@ -37,7 +40,8 @@ export class PlaygroundElement extends HTMLElement {
       import('./manifest-editor.ts'),
     ]);
     if (!terminal) throw new Error("The terminal didn't load");
-    const bench = new Bench(terminal);
+    const bench = new Bench(terminal, brought ?? undefined);
+    this.#part('#yaml .label code').textContent = bench.name;
     showManifestEditor(bench, this.#part('.manifest'));
     addEventListener('storage', () => bench.reload());
     bench.problem.subscribe((words) => (this.#part('.problem').textContent = words));
@@ -50,6 +54,8 @@ export class PlaygroundElement extends HTMLElement {
     onPress('button.apply', () => bench.apply());
     onPress('button.start-over', () => bench.startOver());
     onPress('button[data-experiment]', ({ dataset }) => bench.try(dataset['experiment'] as Experiment));
+    if (brought === null) bench.problem.value = "Your browser didn't keep your manifest. Paste it here.";
+    else if (brought && isNew) await bench.apply();
   }
 
   #part(selector: string): HTMLElement {

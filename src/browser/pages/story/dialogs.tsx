@@ -1,6 +1,6 @@
 /** The two dialogs: one takes a manifest, and one shows the followed document with each line's author. */
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../programs/manifest/bad-input.ts';
 import { type Author, documentAt } from '../../../programs/story/story.ts';
 import { textOfFiles } from './file-text.ts';
@@ -48,6 +48,12 @@ function Manifest({ page }: PageProps): ComponentChildren {
   const { telling, manifest } = page;
   const text = manifest.text.value;
   const isLarge = text.length > EDITABLE_CHARS_MAX;
+  const field = useRef<HTMLTextAreaElement>(null);
+  const line = page.line.value;
+  useEffect(() => {
+    if (line && field.current && !isLarge) selectLine(field.current, line);
+    return () => (page.line.value = undefined);
+  }, []);
   const run = (event: Event): void => {
     event.preventDefault();
     void orProblem(page, async () => {
@@ -58,7 +64,9 @@ function Manifest({ page }: PageProps): ComponentChildren {
   return (
     <form onSubmit={run}>
       <h2 id="story-dialog">Your own YAML</h2>
+      {isLarge && line && <pre>{excerpt(text, line)}</pre>}
       <textarea
+        ref={field}
         aria-labelledby="story-dialog"
         placeholder={
           isLarge
@@ -103,6 +111,26 @@ function Manifest({ page }: PageProps): ComponentChildren {
       </p>
     </form>
   );
+}
+
+function selectLine(field: HTMLTextAreaElement, line: number): void {
+  const lines = field.value.split('\n');
+  const end = lines.slice(0, line).join('\n').length;
+  field.focus();
+  field.setSelectionRange(end - (lines[line - 1]?.trimStart().length ?? 0), end);
+  field.scrollTo(
+    0,
+    (line - 0.5) * Number.parseFloat(getComputedStyle(field).lineHeight) - field.clientHeight / 2,
+  );
+}
+
+/** A line and its neighbors, with their numbers. */
+function excerpt(text: string, line: number): string {
+  const first = Math.max(1, line - 3);
+  const lines = text.split(/\r\n?|\n/).slice(first - 1, line + 3);
+  return lines
+    .map((each, index) => `${first + index === line ? '→' : ' '} ${first + index} ${each.slice(0, 200)}`)
+    .join('\n');
 }
 
 const authors: Readonly<Record<Author, readonly [tone: string, name: string]>> = {

@@ -28,7 +28,7 @@ export function Unreached({ page }: PageProps): ComponentChildren {
 export function Poster({ page }: PageProps): ComponentChildren {
   const story = page.telling.story.value;
   const [failure, setFailure] = useState('');
-  const isBare = story.owners.length === 0 && story.pods.length > 0 && !story.verdict;
+  const isBare = story.pods.length > 0 && !story.pods[0]?.owner && !story.verdict;
   const fail = (): void => setFailure('Couldn’t draw the poster. Check your connection and try again.');
   const save = (): Promise<void> =>
     import('../../pictures/world/story/save-poster.ts')

@@ -9,6 +9,8 @@ export interface StoryPage {
   readonly dialog: Signal<'manifest' | 'document' | undefined>;
   /** The text in the manifest's dialog. */
   readonly manifest: Draft;
+  /** The line that this dialog selects when it opens. */
+  readonly line: Signal<number | undefined>;
   /** The reader's own versions of the two programs. */
   readonly drafts: Readonly<Record<SwitchName, Draft>>;
   /** What a link has brought. It waits for a click. */
@@ -59,6 +61,7 @@ export function pageOf(telling: Telling, rest: Pick<StoryPage, 'titles' | 'goTo'
     dialog: signal(undefined),
     // A manifest may have Secrets, so it's only kept until the tab closes.
     manifest: draftIn(() => sessionStorage, 'one-pod.story.manifest', ''),
+    line: signal(undefined),
     drafts: { webhook: program('webhook'), plugin: program('plugin') },
     offer: signal(undefined),
     ...rest,

@@ -12,6 +12,7 @@ import { pageOf, type StoryPage } from './page.ts';
 import { RunNote } from './run-note.tsx';
 import { SceneScroller } from './scroll.ts';
 import { Stage, step } from './stage.tsx';
+import { SummarySlot } from './summary-slot.tsx';
 import { type Sources, Telling } from './telling.ts';
 
 /** What the build puts into the page. */
@@ -78,6 +79,7 @@ export class StoryElement extends HTMLElement {
     drawInto(this, 'stage', <Stage page={page} />);
     for (const section of sections)
       drawInto(section, 'run', <RunNote page={page} id={section.dataset['scene'] ?? ''} />);
+    drawInto(this, 'summary', <SummarySlot page={page} />);
     drawInto(this, 'unreached', <Unreached page={page} />);
     drawInto(this, 'poster', <Poster page={page} />);
     drawInto(this, 'dialogs', <Dialogs page={page} />);

@@ -5,18 +5,19 @@
  */
 import { declaredPorts } from '../../api/declared-ports.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { componentPrograms } from '../../linux/component-programs.ts';
 import type { HealthyApp, LinuxProcess } from '../../linux/process.ts';
 import { standInsOf } from '../../sim/stand-ins.ts';
 import { unknownServer } from '../../userland/servers/unknown-server.ts';
 import { isStandIn } from '../images/image-programs.ts';
 import { type Node, podKey, type Task } from './task.ts';
 
-export function healthyApp({ sim }: Node, { sandbox, config }: Task): HealthyApp | undefined {
+export function healthyApp({ sim }: Node, { sandbox, config, image: pulled }: Task): HealthyApp | undefined {
   const { options, pod } = standInsOf(sim);
   const spec = options.healthy ? (pod(podKey(sandbox.config)) as Pod | undefined)?.spec : undefined;
   const { initContainers = [], containers = [], restartPolicy } = spec ?? {};
   const container = [...initContainers, ...containers].find(({ name }) => name === config.metadata.name);
-  if (!container) return undefined;
+  if (!container || componentPrograms(sim).has(pulled.reference.repository)) return undefined;
   const { name, image = '', ports = [] } = container;
   const isInit = initContainers.includes(container);
   // A bare Pod with `restartPolicy: Never` may well be a server.

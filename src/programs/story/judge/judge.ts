@@ -1,5 +1,6 @@
 /** Says why a story stops early. Each stretch of the way has its own file. */
-import { cause } from '../../why/causes/cause.ts';
+import type { Mismatch } from '../../manifest/mismatches.ts';
+import { type Cause, cause } from '../../why/causes/cause.ts';
 import { causeWords } from '../../why/causes/words.ts';
 import type { Outcome } from '../outcome.ts';
 import { hasArrived } from '../read/family.ts';
@@ -7,6 +8,7 @@ import { keepsRestarting } from '../settle.ts';
 import type { StoryVerdict } from '../verdict.ts';
 import { beforeThePod } from './before-the-pod.ts';
 import { failedRequest } from './failed-request.ts';
+import type { Finding } from './finding.ts';
 import { stuckPod } from './stuck-pod.ts';
 
 /** `webhook` is the name of the reader's. `gaps` says what the Pods' programs used, and the engine doesn't simulate. */
@@ -22,9 +24,15 @@ export async function judge(
   const finding = pod ? stuck : await beforeThePod(outcome, webhook);
   if (!finding) return undefined;
   const { text, hint, causes: found, ...facts } = finding;
-  const isInProgram = ['init', 'crash', 'probe', 'service'].includes(facts.obstacle);
-  const isGap = gap && isInProgram && (found.at(-1)?.blame ?? 'mistake') === 'mistake';
-  const causes = isGap ? [...found, cause('engine gap', { value: gap })] : found;
+  const last = found.at(-1);
+  const isInProgram = ['init', 'crash', 'probe'].includes(facts.obstacle) || last?.kind === 'wrong port';
+  const isGap = gap && isInProgram && (last?.blame ?? 'mistake') === 'mistake' && !isCertain(last);
+  const mismatch = mismatchBehind(outcome, finding);
+  const causes = [
+    ...found,
+    ...(mismatch ? [cause('mismatch', { value: mismatch.text, to: mismatch.fix })] : []),
+    ...(isGap && !mismatch ? [cause('engine gap', { value: gap })] : []),
+  ];
   const blame = causes.at(-1)?.blame ?? 'mistake';
   const words = causes.map(causeWords);
   return {
@@ -34,4 +42,22 @@ export async function judge(
     reason: [text, ...words.map(([each]) => each)].filter(Boolean).join(' '),
     fix: words.findLast(([, fix]) => fix)?.[1] ?? hint ?? '',
   };
+}
+
+/** Whether a cause is in the Pod's spec, whatever its program does. */
+const isCertain = (found: Cause | undefined): boolean =>
+  found?.kind === 'folder over file' || found?.kind === 'memory unit';
+
+/** The reference in the manifest that keeps this Pod from starting. */
+function mismatchBehind(
+  { attempts, followed, mismatches }: Outcome,
+  { obstacle, message, causes }: Finding,
+): Mismatch | undefined {
+  return mismatches.find(({ blocks, workload = -1, place }) => {
+    const isOwn = attempts[workload] === followed;
+    if (!blocks) return isOwn && obstacle === 'probe' && /Probe$/.test(String(place.path.at(-1)));
+    if (causes.some(({ name }) => name === blocks)) return isOwn || obstacle === 'no node';
+    const isUnplaced = obstacle === 'no node' || causes[0]?.kind === 'no node matches';
+    return isOwn && (isUnplaced || causes[0]?.kind === 'no key' || message.includes(`"${blocks}"`));
+  });
 }

@@ -58,6 +58,7 @@ export function podOf(
     }),
     ip: versions.find(({ object }) => object.status?.podIP)?.object.status?.podIP,
     usesHostNetwork: hostNetwork,
+    owner: pod.metadata.ownerReferences?.[0]?.kind,
     containers: [...initContainers, ...containers].map(
       (container): StoryContainer => ({
         ...containerOf(run, pod, container),

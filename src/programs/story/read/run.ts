@@ -101,8 +101,10 @@ export class RunIndex {
     if (!uid) return;
     const version = { object, put, at: this.since(put.at) };
     const stored = this.#objects.get(uid) ?? { versions: [], first: version, last: object, isDeleted: false };
-    if (stored.versions.length === 0)
-      for (const owner of object.metadata.ownerReferences ?? []) append(this.#children, owner.uid, stored);
+    // A controller can also adopt an object later.
+    const known = stored.versions.length > 0 ? (stored.last.metadata.ownerReferences ?? []) : [];
+    for (const owner of object.metadata.ownerReferences ?? [])
+      if (!known.some((each) => each.uid === owner.uid)) append(this.#children, owner.uid, stored);
     stored.versions.push(version);
     stored.last = object;
     this.#objects.set(uid, stored);

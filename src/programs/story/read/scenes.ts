@@ -6,7 +6,7 @@ import type { StoryVerdict } from '../verdict.ts';
 
 type Facts = Omit<Story, 'scenes'>;
 
-const sceneOfObstacle: Readonly<Record<StoryVerdict['obstacle'], SceneKind>> = {
+export const sceneOfObstacle: Readonly<Record<StoryVerdict['obstacle'], SceneKind>> = {
   input: 'send',
   rejection: 'check',
   'no pod': 'owners',

@@ -83,7 +83,10 @@ const kinds = {
   'no server': ['mistake', 'change'],
   'no port name': ['mistake', 'change', 'spec.ports'],
   'wrong port': ['mistake', 'change', 'spec.ports'],
+  'not listening': ['mistake', 'change', 'readinessProbe'],
   'network policy': ['mistake', 'change', 'spec.ingress'],
+  // Its `value` and `to` are the sentences of a manifest's mismatch.
+  mismatch: ['mistake', 'change'],
   // Only on the book's cluster.
   'no node': ['missing', 'remove', 'spec.nodeName'],
   'own image': ['missing', 'change', 'image'],
@@ -95,6 +98,7 @@ const kinds = {
   'no driver': ['not simulated', 'change', 'spec.volumes'],
   'no device': ['not simulated', 'remove', 'spec.resourceClaims'],
   'stand-in': ['not simulated', 'elsewhere'],
+  'undeclared port': ['mistake', 'change', 'spec.ports'],
   'stand-in user': ['not simulated', 'change', 'securityContext.runAsUser'],
   'stand-in job': ['not simulated', 'create'],
   'engine gap': ['not simulated', 'elsewhere'],

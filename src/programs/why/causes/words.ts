@@ -163,7 +163,10 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'no server': 'The Pod has finished, so the Service has nowhere to send the request.',
     'no port name': `No container has a port called ${value}.`,
     'wrong port': `The request reached the Pod, but nothing there listens on port ${raw}.`,
-    'network policy': "We sent the request from a node, and a NetworkPolicy doesn't let that through.",
+    'not listening': `The Pod counts as ready, but two minutes later, nothing listens on port ${raw} yet.`,
+    'undeclared port': `The request went to port ${raw}, which no container declares, so the stand-in doesn't listen there.`,
+    'network policy': `The NetworkPolicy ${name} covers the Pod, and no rule lets a client reach port ${raw}.`,
+    mismatch: raw ?? '',
     'no node': `This cluster has no node ${name}, so no kubelet watches for this Pod.`,
     'own image': 'Our simulated registry only accepts names that look like those of published images.',
     'no values': `It reads the ${object} ${name}, which has no values.`,
@@ -258,9 +261,13 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'not selected': "If the Service is meant for this Pod, make its `selector` match the Pod's labels.",
     'no server': 'A Service needs Pods that keep running.',
     'no port name': "Make `targetPort` match a port's name, or use its number.",
-    'wrong port':
-      'Set `targetPort` to the port that the program listens on. `containerPort` alone opens nothing.',
-    'network policy': 'That may be what you want. If not, add a rule for the client.',
+    'wrong port': to
+      ? `Set \`targetPort\` to ${to}, if the program listens there.`
+      : 'Set `targetPort` to the port that the program listens on. `containerPort` alone opens nothing.',
+    'not listening': `Add a ${field} for that port, so that the Pod only gets requests once it listens.`,
+    'undeclared port': `Set \`targetPort\` to ${to}, or add ${raw} to the container's \`ports\` if your app listens there.`,
+    mismatch: cause.to,
+    'network policy': `That may be what you want. If not, add an \`ingress\` rule for port ${raw}.`,
     'no node': 'Remove `nodeName`, or write `node-1`.',
     'own image':
       'Check the name and the tag. For an image of your own, put its registry or your user name in front.',

@@ -76,6 +76,10 @@ export function request({ request: sent, pods }: Story): string {
   return sentences(
     `We connected from ${sent.fromNode} to the Service ${code(sent.service)}, at ${sent.address}:${sent.port}.`,
     `The rules there picked ${code(sent.pod)}, which accepted the connection on port ${sent.targetPort}.`,
+    sent.policy &&
+      `The NetworkPolicy ${code(sent.policy)} restricts who may connect, but it doesn't apply to the Pod's own node.`,
+    sent.refusedFor !== undefined &&
+      `Our first request, ${time(sent.refusedFor)} earlier, was refused, because the Pod counted as ready before it listened. A readiness probe would prevent that.`,
     isStandIn && 'That was a stand-in, so check that your app listens there.',
   );
 }

@@ -45,7 +45,7 @@ export function moral({ verdict, pods, table, owners: [owner] }: Story): string 
     return 'An object is only a record. Nothing happens unless a program watches for it.';
   const idea =
     'No component is in charge. The scheduler, the controllers and the kubelets each watch, do one job, and write back.';
-  return owner
+  return owner || pods[0]?.owner
     ? idea
     : `${idea} This Pod has no owner, though. If you delete it or its node dies, nothing replaces it.`;
 }

@@ -1,0 +1,139 @@
+/** What became of a pasted manifest, before the first scene. This file loads with the first story that has one. */
+import './summary.css';
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { SummaryLine } from '../../../programs/story/summary.ts';
+import { bring } from '../playground/brought.ts';
+import { exampleOf } from './examples.ts';
+import { openManifest } from './first-screen.tsx';
+import type { PageProps } from './page.ts';
+import { Words } from './words.tsx';
+
+/** A longer list of workloads that are well is folded. */
+const WELL_MAX = 4;
+
+export function ManifestSummary({ page }: PageProps): ComponentChildren {
+  const { telling } = page;
+  const { summary } = telling.story.value;
+  const { input } = telling.premise.value;
+  const text = exampleOf(input) ? undefined : input.manifest;
+  useEffect(() => {
+    if (!summary || text === undefined) return;
+    const takeAlong = ({ target }: Event): void => {
+      const link = target instanceof Element && target.closest('one-pod-story a');
+      if (link instanceof HTMLAnchorElement && /\/playground\/(?:index\.html)?$/.test(link.pathname))
+        bring(link, { text, ...summary.cluster });
+    };
+    addEventListener('click', takeAlong);
+    return () => removeEventListener('click', takeAlong);
+  }, [summary]);
+  if (!summary || text === undefined) return null;
+
+  const { results, warnings, mismatches, assumptions } = summary;
+  const { without = [] } = (telling.pending.value ?? telling.premise.value).input;
+  const toggle = (id: string): void => {
+    const rest = without.filter((each) => each !== id);
+    void telling.retell({ input: { ...input, without: without.includes(id) ? rest : [...rest, id] } });
+  };
+  const well = results.filter(({ isWell }) => isWell);
+  const folded = well.length > WELL_MAX ? well : [];
+  const rows = (shown: typeof results): ComponentChildren => (
+    <ul>
+      {shown.map((result, index) => (
+        <li key={index} data-tone={result.isWell ? 'good' : 'bad'}>
+          <b>
+            <Words text={result.subject} />:
+          </b>{' '}
+          <Words text={result.text} /> <Ways page={page} of={result} />
+        </li>
+      ))}
+    </ul>
+  );
+  const list = (title: string, lines: readonly SummaryLine[]): ComponentChildren =>
+    lines.length > 0 && (
+      <>
+        <h3>{title}</h3>
+        <ul>
+          {lines.map((line, index) => (
+            <li key={index} data-tone="reader">
+              <Words text={line.text} /> <Ways page={page} of={line} />
+            </li>
+          ))}
+        </ul>
+      </>
+    );
+  return (
+    <div class="summary" aria-busy={telling.pending.value !== undefined}>
+      <h2>What happened to your manifest</h2>
+      <div aria-live="polite">
+        {results.length === 0 && <p>Nothing in it makes Pods on this cluster.</p>}
+        {rows(results.filter((result) => !folded.includes(result)))}
+        {folded.length > 0 && (
+          <details data-tone="good">
+            <summary>
+              {folded.length === results.length ? 'All' : 'The other'} {folded.length} workloads got to their
+              end.
+            </summary>
+            {rows(folded)}
+          </details>
+        )}
+      </div>
+      {list('kubectl’s warnings', warnings)}
+      {list('References that don’t match', mismatches)}
+      {assumptions.length > 0 && (
+        <fieldset>
+          <legend>
+            <h3>What we assumed about your cluster</h3> Clear a box to run it without that.
+          </legend>
+          {assumptions.map((assumption) => (
+            <p key={assumption.id}>
+              <label>
+                <input
+                  type="checkbox"
+                  checked={!without.includes(assumption.id)}
+                  onChange={() => toggle(assumption.id)}
+                />
+                <Words text={assumption.text} />
+              </label>{' '}
+              <Ways page={page} of={assumption} />
+            </p>
+          ))}
+        </fieldset>
+      )}
+      <p class="actions">
+        <button type="button" onClick={() => openManifest(page, text)}>
+          Edit your YAML
+        </button>
+        <output>{telling.pending.value && 'Running…'}</output>
+      </p>
+    </div>
+  );
+}
+
+/** The ways from a line of the summary to its scene, and to its line in the YAML. */
+function Ways({ page, of: { scene, line } }: PageProps & { readonly of: SummaryLine }): ComponentChildren {
+  const { telling } = page;
+  const { input } = telling.premise.value;
+  const show = async ({ follow, id }: NonNullable<typeof scene>): Promise<void> => {
+    if (follow === telling.story.peek().followed || (await telling.retell({ input: { ...input, follow } })))
+      page.goTo(id, true);
+  };
+  const edit = (): void => {
+    page.line.value = line;
+    openManifest(page, input.manifest);
+  };
+  return (
+    <span class="ways">
+      {scene && (
+        <button type="button" class="link" onClick={() => show(scene)}>
+          Show me
+        </button>
+      )}
+      {line && (
+        <button type="button" class="link" onClick={edit}>
+          Line {line}
+        </button>
+      )}
+    </span>
+  );
+}

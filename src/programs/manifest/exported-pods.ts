@@ -1,0 +1,67 @@
+/** Pods that were exported from a real cluster. Their status says more than a new run can. */
+import { toYaml } from '../../engine/api/encoding/yaml.ts';
+import type { Pod } from '../../engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../engine/api/object.ts';
+import { Analysis } from '../why/analysis.ts';
+import type { Answer } from '../why/answer.ts';
+import { ClusterExport } from '../why/cluster-export.ts';
+import { InputError } from '../why/read/shape.ts';
+import type { Manifest } from './read.ts';
+import { namespaceOf } from './templates.ts';
+
+const isExported = (object: KubeObject): object is Pod =>
+  object.kind === 'Pod' && Boolean((object as Partial<Pod>).status?.phase) && 'spec' in object;
+
+/** The answer of `why` for each of them, by document. */
+export async function exportedAnswers(objects: readonly KubeObject[]): Promise<Map<number, Answer>> {
+  const answers = new Map<number, Answer>();
+  if (!objects.some(isExported)) return answers;
+  const cluster = new ClusterExport();
+  try {
+    cluster.add(
+      objects.map((each) => ({
+        ...each,
+        metadata: { ...each.metadata, ...(each.kind === 'Pod' && { namespace: namespaceOf(each) }) },
+      })),
+    );
+  } catch (error) {
+    // The API server is going to name the same mistake.
+    if (error instanceof InputError) return answers;
+    throw error;
+  }
+  const analysis = new Analysis(cluster);
+  for (const [document, pod] of objects.entries())
+    if (isExported(pod))
+      answers.set(
+        document,
+        await analysis.explain({ name: String(pod.metadata.name), namespace: namespaceOf(pod) }),
+      );
+  return answers;
+}
+
+/** The manifest's text, in which such Pods are new again: without their node, their owner, and what admission added. */
+export function withNewPods({ text, objects }: Manifest): string {
+  if (!objects.some(isExported)) return text;
+  const renewed = objects.map((object) => {
+    if (!isExported(object)) return object;
+    const {
+      apiVersion,
+      kind,
+      metadata: { name, generateName, namespace, labels, annotations },
+    } = object;
+    const { nodeName, priority, preemptionPolicy, overhead, ephemeralContainers, ...spec } = {
+      ...object.spec,
+    };
+    // A DaemonSet ties its Pod to a node by name.
+    if (JSON.stringify(spec.affinity ?? {}).includes('"matchFields"')) spec.affinity = {};
+    return JSON.parse(
+      JSON.stringify({
+        apiVersion,
+        kind,
+        metadata: { name, generateName, namespace, labels, annotations },
+        spec,
+      }),
+    );
+  });
+  return renewed.map((object) => toYaml(object)).join('---\n');
+}

@@ -1,0 +1,183 @@
+/** References in a manifest that don't match. The API server accepts all of these without a word. */
+import type { KubeObject } from '../../engine/api/object.ts';
+import { code, named } from '../why/words.ts';
+import type { Place } from './lines.ts';
+import { isNear } from './near-names.ts';
+import { meantLabel, termsOf } from './node-labels.ts';
+import { meantBy, type Reference, referencesOf, refersTo } from './references.ts';
+import { type Mismatch, ofIngresses, ofSelectors, ofServices } from './service-mismatches.ts';
+import { meantNamespace } from './stand-in-objects.ts';
+import { namespaceOf, type Template, templatesOf, wellFormed } from './templates.ts';
+
+export type { Mismatch };
+
+export function mismatchesOf(objects: readonly KubeObject[]): Mismatch[] {
+  const templates = templatesOf(objects);
+  const references = templates.flatMap(referencesOf);
+  const all = [
+    ...ofNamespaces(objects),
+    ...templates.flatMap((template) => [
+      ...referencesOf(template).flatMap((each) => ofReference(each, template, objects, references)),
+      ...ofLabels(template),
+      ...ofContainers(template),
+    ]),
+    ...ofClasses(objects, templates),
+    ...ofServices(objects, templates),
+    ...ofIngresses(objects),
+    ...ofSelectors(objects, templates),
+    ...ofAutoscalers(objects, templates),
+  ];
+  return all.filter(({ text }, index) => all.findIndex((each) => each.text === text) === index);
+}
+
+const subjectOf = ({ kind, metadata }: KubeObject): string =>
+  `The ${kind} ${code(metadata.name ?? metadata.generateName)}`;
+
+const change = (from: string, to: unknown): string => `Change ${code(from)} to ${code(String(to))}.`;
+
+function ofReference(
+  reference: Reference,
+  { workload, document }: Template,
+  objects: readonly KubeObject[],
+  all: readonly Reference[],
+): Mismatch[] {
+  const { kind, name, namespace, place, isOptional } = reference;
+  const about = { place, workload: document, ...(!isOptional && { blocks: name }) };
+  const asks = `${subjectOf(workload)} asks for the ${kind} ${code(name)}`;
+  const found = objects.find((object) => refersTo(reference, object));
+  if (found) {
+    const { data, stringData, binaryData } = found as KubeObject & Record<string, object | undefined>;
+    const keys = Object.keys({ ...data, ...stringData, ...binaryData });
+    // Kubernetes fills in a token's Secret.
+    const isFilled = 'type' in found && found.type === 'kubernetes.io/service-account-token';
+    return reference.keys.flatMap((key) => {
+      const meant = keys.find((each) => isNear(key, each.replaceAll('_', '-')) || isNear(key, each));
+      if (keys.includes(key) || isFilled || (isOptional && !meant)) return [];
+      const text = `${subjectOf(workload)} reads the key ${code(key)} of the ${kind} ${code(name)}, which has ${keys.length > 0 ? named('key', keys) : 'no keys'}.`;
+      return [{ ...about, text, fix: meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.` }];
+    });
+  }
+  const meant = meantBy(reference, objects, all);
+  if (!meant) return [];
+  if (meant.metadata.name !== name)
+    return [
+      {
+        ...about,
+        text: `${asks}, but the manifest has ${code(meant.metadata.name)}.`,
+        fix: change(name, meant.metadata.name),
+      },
+    ];
+  if (meant.kind !== kind)
+    return [
+      {
+        ...about,
+        text: `${asks}, but the manifest has a ${meant.kind} with that name.`,
+        fix: `Refer to it as a ${meant.kind}, or make it a ${kind}.`,
+      },
+    ];
+  const text = `${asks} in the namespace ${code(namespace)}, but that one goes to ${code(namespaceOf(meant))}.`;
+  return [{ ...about, text, fix: `Give both the same \`namespace\`.` }];
+}
+
+const ofNamespaces = (objects: readonly KubeObject[]): Mismatch[] =>
+  objects.flatMap((object, document) => {
+    const name = namespaceOf(object);
+    const meant = meantNamespace(name, objects);
+    const text = `${subjectOf(object)} is in the namespace ${code(name)}, but the manifest creates ${code(meant)}.`;
+    const place = { document, path: ['metadata', 'namespace'] };
+    return meant ? [{ text, fix: change(name, meant), place, workload: document, blocks: name }] : [];
+  });
+
+const ofLabels = (template: Template): Mismatch[] =>
+  termsOf(template)
+    .flat()
+    .flatMap(({ key = '', values: [value] = [] }) => {
+      const [meantKey, meant] = [meantLabel(key), meantLabel(key, value)];
+      if (!meant) return [];
+      return {
+        text: `${subjectOf(template.workload)} asks for nodes with ${code(value ? `${key}=${value}` : key)}, but nodes spell that differently.`,
+        fix: change(meantKey ? key : String(value), meant),
+        place: template.at(template.spec.nodeSelector ? 'nodeSelector' : 'affinity'),
+        workload: template.document,
+        blocks: key,
+      };
+    });
+
+function ofContainers({ containers, document: workload }: Template): Mismatch[] {
+  return containers.flatMap(({ container, place }) => {
+    const at = (...path: string[]): Place => ({ ...place, path: [...place.path, ...path] });
+    const names = (container.ports ?? []).flatMap(({ name }) => name ?? []);
+    const probes = (['startupProbe', 'readinessProbe', 'livenessProbe'] as const).flatMap((probe) => {
+      const { port } = container[probe]?.httpGet ?? container[probe]?.tcpSocket ?? {};
+      if (typeof port !== 'string' || names.includes(port) || /^\d+$/.test(port)) return [];
+      const text = `The ${code(probe)} of ${code(container.name)} asks for the port ${code(port)}, but the container has none with that name.`;
+      return [
+        {
+          text,
+          fix: names[0]
+            ? change(port, names.find((name) => isNear(name, port)) ?? names[0])
+            : "Use the port's number.",
+          place: at(probe),
+          workload,
+        },
+      ];
+    });
+    const cpu = String(container.resources?.requests?.['cpu'] ?? container.resources?.limits?.['cpu']);
+    if (!/^\d{3,}$/.test(cpu)) return probes;
+    const text = `The container ${code(container.name)} asks for ${cpu} whole CPUs.`;
+    return [
+      ...probes,
+      {
+        text,
+        fix: `${code(cpu)} should probably be ${code(`${cpu}m`)}.`,
+        place: at('resources'),
+        workload,
+        blocks: 'cpu',
+      },
+    ];
+  });
+}
+
+function ofClasses(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+  type Claim = { readonly spec?: { readonly storageClassName?: string } };
+  const classes = wellFormed(objects, 'StorageClass').map(([{ metadata }]) => String(metadata.name));
+  const claims = [
+    ...wellFormed<KubeObject & Claim>(objects, 'PersistentVolumeClaim').map(([claim, document]) => ({
+      owner: claim,
+      claim,
+      document,
+      path: [],
+    })),
+    ...templates.flatMap(({ workload: owner, document }) =>
+      (owner.spec?.volumeClaimTemplates ?? []).map((claim, index) => ({
+        owner,
+        claim,
+        document,
+        path: ['spec', 'volumeClaimTemplates', index],
+      })),
+    ),
+  ];
+  return claims.flatMap(({ owner, claim, document, path }) => {
+    const { storageClassName: name = '' } = claim.spec ?? {};
+    const meant = !classes.includes(name) && classes.find((each) => isNear(name, each));
+    const text = `${subjectOf(owner)} asks for the StorageClass ${code(name)}, but the manifest has ${code(meant || '')}.`;
+    const place = { document, path: [...path, 'spec', 'storageClassName'] };
+    return meant ? [{ text, fix: change(name, meant), place, workload: document, blocks: name }] : [];
+  });
+}
+
+function ofAutoscalers(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+  type Autoscaler = KubeObject & { spec?: { scaleTargetRef?: { kind?: string; name?: string } } };
+  return wellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').flatMap(([scaler, document]) => {
+    const { kind = '', name = '' } = scaler.spec?.scaleTargetRef ?? {};
+    const target = { kind, name, namespace: namespaceOf(scaler) };
+    const [first] = templates;
+    if (!first || objects.some((object) => refersTo(target, object))) return [];
+    const { workload } = templates.find((each) => isNear(String(each.workload.metadata.name), name)) ?? first;
+    return {
+      text: `${subjectOf(scaler)} scales the ${kind} ${code(name)}, which isn't in its namespace in this manifest.`,
+      fix: `If it's meant for the ${workload.kind} ${code(workload.metadata.name)}, name that in \`scaleTargetRef\`.`,
+      place: { document, path: ['spec', 'scaleTargetRef'] },
+    };
+  });
+}

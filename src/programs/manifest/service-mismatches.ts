@@ -1,0 +1,170 @@
+/** The mismatches on a request's way, from an Ingress through a Service to a container's port. */
+import { declaredPorts } from '../../engine/api/declared-ports.ts';
+import type { Service } from '../../engine/api/generated/core-v1.ts';
+import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
+import type { KubeObject } from '../../engine/api/object.ts';
+import { code, series } from '../why/words.ts';
+import type { Place } from './lines.ts';
+import { isNear } from './near-names.ts';
+import { namespaceOf, type Template, wellFormed } from './templates.ts';
+
+export interface Mismatch {
+  /** Sentences, with `code` in backticks. */
+  readonly text: string;
+  readonly fix: string;
+  readonly place: Place;
+  /** The document of the workload that it affects. */
+  readonly workload?: number | undefined;
+  /** If it keeps that workload's Pods from starting: the name that leads nowhere. */
+  readonly blocks?: string;
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+/** Controllers add these to a template's labels. */
+const ADDED_LABELS =
+  /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name|pod-template-hash)$/;
+
+const unmet = (selector: Labels, { labels }: Template): [string, string][] =>
+  Object.entries(selector).filter(([key, value]) => labels[key] !== value && !ADDED_LABELS.test(key));
+
+const selectedBy = (owner: KubeObject, selector: Labels, templates: readonly Template[]): Template[] =>
+  templates.filter((each) => each.namespace === namespaceOf(owner) && unmet(selector, each).length === 0);
+
+const labelText = (labels: readonly (readonly [string, unknown])[]): string =>
+  code(labels.map((label) => label.join('=')).join());
+
+/** The workload that a selector is probably meant for: one with nearly those labels, with its owner's name, or the only one. */
+export function meantWorkload(
+  owner: KubeObject,
+  selector: Labels,
+  templates: readonly Template[],
+): Template | undefined {
+  const isClose = (template: Template): boolean =>
+    unmet(selector, template).every(([key, value]) =>
+      Object.entries(template.labels).some((label) => isNear(label.join('='), `${key}=${value}`)),
+    );
+  return (
+    templates.find(isClose) ??
+    templates.find(({ workload }) => workload.metadata.name === owner.metadata.name) ??
+    (templates.length === 1 ? templates[0] : undefined)
+  );
+}
+
+function selectsNothing(
+  owner: KubeObject,
+  selector: Labels,
+  place: Place,
+  templates: readonly Template[],
+): Mismatch {
+  const meant = meantWorkload(owner, selector, templates);
+  const text = `The ${owner.kind} ${code(owner.metadata.name)} selects ${labelText(Object.entries(selector))}, which matches no Pod in ${meant && meant.namespace !== namespaceOf(owner) ? 'its namespace' : 'this manifest'}.`;
+  if (!meant) return { text, fix: "That's fine if those Pods come from somewhere else.", place };
+  const wrong = unmet(selector, meant);
+  const has = Object.entries(meant.labels).filter(([key]) => wrong.some(([other]) => key === other));
+  const labels = has.length === wrong.length ? has : Object.entries(meant.labels);
+  const action = labels.length > 0 ? `select ${labelText(labels)}` : `give its Pods ${labelText(wrong)}`;
+  const fix = `If it's meant for the ${meant.workload.kind} ${code(meant.workload.metadata.name)}, ${wrong.length > 0 ? action : `move it to the namespace ${code(meant.namespace)}`}.`;
+  return { text, fix, place, workload: meant.document };
+}
+
+export function ofServices(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+  if (templates.length === 0) return [];
+  return wellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
+    const { selector = {}, ports = [], type } = service.spec ?? {};
+    if (Object.keys(selector).length === 0 || type === 'ExternalName') return [];
+    const selected = selectedBy(service, selector, templates);
+    if (selected.length === 0)
+      return selectsNothing(service, selector, { document, path: ['spec', 'selector'] }, templates);
+    const containers = selected.flatMap((template) => template.containers.map(({ container }) => container));
+    const own = containers.flatMap((container) => container.ports ?? []);
+    const numbers = containers.flatMap(declaredPorts);
+    return ports.flatMap(({ port, targetPort: target = port }, index): Mismatch[] => {
+      const isName = typeof target === 'string';
+      // A program can listen on a port that it doesn't declare, so a number only stands out next to other ones.
+      if (isName ? own.some(({ name }) => name === target) : own.length === 0 || numbers.includes(target))
+        return [];
+      const choices = [
+        ...new Set(own.map(({ name, containerPort }) => code((isName && name) || containerPort))),
+      ];
+      const otherwise = isName
+        ? `give a port the name ${code(target)}`
+        : `add ${target} to the container's \`ports\` if the app listens there`;
+      return [
+        {
+          text: `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`,
+          fix: `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}, or ${otherwise}.`,
+          place: { document, path: ['spec', 'ports', index, 'targetPort'] },
+          workload: selected[0]?.document,
+        },
+      ];
+    });
+  });
+}
+
+export function ofSelectors(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+  type Budget = KubeObject & { spec?: { selector?: { matchLabels?: Labels } } };
+  return wellFormed<Budget>(objects, 'PodDisruptionBudget').flatMap(([budget, document]) => {
+    const selector = budget.spec?.selector?.matchLabels;
+    if (!selector || templates.length === 0 || selectedBy(budget, selector, templates).length > 0) return [];
+    return {
+      ...selectsNothing(budget, selector, { document, path: ['spec', 'selector'] }, templates),
+      workload: undefined,
+    };
+  });
+}
+
+export function ofIngresses(objects: readonly KubeObject[]): Mismatch[] {
+  const all = wellFormed<Service>(objects, 'Service').map(([service]) => service);
+  return wellFormed<Ingress>(objects, 'Ingress').flatMap(([ingress, document]) => {
+    const services = all.filter((service) => namespaceOf(service) === namespaceOf(ingress));
+    const backends = (ingress.spec?.rules ?? []).flatMap(({ http }, rule) =>
+      (http?.paths ?? []).map(({ backend }, index) => ({
+        backend,
+        path: ['spec', 'rules', rule, 'http', 'paths', index, 'backend'],
+      })),
+    );
+    return [...backends, { backend: ingress.spec?.defaultBackend, path: ['spec', 'defaultBackend'] }].flatMap(
+      ({ backend, path }) => {
+        const { name, port } = backend?.service ?? {};
+        // Amazon's controller reads such a backend from an annotation.
+        if (!name || all.length === 0 || port?.name === 'use-annotation') return [];
+        const service = services.find(({ metadata }) => metadata.name === name);
+        const sends = `The Ingress ${code(ingress.metadata.name)} sends requests to`;
+        const place = { document, path };
+        if (!service) {
+          const names = services.map(({ metadata }) => String(metadata.name));
+          const meant = names.find((each) => isNear(each, name));
+          const fix = meant
+            ? `Change ${code(name)} to ${code(meant)}.`
+            : "That's fine if the Service comes from somewhere else.";
+          return [
+            {
+              text: `${sends} the Service ${code(name)}, which isn't in its namespace in this manifest.`,
+              fix,
+              place,
+            },
+          ];
+        }
+        const ports = service.spec?.ports ?? [];
+        if (
+          !port ||
+          ports.length === 0 ||
+          ports.some((each) => (port.name ? each.name === port.name : each.port === port.number))
+        )
+          return [];
+        const text = `${sends} the port ${code(port.name ?? port.number)} of the Service ${code(name)}, which has no such port.`;
+        return [
+          {
+            text,
+            fix: `Use the Service's own \`port\`, ${series(
+              ports.map((each) => code(each.port)),
+              'or',
+            )}.`,
+            place,
+          },
+        ];
+      },
+    );
+  });
+}
