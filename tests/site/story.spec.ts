@@ -120,7 +120,7 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   await expect(summary).toContainText(/3 nodes don.t have enough CPU/);
   await size.check();
   await expect(summary).toContainText('Pod app: Ready.');
-  await page.locator('one-pod-story a[href*="playground"]').click();
+  await page.getByRole('link', { name: /^Open the Playground/ }).click();
   await expect(page.getByRole('textbox', { name: 'your.yaml' })).toContainText('cpu: 4');
   await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });

@@ -88,3 +88,8 @@ test('a file gives the same text in every encoding', async () => {
   for (const bytes of files)
     expect(await textOfFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
 });
+
+test('a link has the assumptions that were taken away', async () => {
+  const input = { command: '', manifest: 'kind: Pod\n', without: ['size', 'Secret'] };
+  expect(await sharedInput(input)).toEqual(input);
+});

@@ -53,6 +53,18 @@ test('a stand-in finishes in a Job, unless its script is meant to fail', async (
   );
 });
 
+test('a stand-in can start a program that an init container was to copy', async () => {
+  const mount = 'volumeMounts: [{name: v, mountPath: /shared}]';
+  const copy = `{name: copy, image: example.com/tools, command: [cp, /bin/tool, /shared], ${mount}}`;
+  const spec = `volumes: [{name: v, emptyDir: {}}], initContainers: [${copy}], containers: [${app(`command: [/shared/tool], ${mount}`)}]`;
+  expect((await tellStory(pasted(pod(spec)))).verdict).toBeUndefined();
+});
+
+test('the story waits for a slow postStart hook', async () => {
+  const hook = 'lifecycle: {postStart: {exec: {command: [sleep, "30"]}}}';
+  expect((await tellStory(pasted(pod(`containers: [${app(hook)}]`)))).verdict).toBeUndefined();
+});
+
 test('each workload has its result, and a likely typo stays a mistake', async () => {
   const { verdict, summary } = await tellStory(
     pasted(

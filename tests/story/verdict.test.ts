@@ -263,6 +263,36 @@ const cases: Record<string, readonly [StoryInput, string, string, string]> = {
     'missing',
     "doesn't have enough `cpu` left. Request less.",
   ],
+  'a selector that misses its template': [
+    pasted(workload('Deployment', '').replace('matchLabels: {app: web}', 'matchLabels: {app: shop}')),
+    'check',
+    'mistake',
+    'Copy each label in `spec.selector` to `spec.template.metadata.labels`',
+  ],
+  'a request above its limit': [
+    pasted(nginxWith('resources: {requests: {cpu: 500m}, limits: {cpu: 200m}}')),
+    'check',
+    'mistake',
+    'Lower the request to `200m`, or raise the limit to `500m`',
+  ],
+  'a mount without its volume': [
+    pasted(nginxWith('volumeMounts: [{name: data, mountPath: /data}]')),
+    'check',
+    'mistake',
+    'Add a volume with `name: data`',
+  ],
+  'a name in capitals': [
+    pasted(pod('containers: [{name: My_App, image: nginx}]')),
+    'check',
+    'mistake',
+    'as in `my-app`',
+  ],
+  'a profile that the nodes lack': [
+    pasted(nginxWith('securityContext: {appArmorProfile: {type: RuntimeDefault}}')),
+    'sandbox',
+    'missing',
+    'the AppArmor profile',
+  ],
   'a wrong selector': [
     pasted(nginxWith(''), service('app: shop', 'port: 80')),
     'request',

@@ -15,7 +15,7 @@ test.for<[string, StoryInput, string]>([
   [
     'another workload is stuck',
     pasted(plain, workload('StatefulSet', '', 'containers: [{name: a, image: ngnix}]')),
-    "the StatefulSet `web` wasn't ready",
+    'StatefulSet `web`: Stuck at',
   ],
   ['another document uses a removed API', pasted(plain, outdated), 'Write `apiVersion: apps/v1`'],
   [
@@ -45,5 +45,6 @@ test.for<[string, StoryInput, string]>([
   const story = await tellStory(input);
   const poster = posterLinesOf(story).map(({ who, does }) => `${who} ${does}.`);
   const descriptions = story.scenes.map((scene) => descriptionOf(story, scene));
-  expect([...story.notes, ...poster, ...descriptions, moral(story)].join(' ')).toContain(words);
+  const results = story.summary?.results.map(({ subject, text }) => `${subject}: ${text}`) ?? [];
+  expect([...story.notes, ...results, ...poster, ...descriptions, moral(story)].join(' ')).toContain(words);
 });

@@ -54,7 +54,14 @@ function ofReference(
       const meant = keys.find((each) => isNear(key, each.replaceAll('_', '-')) || isNear(key, each));
       if (keys.includes(key) || isFilled || (isOptional && !meant)) return [];
       const text = `${subjectOf(workload)} reads the key ${code(key)} of the ${kind} ${code(name)}, which has ${keys.length > 0 ? named('key', keys) : 'no keys'}.`;
-      return [{ ...about, text, fix: meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.` }];
+      return [
+        {
+          ...about,
+          ...(!isOptional && { blocks: key }),
+          text,
+          fix: meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.`,
+        },
+      ];
     });
   }
   const meant = meantBy(reference, objects, all);

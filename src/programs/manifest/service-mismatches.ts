@@ -15,7 +15,7 @@ export interface Mismatch {
   readonly place: Place;
   /** The document of the workload that it affects. */
   readonly workload?: number | undefined;
-  /** If it keeps that workload's Pods from starting: the name that leads nowhere. */
+  /** If it keeps that workload's Pods from starting: the name or the key that leads nowhere. */
   readonly blocks?: string;
 }
 

@@ -144,7 +144,11 @@ function needsOutside(
   const isMistyped = services.some(
     (name) => name.length > 4 && !words.includes(name) && words.some((word) => isNear(word, name)),
   );
-  return !isMistyped && (isStandIn(image) || !services.some((name) => words.includes(name)));
+  // Even if the server is in the manifest, a stand-in can't give the answer that a script looks for.
+  return (
+    !isMistyped &&
+    (isStandIn(image) || /\b(?:wget|curl)\b/.test(script) || !services.some((name) => words.includes(name)))
+  );
 }
 
 /** Whether the engine would run the real program, but with a made-up configuration or without a password. */
@@ -191,7 +195,8 @@ function hostPathsOf(volumes: ReturnType<typeof volumesOf>): (Need & { readonly 
     const local = 'local' in source && source.local && { ...source.local, type: 'Directory' };
     const { path = '', type: asked } = local || source.hostPath || {};
     const type = asked || (/^\/etc\/(?:localtime|machine-id|os-release)$/.test(path) ? 'File' : '');
-    const isNeeded = /^(?:Directory|File|Socket|\w+Device)$/.test(type) && /^\/./.test(path);
+    const isNeeded =
+      /^(?:Directory|File|Socket|\w+Device)$/.test(type) && /^\/(?!(?:proc|sys|dev)?\/?$)/.test(path);
     return isNeeded && !usualPaths.some((usual) => distance(path.replace(/\/$/, ''), usual) === 1)
       ? [{ value: path, type, place }]
       : [];

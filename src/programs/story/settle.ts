@@ -4,6 +4,7 @@ import type { Cluster } from '#engine';
 import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
 import { type Workload, wantedBy } from '../manifest/workloads.ts';
 import { containerStatusesOf } from '../questions/pod-state.ts';
+import { containerOf } from '../why/pods.ts';
 import { type Family, familyOf, hasArrived, isComplete } from './read/family.ts';
 import { statusesOf } from './read/pods.ts';
 import type { RunIndex, Stored } from './read/run.ts';
@@ -82,7 +83,14 @@ function isSettled(family: Family, now: number): boolean {
   if (hasRestarted) return isWhole && quiet >= PATIENCE && !all.some((each) => keepsRestarting(each, now));
   const mayFinish = pod.spec.restartPolicy !== 'Always' && pod.status?.phase === 'Running';
   if (isWhole) return quiet >= (mayFinish ? PATIENCE : CALM + watchTime(pod));
-  const isWorking = !hasArrived(pod) && statuses.some(({ state, ready }) => state?.running && !ready);
+  // The kubelet doesn't report a container before its `postStart` hook has finished.
+  const mayBeInHook = statuses.some(
+    ({ name, state }) =>
+      /^(?:ContainerCreating|PodInitializing)$/.test(state?.waiting?.reason ?? '') &&
+      containerOf(pod, name)?.lifecycle?.postStart,
+  );
+  const isWorking =
+    !hasArrived(pod) && (mayBeInHook || statuses.some(({ state, ready }) => state?.running && !ready));
   return (
     quiet >=
     (isWorking

@@ -10,7 +10,7 @@ import { templatesOf } from '../manifest/templates.ts';
 import { templatePath, wantedBy } from '../manifest/workloads.ts';
 import { timeWords } from '../time-words.ts';
 import type { Answer } from '../why/answer.ts';
-import { code, count } from '../why/words.ts';
+import { agreeing, code, count } from '../why/words.ts';
 import type { Outcome } from './outcome.ts';
 import type { Attempt } from './read/documents.ts';
 import { hasArrived } from './read/family.ts';
@@ -51,7 +51,11 @@ export async function summarize(
   const requests = new Set<number>();
   for (const [document, attempt] of attempts.entries()) {
     if (!attempt.makesPods && attempt.outcome !== 'rejected') continue;
-    const subject = `${attempt.kind} ${code(attempt.name)}`;
+    const { kind, name, namespace } = attempt;
+    const hasTwin = attempts.some(
+      (each) => each.kind === kind && each.name === name && each.namespace !== namespace,
+    );
+    const subject = `${kind} ${code(hasTwin && namespace ? `${namespace}/${name}` : name)}`;
     const answer = answers.get(document);
     if (answer)
       results.push({
@@ -114,7 +118,7 @@ const quoted = (message: string): string => message.replaceAll('`', '"');
 const exportedWords = ({ headline, notes = [], rows = [] }: Answer): string =>
   [
     `Its exported status says that ${headline.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`,
-    ...rows.map((row) => `${count(row.count, 'node')} ${row.text}.`),
+    ...rows.map((row) => `${count(row.count, 'node')} ${agreeing(row.count, row.text)}.`),
     ...notes.map(({ text }) => text),
   ].join(' ');
 
@@ -148,7 +152,7 @@ function resultOf({ outcome, verdict }: Ending, document: number, mismatches: re
     return {
       text: [
         start,
-        reason,
+        causes.find(({ kind }) => kind === 'mismatch')?.value ?? reason,
         needsMessage && `Kubernetes says: ${quoted(message).slice(0, 400).replace(/\.?$/, '.')}`,
         fix,
       ]

@@ -3,7 +3,7 @@ import './summary.css';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SummaryLine } from '../../../programs/story/summary.ts';
-import { bring } from '../playground/brought.ts';
+import { bring } from '../../state/terminal/brought-manifest.ts';
 import { exampleOf } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
 import type { PageProps } from './page.ts';
@@ -20,7 +20,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
   useEffect(() => {
     if (!summary || text === undefined) return;
     const takeAlong = ({ target }: Event): void => {
-      const link = target instanceof Element && target.closest('one-pod-story a');
+      const link = target instanceof Element && target.closest('a');
       if (link instanceof HTMLAnchorElement && /\/playground\/(?:index\.html)?$/.test(link.pathname))
         bring(link, { text, ...summary.cluster });
     };

@@ -30,6 +30,19 @@ export function healthyApp({ sim }: Node, { sandbox, config, image: pulled }: Ta
   };
 }
 
+/** Whether a stand-in's program is in a writable volume, where the real init container may have put it. */
+export function mayComeFromVolume(node: Node, task: Task, program: string): boolean {
+  const { command = 'run' } = healthyApp(node, task) ?? {};
+  return (
+    command !== 'run' &&
+    task.config.mounts.some(
+      ({ containerPath, hostPath }) =>
+        program.startsWith(containerPath.replace(/\/?$/, '/')) &&
+        !/~(?:configmap|secret|projected)\//.test(hostPath),
+    )
+  );
+}
+
 /** A script that ends like this is meant to fail. */
 const FAILS = /(?:^|[;\n]|&&|-c)\s*(?:exit [1-9]\d*|(?:\/bin\/)?false)[\s;]*$/;
 

@@ -11,6 +11,7 @@ import type { OciSpec } from '../../runc/oci-spec.ts';
 import { EPOCH_SECONDS, micros } from '../../sim/time.ts';
 import { noteExit } from './container-exit.ts';
 import { type CreateFailure, failCreate, OUT_OF_MEMORY } from './failed-create.ts';
+import { mayComeFromVolume } from './healthy-stand-in.ts';
 import { MountError, rootFilesystem } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, type Task } from './task.ts';
 
@@ -35,6 +36,7 @@ export async function findProgram(node: Node, task: Task): Promise<string | unde
   const [name = ''] = spec.process.args;
   const found = lookPath(task.files, spec, name);
   if ('path' in found) return found.path;
+  if (mayComeFromVolume(node, task, name)) return name;
   return fail({ why: `error during container init: ${found.error}`, before: /^openat/ });
 }
 

@@ -58,6 +58,6 @@ function mismatchBehind(
     if (!blocks) return isOwn && obstacle === 'probe' && /Probe$/.test(String(place.path.at(-1)));
     if (causes.some(({ name }) => name === blocks)) return isOwn || obstacle === 'no node';
     const isUnplaced = obstacle === 'no node' || causes[0]?.kind === 'no node matches';
-    return isOwn && (isUnplaced || causes[0]?.kind === 'no key' || message.includes(`"${blocks}"`));
+    return isOwn && (isUnplaced || causes[0]?.value === blocks || message.includes(`"${blocks}"`));
   });
 }

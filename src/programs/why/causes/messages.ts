@@ -32,6 +32,7 @@ const onNodes: Patterns = {
   'folder over file':
     /error mounting \\?"\S+kubernetes\.io~\S+ to rootfs at \\?"(?<value>[^"\\]+).*not a directory/s,
   'unsafe sysctl': /forbidden sysctl: "(?<value>.+?)"/,
+  'no profile': /Cannot enforce (?<value>AppArmor)|cannot load (?<value2>seccomp) profile/,
   'no room': /Node didn't have enough resource: (?<value>[^,]+)/,
   'killed by probe': /failed (?<probe>liveness|startup) probe/,
   'probe refused': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*connection refused/s,
@@ -57,7 +58,14 @@ const rejections: Patterns = {
   quota: /quota/,
   'name taken': /already exists$/,
   forbidden: /is forbidden: User/,
+  'too large to apply': /metadata\.annotations: Too long/,
   required: / is invalid: \[?(?<field>\S+): Required value/,
+  'selector mismatch': /(?<field>spec\.\S*labels): Invalid value: .*`selector` does not match template/,
+  'above limit':
+    /(?<field>spec\.\S*requests): Invalid value: "(?<value>.+?)": must be less than or equal to (?<name>\S+) limit of (?<to>[\w.]+)/,
+  'no volume': /(?<field>spec\.\S*volumeMounts\S*): Not found: "(?<value>.+?)"/,
+  'invalid name':
+    /(?<field>(?:spec|metadata)\.\S+): Invalid value: "(?<value>[^"]*[^a-z\d."-][^"]*)": a (?:lowercase RFC 1123|DNS-1035)/,
   invalid: / is invalid(?:: \[?(?<field>\S+): )?(?:.*?supported values: (?<value>"[^"]*"(?:, "[^"]*")*))?/,
 };
 

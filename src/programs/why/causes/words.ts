@@ -154,6 +154,13 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     unquoted: `${field} has to be text, and YAML reads its value as a number or as true or false.`,
     quoted: `${field} can't be text.`,
     'quota needs': `The namespace's ResourceQuota counts ${value}, so every container has to have it.`,
+    'too large to apply':
+      'Its annotations are over the limit of 256 KiB. `kubectl apply` keeps a copy of the whole object in one.',
+    'selector mismatch': "The `selector` asks for a label that the Pod's template doesn't have.",
+    'above limit': `A container requests ${value} of ${name}, which is more than its limit, ${to}.`,
+    'no volume': `A container mounts the volume ${value}, which isn't in the Pod's \`volumes\`.`,
+    'invalid name': `${value} has a character that isn't allowed in ${field}.`,
+    'no profile': `The node doesn't have the ${raw} profile that the Pod asks for.`,
     required: `Validation requires ${field}, so nothing was stored.`,
     invalid: 'Validation found a mistake, so nothing was stored.',
     rejected: 'The API server rejected the request, so nothing was stored.',
@@ -253,6 +260,17 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     unquoted: 'Put the value in quotes.',
     quoted: 'Write its value without quotes.',
     'quota needs': `Add ${code(`resources.${raw?.includes('.') ? '' : 'requests.'}${raw}`)} to each container.`,
+    'too large to apply': 'On your cluster, use `kubectl apply --server-side`.',
+    'selector mismatch': `Copy each label in \`spec.selector\` to ${field}, with the same value.`,
+    'above limit': `Lower the request to ${to}, or raise the limit to ${value}.`,
+    'no volume': `Add a volume with ${code(`name: ${raw}`)}, or use the name of one that's there.`,
+    'invalid name': `Use lowercase letters, digits and dashes, as in ${code(
+      raw
+        ?.toLowerCase()
+        .replace(/[^a-z\d]+/g, '-')
+        .replace(/^-|-$/g, ''),
+    )}.`,
+    'no profile': `Set it up on the node, or remove it from ${field}.`,
     required: `Add ${field}.`,
     invalid: field && (value ? `Set ${field} to one of ${value}.` : `Correct ${field}.`),
     'no pod wanted': `Change it to ${to} to see a Pod.`,

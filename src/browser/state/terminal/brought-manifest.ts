@@ -1,8 +1,8 @@
 /** A manifest that a reader brings from the story, with its cluster. It may have Secrets, so only the tab keeps it. */
 import type { Fit } from '../../../programs/manifest/fit.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
-import { sessionShelf } from '../../state/run/left-cluster.ts';
-import { keptFiles } from '../../state/terminal/page-files.ts';
+import { sessionShelf } from '../run/left-cluster.ts';
+import { keptFiles } from './page-files.ts';
 
 const KEY = 'one-pod.playground.brought';
 const HASH = '#your-manifest';
