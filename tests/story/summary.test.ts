@@ -60,6 +60,15 @@ test('a stand-in can start a program that an init container was to copy', async 
   expect((await tellStory(pasted(pod(spec)))).verdict).toBeUndefined();
 });
 
+test('an init container that polls a server is skipped, even if its script ends in a failure', async () => {
+  const script = 'for i in 1 2; do wget -q db && exit 0; done; exit 1';
+  const init = `{name: wait, image: busybox, command: [sh, -c, "${script}"]}`;
+  const { verdict, summary } = await tellStory(
+    pasted(pod(`initContainers: [${init}], containers: [${NGINX}]`)),
+  );
+  expect([verdict, summary?.assumptions.map(({ id }) => id)]).toEqual([undefined, ['replaced']]);
+});
+
 test('the story waits for a slow postStart hook', async () => {
   const hook = 'lifecycle: {postStart: {exec: {command: [sleep, "30"]}}}';
   expect((await tellStory(pasted(pod(`containers: [${app(hook)}]`)))).verdict).toBeUndefined();
@@ -80,6 +89,13 @@ test('each workload has its result, and a likely typo stays a mistake', async ()
   ]);
   expect(summary?.results[0]?.text).toContain('Change `shop-secret` to `shop-secrets`.');
   expect(summary?.assumptions.map(({ id }) => id)).not.toContain('Secret');
+});
+
+test('a removed API is a result, and a custom kind next to a workload is only a note', async () => {
+  const others = ['extensions/v1beta1, kind: Ingress', 'example.com/v1, kind: Widget'];
+  const documents = others.map((each) => `{apiVersion: ${each}, metadata: {name: a}}`);
+  const { summary } = await tellStory(pasted(pod(`containers: [${NGINX}]`), ...documents));
+  expect(summary?.results.map(({ subject }) => subject)).toEqual(['Ingress `a`', 'Pod `web`']);
 });
 
 test('a warning has its document’s line, however much kubectl prints', async () => {

@@ -36,7 +36,7 @@ type Result = {
 export async function summarize(
   manifest: Manifest,
   { options, objects, assumptions }: Fit,
-  { run, attempts, mismatches }: Outcome,
+  { run, attempts, followed, mismatches }: Outcome,
   stderr: string,
   endingOf: (attempt: Attempt) => Promise<Ending>,
 ): Promise<Summary> {
@@ -50,7 +50,14 @@ export async function summarize(
   const results: Summary['results'][number][] = [];
   const requests = new Set<number>();
   for (const [document, attempt] of attempts.entries()) {
-    if (!attempt.makesPods && attempt.outcome !== 'rejected') continue;
+    const isRepeated =
+      attempts.find(({ kind, apiVersion }) => kind === attempt.kind && apiVersion === attempt.apiVersion) !==
+      attempt;
+    if (
+      !attempt.makesPods &&
+      (attempt.outcome === 'created' || (attempt.outcome === 'unknown' && isRepeated))
+    )
+      continue;
     const { kind, name, namespace } = attempt;
     const hasTwin = attempts.some(
       (each) => each.kind === kind && each.name === name && each.namespace !== namespace,
@@ -64,6 +71,8 @@ export async function summarize(
         isWell: answer.isWell === true,
       });
     const ending = await endingOf(attempt);
+    // The reader's cluster probably has the definition, and a note says that ours doesn't.
+    if (ending.verdict?.causes[0]?.kind === 'custom kind' && attempt !== followed) continue;
     const {
       text,
       isWell,
@@ -199,6 +208,8 @@ function placeOf(
   const mismatch = mismatches.find(({ text }) => causes.some(({ value }) => value === text));
   if (mismatch) return mismatch.place;
   const { field = '', object } = causes.findLast((each) => each.field) ?? {};
+  const policy = attempts.findIndex(({ kind, name }) => kind === 'NetworkPolicy' && name === causes[0]?.name);
+  if (obstacle === 'service' && policy >= 0) return { document: policy, path: pathOf(field) };
   if (object === 'Service')
     return {
       document: attempts.findIndex(({ stored }) => stored?.last.metadata.uid === service?.metadata.uid),

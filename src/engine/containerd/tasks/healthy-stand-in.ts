@@ -43,7 +43,7 @@ export function mayComeFromVolume(node: Node, task: Task, program: string): bool
   );
 }
 
-/** A script that ends like this is meant to fail. */
+/** A script that ends like this is meant to fail, unless it has an earlier way out. */
 const FAILS = /(?:^|[;\n]|&&|-c)\s*(?:exit [1-9]\d*|(?:\/bin\/)?false)[\s;]*$/;
 
 /** Runs a container's command, or that of a probe or a hook. Returns its exit code. */
@@ -51,7 +51,8 @@ export async function runAsHealthy(process: LinuxProcess, run: () => Promise<num
   const { app, main } = process.group;
   const isOwn = process === main || process.isProbe;
   const line = process.argv.join(' ');
-  if (!app || !isOwn || FAILS.test(line)) return run();
+  const isMeantToFail = FAILS.test(line) && !/\bexit 0\b|\bexec /.test(line) && app?.command !== 'skipped';
+  if (!app || !isOwn || isMeantToFail) return run();
   const isSkipped = app.command === 'skipped' && !(process.isProbe && /\bsleep\b/.test(line));
   const exitCode = isSkipped ? 1 : await run();
   if (app.command === 'run' && !app.hasSkipped) return exitCode;

@@ -65,7 +65,9 @@ export function store(story: Story): string {
     );
   return sentences(
     stored,
-    story.verdict && printed.exitCode === 0 ? `${exited}, with no hint of the trouble ahead.` : `${exited}.`,
+    story.verdict && printed.exitCode === 0 && !/^Warning/m.test(printed.text)
+      ? `${exited}, with no hint of the trouble ahead.`
+      : `${exited}.`,
   );
 }
 
