@@ -8,7 +8,7 @@ import { type Brought, broughtManifest } from '../../state/terminal/brought-mani
 import { keptFiles } from '../../state/terminal/page-files.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import type { Experiment } from './experiments.ts';
-import { PLAYGROUND_PROGRAM, playgroundRun } from './first-run.ts';
+import { playgroundRun } from './first-run.ts';
 import { MANIFEST_NAME } from './manifest.ts';
 import { connectTabs } from './tabs.ts';
 
@@ -22,7 +22,7 @@ export class PlaygroundElement extends HTMLElement {
     const store = storeOf(this);
     const brought = broughtManifest();
     store.firstRun = () => playgroundRun(brought);
-    store.runtimes.rememberTypes(PLAYGROUND_PROGRAM, '');
+    store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
     // After a reload, the map shows the cluster that the next command will talk to.
     if (sessionShelf(location.pathname).read() && store.runtimes.kind.peek() === 'sandbox') void store.open();
     this.#start(brought).catch((error: unknown) => {
