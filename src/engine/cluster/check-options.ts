@@ -98,14 +98,6 @@ const auditRule = options<AuditRule & Copied<'omitManagedFields'>>(
 const clusterOptions = options<ClusterOptions>({
   nodes,
   images: recordOf(strings),
-  standIns: options<NonNullable<ClusterOptions['standIns']>>({
-    healthy: anything,
-    replaced: strings,
-    nonRoot: strings,
-    hostPaths: recordOf(string),
-    volumes: anything,
-    webhooks: anything,
-  }),
   scheduler: options<NonNullable<ClusterOptions['scheduler']>>({
     plugins: schedulerPlugins,
     score: schedulerPlugins,
@@ -157,6 +149,14 @@ const clusterOptions = options<ClusterOptions>({
   deadline: duration,
   explainsWaits: anything,
   kubeSystem: anything,
+  standIns: options<NonNullable<ClusterOptions['standIns']>>({
+    healthy: anything,
+    replaced: strings,
+    nonRoot: strings,
+    hostPaths: recordOf(string),
+    volumes: anything,
+    webhooks: anything,
+  }),
   seed: number,
   clock: object,
   replay: listOf(anything),

@@ -5,6 +5,7 @@ import type { CommandResult } from '../kubectl/kubectl.ts';
 import type { CommandOptions, CommandProgress, Terminal } from '../kubectl/terminal/terminal.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
 import { notesOf } from '../sim/notes.ts';
+import { standInsOf } from '../sim/stand-ins.ts';
 import { type Micros, parseDuration, seconds } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Completed } from './complete-line.ts';
@@ -115,7 +116,7 @@ export async function answerPrompt(
     request.kind === 'kubectl'
       ? [
           ...newIdleKinds(trace, before),
-          ...newStandIns(trace, before, programs),
+          ...(standInsOf(completed.sim).options.healthy ? [] : newStandIns(trace, before, programs)),
           ...gaps,
           ...(isMissed ? [NO_KUBE_SYSTEM] : []),
         ]

@@ -2,7 +2,7 @@ import { BOOK_RUN_TIMEOUT_MS } from '../../../programs/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Brought } from '../../state/terminal/brought-manifest.ts';
 
-export const PLAYGROUND_PROGRAM = `import { Cluster } from '#engine';
+const PLAYGROUND_PROGRAM = `import { Cluster } from '#engine';
 
 const cluster = new Cluster({ kubeSystem: true });
 await cluster.sleep('0s');
