@@ -51,16 +51,12 @@ claims:
   filter-and-score:
     - { claim: filter/one-falls }
     - { claim: score/points }
-  requests:
-    - { claim: filter/idle-and-full }
   binding:
     - { claim: bind/never-calls }
     - { claim: bind/a-write-like-any-other }
   own-node:
     - { claim: watch-fan-out/own-node }
     - { ledger: c17 }
-  by-hand:
-    - { claim: sync-pod/without-scheduler }
   sync:
     - { claim: sync-pod/cri }
   network:
@@ -85,9 +81,6 @@ claims:
     - { claim: status-patch/five-writes }
   only-stored:
     - { source: pkg/printers/internalversion/printers.go, function: printPod }
-  ready:
-    - { claim: status-patch/no-probe }
-    - { claim: status-patch/probed }
   service:
     - { claim: first-request/slice }
   rules:

@@ -139,6 +139,38 @@ describe.each(Object.keys(inputs) as Name[])('the story of %s', (name) => {
   });
 });
 
+test('the title starts empty, and names each thing when the Pod gets there', () => {
+  const frames = framesOf(scripts.pod, 'title');
+  expect(frames[0]?.state.movers).toEqual([]);
+  const named = [
+    'your laptop',
+    'API server',
+    'etcd',
+    'scheduler',
+    'kubelet',
+    'containerd',
+    'registry',
+    'nginx',
+  ];
+  expect([...new Set(frames.flatMap(textsOf))]).toEqual(named);
+});
+
+test('runc starts a bare process, puts up each wall, and is gone at the end', () => {
+  const frames = Array.from({ length: 41 }, (_, step) => frameOf(scripts.pod, 'process', step / 20));
+  const order = ['runc', 'a bare process', 'cgroup', 'Linux namespaces', 'the image’s layers', 'nginx'];
+  expect([...new Set(frames.flatMap(textsOf))]).toEqual(order);
+  expect(frames.at(-1)?.state.movers.map(({ key }) => key)).not.toContain('runc');
+});
+
+test('a phone’s picture has at most three labels', () => {
+  for (const scene of scenesOf(scripts.deployment).slice(0, -1))
+    for (const frame of framesOf(scripts.deployment, scene))
+      expect(
+        labelsIn(frame, framingOf(frame, { width: 390, height: 290 })).length,
+        scene,
+      ).toBeLessThanOrEqual(3);
+});
+
 test('draws each of the Pod’s writes on its way to etcd', () => {
   const frames = scenesOf(scripts.pod).flatMap((scene) => framesOf(scripts.pod, scene));
   const travellers = frames.flatMap(({ state }) => state.movers.map(({ key }) => key));

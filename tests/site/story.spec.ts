@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
 
 const scene = (page: Page, id: string): Locator => page.locator(`#scene-${id}`);
 const button = (within: Page | Locator, name: string): Locator =>
@@ -27,7 +27,8 @@ spec:
 test('the examples and both switches play without the engine, by keyboard and by scrolling', async ({
   page,
 }) => {
-  await page.route('**/runtime/**', (route) => route.fulfill({ body: '{}' }));
+  // The page asks for the engine in advance, and here it never arrives.
+  await page.route('**/runtime/**', () => {});
   await page.goto('');
   await page.keyboard.press('Enter');
   await at(page, 'send');
@@ -37,7 +38,7 @@ test('the examples and both switches play without the engine, by keyboard and by
   await scene(page, 'check').getByRole('switch').check();
   await expect(scene(page, 'process')).toContainText('Your webhook’s log followed');
   await scene(page, 'schedule').getByRole('switch').check();
-  await expect(scene(page, 'bind')).toContainText('The kubelet on node-3');
+  await expect(scene(page, 'bind')).toContainText('The stored Pod names node-3');
   await scene(page, 'sandbox').evaluate((section) => section.scrollIntoView());
   await at(page, 'sandbox');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-3');
@@ -54,14 +55,16 @@ test('the examples and both switches play without the engine, by keyboard and by
 test('an edited webhook stops the Pod at the gate, and the edit survives a reload', async ({ page }) => {
   await page.goto('');
   const check = scene(page, 'check');
-  await button(check, 'Edit its program').click();
-  const editor = check.getByRole('textbox');
+  await check.evaluate((section) => section.scrollIntoView());
+  await button(check, 'Edit code').click();
+  await button(check, 'Run').click();
+  await expect(check.getByRole('region', { name: /^Calls/ })).toContainText('nginx → patch');
+  await expect(button(check, 'Run')).toBeInViewport({ ratio: 1 });
   const source = readFileSync('content/story/webhook.ts', 'utf8');
-  await editor.fill(source.replace('allowed: true', 'allowed: tru('));
-  await button(check, 'Run').click();
+  const type = (text: string) => check.getByRole('textbox').fill(text, { force: true });
+  await type(source.replace('allowed: true', 'allowed: tru('));
   await expect(check.getByRole('alert').first()).toContainText('Your webhook has an error in line');
-  await editor.fill(source.replace('allowed: true', 'allowed: false'));
-  await button(check, 'Run').click();
+  await type(source.replace('allowed: true', 'allowed: false'));
   await expect(check).toContainText('Your webhook said no');
   await expect(scene(page, 'store')).toBeHidden();
   await page.reload();
@@ -74,7 +77,7 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('');
-  await button(page, 'Paste your own YAML').click();
+  await button(page, 'Your own YAML').click();
   await page.getByRole('dialog').getByRole('textbox').fill('name: {{ .Values.name }}\n{{- end }}');
   await button(page, 'Run it').click();
   await expect(page.getByRole('dialog')).toContainText('looks like a Helm template');
@@ -101,7 +104,7 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   page,
 }) => {
   await page.goto('');
-  await button(page, 'Paste your own YAML').click();
+  await button(page, 'Your own YAML').click();
   const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
   const field = page.getByRole('dialog').getByRole('textbox');
   await field.fill(`\`\`\`yaml\napiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}\n\`\`\``);
@@ -125,17 +128,51 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });
 
-test('on a phone, Run is on the first screen, and each scene’s heading is below the picture', async ({
+test('shutting the scheduler’s eye is a real run, in a link and as code, and Next undoes it', async ({
   page,
+  context,
 }) => {
-  await page.setViewportSize(phone);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('');
-  await expect(button(page, 'Run ↵')).toBeInViewport({ ratio: 1 });
-  await button(page, 'Run ↵').click();
+  await scene(page, 'watch').evaluate((section) => section.scrollIntoView());
+  await button(page, 'Stop the scheduler').press('Enter');
+  await expect(scene(page, 'watch')).toContainText('Your new Pod just waits');
+  await expect(button(page, 'Start the scheduler')).toBeFocused();
+  expect(await violations(page)).toEqual([]);
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('Link copied.')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await button(page, 'Show as code').click();
+  await expect(page.getByRole('dialog')).toContainText("await cluster.stop('kube-scheduler');");
+  await button(page.getByRole('dialog'), 'Run').click();
+  await expect(page.getByRole('dialog')).toContainText(/nginx\s*0\/1\s*Pending/);
+  await button(page, 'Close').click();
+  await button(page, 'Next').click();
+  await button(page, 'Cordon node-1').click();
+  await expect(scene(page, 'schedule')).toContainText('Yours goes to node-2');
+  await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-2');
+
+  const friend = await context.newPage();
+  await friend.goto(link);
+  await button(friend, 'Start the scheduler').click();
+  await expect(scene(friend, 'watch')).toContainText('lists the Pods, and finds yours');
+});
+
+test('on a phone, Next pages through a scene’s text before it leaves the scene', async ({ page }) => {
+  await page.setViewportSize({ ...phone, height: 660 });
+  await page.goto('');
+  await expect(button(page, 'Follow it')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Follow it').click();
   for (const id of ['send', 'check', 'store']) {
     await at(page, id);
     await scene(page, id).getByRole('heading').click({ trial: true });
     expect(await overflow(page)).toBe(0);
+    await button(page, 'More').click();
+    await expect(button(page, 'Next')).toBeVisible();
+    await at(page, id);
+    const text = await scene(page, id).locator('[data-part="run"]').boundingBox();
+    const ruler = await page.getByRole('navigation', { name: 'Scenes' }).boundingBox();
+    expect((text?.y ?? 0) + (text?.height ?? Number.NaN)).toBeLessThanOrEqual(ruler?.y ?? 0);
     await button(page, 'Next').click();
   }
 });

@@ -138,7 +138,7 @@ for (const hasTouch of [false, true])
         await page.emulateMedia({ reducedMotion });
         await page.goto('');
         const line = page.getByRole('textbox', { name: 'A kubectl run or create command' });
-        await expect(page.getByRole('button', { name: 'Run ↵' })).toBeEnabled();
+        await expect(page.getByRole('button', { name: 'Follow it' })).toBeEnabled();
         for (const width of [320, 360, 390, 480, 768, 1024, 1440]) {
           await page.setViewportSize({ width, height: 844 });
           const hidden = await line.evaluate((field) =>

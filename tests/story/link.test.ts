@@ -21,6 +21,15 @@ test('a link has the input, the programs and the scene', async () => {
   expect(await shared(link)).toEqual(link);
 });
 
+test('only a link with interventions needs version 2, and their targets are plain names', async () => {
+  const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
+  const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
+  expect((await fragmentOf(plain, originals)).fragment).toMatch(/^#story1\./);
+  expect((await fragmentOf(touched, originals)).fragment).toMatch(/^#story2\./);
+  expect(await shared(touched)).toEqual(touched);
+  await expect(shared({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
+});
+
 test('a link of version 1 opens', async () => {
   const fragment = `#story1.${await pack('{"command":"","manifest":"kind: Pod","follow":0,"plugin":true,"scene":"check"}')}`;
   expect(await linkIn(fragment, originals)).toEqual({
@@ -28,7 +37,7 @@ test('a link of version 1 opens', async () => {
     programs: { plugin: 'the plugin' },
     scene: 'check',
   });
-  await expect(linkIn(fragment.replace('story1', 'story2'), originals)).rejects.toThrow('newer version');
+  await expect(linkIn(fragment.replace('story1', 'story3'), originals)).rejects.toThrow('newer version');
   await expect(linkIn(fragment.slice(0, -9), originals)).rejects.toThrow('missing');
 });
 

@@ -1,4 +1,5 @@
 /** The title page as the build draws it: the plain Pod's story, with a still picture for each scene. */
+import { signal } from '@preact/signals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { Poster } from '../../browser/pages/story/ending.tsx';
@@ -25,7 +26,13 @@ export const stillStory = untilFilesChange(async (): Promise<StillStory> => {
   const built = { story: await exampleStory(plainPod.id), originals: switchPrograms() };
   const run = (): Promise<never> => Promise.reject(new Error("A still page doesn't run programs."));
   const telling = new Telling(built.story, { originals: built.originals, built: exampleStory, run });
-  const page = pageOf(telling, { titles: {}, goTo() {}, warmUp() {} });
+  const page = pageOf(telling, {
+    titles: {},
+    goTo() {},
+    hasMoreText: signal(false),
+    readOn: () => false,
+    warmUp() {},
+  });
   return {
     built,
     stills: stillsOf(built.story),

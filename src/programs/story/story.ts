@@ -3,8 +3,10 @@
  * The story follows one Pod. Times are microseconds after Enter, and a missing time means that it never happened.
  */
 
+import type { Call } from '../questions/calls.ts';
 import type { GateName } from '../questions/requests.ts';
 import type { Role } from '../questions/versions.ts';
+import type { Aftermath, Intervention } from './interventions/intervention.ts';
 import type { Summary } from './summary.ts';
 import type { StoryVerdict } from './verdict.ts';
 
@@ -57,6 +59,14 @@ export interface Story {
   /** The same for the followed document until it was stored, if that's the Pod's owner. */
   readonly ownerLines?: readonly Line[];
   readonly request?: ServiceRequest;
+  /** The title of the web page that the running Pod serves, if it serves one. */
+  readonly page?: string;
+  /** The calls of the reader's webhook and plugin. */
+  readonly calls?: readonly Call[];
+  /** What the reader did to the cluster, and the whole run as a program. */
+  readonly interventions?: readonly Intervention[];
+  readonly program?: string;
+  readonly aftermath?: Aftermath;
   readonly scenes: readonly StoryScene[];
   /** Why the story stops early. Missing if the Pod got all the way. */
   readonly verdict?: StoryVerdict;

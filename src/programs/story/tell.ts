@@ -6,6 +6,8 @@
  * 3. judge/ says why the story stops early, if it does. For a Pod that exists, it asks `why`.
  * 4. read/ turns the trace into the fields of a Story.
  * 5. summarize.ts repeats steps 2 and 3 for a manifest's other workloads.
+ *
+ * interventions/ does what the reader asked for in the picture, before, between and after these.
  */
 
 import { Cluster, host, type MutatingHook, type ScorePlugin } from '#engine';
@@ -16,9 +18,15 @@ import { fitCluster, prepare } from '../manifest/fit.ts';
 import { mismatchesOf } from '../manifest/mismatches.ts';
 import { readManifest } from '../manifest/read.ts';
 import { isHelmHook, makesPods, type Workload, wantedBy } from '../manifest/workloads.ts';
+import { callsOf } from '../questions/calls.ts';
 import { decisionsOf } from '../questions/scheduling.ts';
 import { checkedCommand, namespaceNamedIn } from './command.ts';
 import type { StoryInput } from './input.ts';
+import { afterwards } from './interventions/afterwards.ts';
+import { type Intervention, isLasting } from './interventions/intervention.ts';
+import { FILE, Meddler, objectsOfCommand } from './interventions/meddler.ts';
+import { programOf } from './interventions/program.ts';
+import { verdictAfter } from './interventions/verdict.ts';
 import { judge } from './judge/judge.ts';
 import { notesOn } from './notes.ts';
 import { type Outcome, outcomeOf } from './outcome.ts';
@@ -34,17 +42,17 @@ import { watchersOf, writesOf } from './read/writes.ts';
 import { PLUGIN_WEIGHT, type Story } from './story.ts';
 import { type Ending, summarize } from './summarize.ts';
 
-/** The two programs that a reader can switch on. */
+/** The two programs that a reader can switch on, and what they've done in the picture. */
 export interface ReaderCode {
   readonly webhook?: MutatingHook | undefined;
   readonly plugin?: ScorePlugin | undefined;
+  readonly interventions?: readonly Intervention[] | undefined;
 }
 
 const ETCD_MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
 const PODS_MAX = 60;
 const PODS_WITH_WRITES = 12;
 const GAPS_MAX = 3;
-const FILE = 'your.yaml';
 
 /** Throws BadInput if kubectl doesn't get as far as an object. */
 export async function tellStory(input: StoryInput, code: ReaderCode = {}): Promise<Story> {
@@ -60,6 +68,7 @@ export async function tellStory(input: StoryInput, code: ReaderCode = {}): Promi
 
 /** @param gaps grows by a sentence whenever the engine meets something that it doesn't simulate */
 async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]): Promise<Story> {
+  const pullsAt = await timeOfPull(input, code);
   const manifest = input.manifest === undefined ? undefined : readManifest(input.manifest);
   const pasted = manifest?.objects;
   // `apply` needs a name.
@@ -67,44 +76,59 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   const command = pasted ? `kubectl ${verb} -f ${FILE}` : checkedCommand(input.command);
   checkReplicas(pasted ?? [], command);
   const fit = fitCluster(pasted ?? namespaceNamedIn(command), { without: input.without });
+  const options = { ...fit.options, etcd: { members: ETCD_MEMBERS.length } };
   const cluster = new Cluster({
-    ...fit.options,
-    etcd: { members: ETCD_MEMBERS.length },
+    ...options,
     ...(code.webhook && { admission: { mutating: [code.webhook] } }),
     ...(code.plugin && { scheduler: { score: [{ plugin: code.plugin, weight: PLUGIN_WEIGHT }] } }),
   });
   const run = new RunIndex(cluster.trace);
   await prepare(cluster, fit);
-  run.enter(cluster.now);
+  const meddler = new Meddler(cluster, code.interventions);
   const text = manifest ? withNewPods(manifest) : '';
-  const { stdout, stderr, exitCode } = await cluster.kubectl(command, {
-    files: { [FILE]: text },
-    interruptAfter: '2m',
-  });
+  const order = await meddler.changed({ command, file: text }, manifest !== undefined);
+  await meddler.beforeEnter();
+  run.enter(cluster.now);
+  const { stdout, stderr, exitCode } = await meddler.enter(order, pullsAt);
   const printed = { text: (stdout + stderr).trimEnd(), exitCode, at: run.since(cluster.now) };
   const gapsInFields = gaps.length;
-  const attempts = attemptsOf(run, pasted ?? builtObjects(run), stderr);
+  const built = meddler.isApiDown && !pasted ? await objectsOfCommand(command) : builtObjects(run);
+  const attempts = attemptsOf(run, pasted ?? built, stderr);
   const followed = attempts[input.follow ?? -1] ?? mostTelling(attempts);
   if (!followed) throw new BadInput("kubectl didn't send anything to the cluster.", printed.text);
 
-  if (followed.sent && followed.outcome === 'created' && !followed.stored)
+  if (followed.sent && followed.outcome === 'created' && !followed.stored && !meddler.isApiDown)
     throw new BadInput(
       "Nothing was stored, so there's no story to tell. If this is a dry run, leave out `--dry-run`.",
     );
 
+  await meddler.afterKubectl();
   const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? []) };
   const endingOf = async (attempt: Attempt): Promise<Ending & { table: string }> => {
     const outcome = await outcomeOf(applied, attempt);
     // Judging takes time on the cluster's clock, in which the Pods could change.
     const table = tableOf(outcome.family.pods, cluster.now);
-    return { outcome, table, verdict: await judge(outcome, code.webhook?.name, gaps.slice(gapsInFields)) };
+    const usual = () => judge(outcome, code.webhook?.name, gaps.slice(gapsInFields));
+    return { outcome, table, verdict: await verdictAfter(meddler, outcome, printed, usual) };
   };
   const ending = await endingOf(followed);
   const { outcome, table, verdict } = ending;
   const assumed = manifest ? [] : fit.assumptions.map(({ text }) => text);
   const notes = [...assumed, ...outcome.waited, ...(await notesOn(outcome)), ...gaps.slice(0, GAPS_MAX)];
-  const story = read(outcome, { command, printed, notes, ...(verdict && { verdict }), table }, code);
-  if (!manifest) return story;
+  const facts = read(
+    outcome,
+    { command: order.command, printed, notes, ...(verdict && { verdict }), table },
+    code,
+  );
+  const { interventions } = meddler;
+  const ended = { ...facts, ...(await afterwards(meddler, outcome, facts)) };
+  const setting = { options, objects: fit.objects, hasWebhook: !!code.webhook, hasPlugin: !!code.plugin };
+  const story =
+    interventions.length > 0
+      ? { ...ended, interventions, program: programOf(meddler, setting, order, ended) }
+      : ended;
+  // A summary is about the manifest, and a cluster that the reader has broken says nothing about that.
+  if (!manifest || !interventions.every(isLasting)) return story;
   const summary = await summarize(manifest, fit, outcome, stderr, async (attempt) =>
     attempt === followed ? ending : endingOf(attempt),
   );
@@ -112,6 +136,13 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
     ...story,
     summary: { ...summary, cluster: { ...summary.cluster, ...(text !== input.manifest && { text }) } },
   };
+}
+
+/** If the reader closes the registry, a run with an open one tells when to do it. */
+async function timeOfPull(input: StoryInput, code: ReaderCode): Promise<number | undefined> {
+  if (!code.interventions?.includes('stop registry')) return undefined;
+  const interventions = code.interventions.filter((each) => each !== 'stop registry');
+  return (await tellStory(input, { ...code, interventions })).pods[0]?.containers[0]?.pull?.from ?? 0;
 }
 
 function checkReplicas(objects: readonly Workload[], command: string): void {
@@ -176,6 +207,7 @@ function read(
     lines: podSent ? cardLines(run, podSent, versions(pod), webhook) : (own ?? []),
     ownerLines: podSent && own,
     request,
+    calls: (code.webhook ?? code.plugin) && callsOf(run.trace),
     endsAt,
   });
   return { ...facts, scenes: scenesOf(facts, service !== undefined) };

@@ -3,7 +3,18 @@ import type { NodeObstacle } from '../why/causes/stages.ts';
 
 /** Why a story stops early. Its sentences have `code` in backticks. */
 export interface StoryVerdict {
-  readonly obstacle: 'input' | 'rejection' | 'no pod' | 'no node' | 'no kubelet' | NodeObstacle | 'service';
+  readonly obstacle:
+    | 'input'
+    | 'rejection'
+    | 'storage'
+    | 'no watcher'
+    | 'no pod'
+    | 'no node'
+    | 'no kubelet'
+    | NodeObstacle
+    | 'service';
+  /** One of the reader's interventions stops the story. */
+  readonly isIntended?: boolean;
   readonly causes: readonly Cause[];
   readonly blame: Blame;
   /** A word or two for a label, such as `ErrImagePull`. */

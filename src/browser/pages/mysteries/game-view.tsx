@@ -120,7 +120,7 @@ function Start({ game }: { readonly game: Game }): ComponentChildren {
   };
   return (
     <>
-      <button type="button" class={cluster === 'running' ? 'button' : 'button main'} onClick={press}>
+      <button type="button" class={cluster === 'running' ? 'button' : 'button main-button'} onClick={press}>
         {label}
       </button>
       {cluster === 'none' && hasCommands && (

@@ -36,7 +36,7 @@ export function ListView({ book, instructors = [], progressOf }: Props): Compone
       <p class="buttons">
         <button
           type="button"
-          class="button main"
+          class="button main-button"
           id="surprise-me"
           disabled={!progressOf || groups.length === 0}
           onClick={() => location.assign(surprise(all.filter(isShown), isSolved))}

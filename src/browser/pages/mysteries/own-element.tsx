@@ -106,7 +106,7 @@ function Link({ own, play }: Props): ComponentChildren {
   return (
     // The link is for the old text until the check has made a new one.
     <p class="buttons" inert={checked.text !== own.text.value}>
-      <a class="button main" href={href}>
+      <a class="button main-button" href={href}>
         Try it
       </a>
       <button type="button" class="button" onClick={() => void copy()}>

@@ -13,7 +13,7 @@ interface Said {
 
 export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
   const [said, setSaid] = useState<Said | undefined>(undefined);
-  const [premise, scene] = [telling.premise.value, telling.scene.value];
+  const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
   useEffect(() => setSaid(undefined), [premise, scene]);
   const copy = async (): Promise<Said> => {
     const { fragmentOf } = await import('./link.ts');

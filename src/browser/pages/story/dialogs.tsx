@@ -1,8 +1,9 @@
-/** The two dialogs: one takes a manifest, and one shows the followed document with each line's author. */
+/** The dialog, which takes a manifest, or shows the followed document or the run as code. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../programs/manifest/bad-input.ts';
 import { type Author, documentAt } from '../../../programs/story/story.ts';
+import { AsCode } from './as-code.tsx';
 import { textOfFiles } from './file-text.ts';
 import { begin, openManifest } from './first-screen.tsx';
 import type { PageProps, StoryPage } from './page.ts';
@@ -21,6 +22,7 @@ export function Dialogs({ page }: PageProps): ComponentChildren {
   return (
     <dialog ref={dialog} aria-labelledby="story-dialog" onClose={() => (page.dialog.value = undefined)}>
       {open === 'manifest' && <Manifest page={page} />}
+      {open === 'code' && <AsCode page={page} />}
       {open === 'document' && <Document page={page} />}
     </dialog>
   );
@@ -93,7 +95,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
         {!manifest.isSaved.value && ' This text won’t survive a reload.'}
       </p>
       <p class="actions">
-        <button type="submit" class="action">
+        <button type="submit" class="main-button">
           {telling.pending.value ? 'Running…' : 'Run it'}
         </button>
         <label class="file">
@@ -143,7 +145,7 @@ const authors: Readonly<Record<Author, readonly [tone: string, name: string]>> =
 };
 
 function Document({ page }: PageProps): ComponentChildren {
-  const story = page.telling.story.value;
+  const story = page.telling.shown.value;
   const scene = story.scenes.find(({ id }) => id === page.telling.scene.value);
   const { kind, name, lines } = documentAt(story, scene?.to ?? story.endsAt);
   return (

@@ -7,7 +7,7 @@ import { deployment } from './examples.ts';
 import { begin } from './first-screen.tsx';
 import type { PageProps } from './page.ts';
 import { moral } from './words/run-words.ts';
-import { Words } from './words.tsx';
+import { Code, Words } from './words.tsx';
 
 export function Unreached({ page }: PageProps): ComponentChildren {
   const { scenes } = page.telling.story.value;
@@ -39,7 +39,7 @@ export function Poster({ page }: PageProps): ComponentChildren {
   return (
     <>
       <h2>
-        What happens when you run <code>{story.command}</code>
+        What happens when you run <Code text={story.command} />
       </h2>
       <ol class="stops">
         {posterLinesOf(story).map(({ number, tone, who, does, scene }) => (

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { StoryInput } from '../../../programs/story/input.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
 import type { StoryLink } from './link.ts';
-import type { PageProps, StoryPage } from './page.ts';
+import { follow, type PageProps, type StoryPage } from './page.ts';
 import { ProblemNote } from './words.tsx';
 
 /** Tells the story for an input, and goes to its first scene. */
@@ -48,7 +48,7 @@ export function FirstScreen({ page }: PageProps): ComponentChildren {
           class="paste"
           onClick={() => openManifest(page, isOwn || !page.manifest.text.peek() ? input.manifest : undefined)}
         >
-          {isOwn ? 'Edit your YAML' : 'Paste your own YAML'}
+          {isOwn ? 'Edit your YAML' : 'Your own YAML'}
         </button>
       </fieldset>
     </>
@@ -66,7 +66,7 @@ export function openManifest(page: StoryPage, text?: string): void {
 function Command({ page }: PageProps): ComponentChildren {
   const { telling } = page;
   const premise = telling.premise.value;
-  const { command } = telling.story.value;
+  const command = (premise.interventions?.length && premise.input.command) || telling.story.value.command;
   const [typed, setTyped] = useState(command);
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => setTyped(command), [premise]);
@@ -103,8 +103,8 @@ function Command({ page }: PageProps): ComponentChildren {
           }}
         />
       </label>
-      <button type="submit">
-        {telling.pending.value && !telling.builtNameOf(telling.pending.value) ? 'Running…' : 'Run ↵'}
+      <button type="submit" class="main-button">
+        {telling.pending.value && !telling.builtNameOf(telling.pending.value) ? 'Running…' : 'Follow it'}
       </button>
     </form>
   );
@@ -113,12 +113,10 @@ function Command({ page }: PageProps): ComponentChildren {
 /** What a link has brought, to look at before it runs. */
 function Offer({ page, link }: PageProps & { readonly link: StoryLink }): ComponentChildren {
   const { telling } = page;
-  const { input, programs, scene } = link;
+  const { input, programs } = link;
   const edited = switchNames.filter((name) => ![undefined, telling.originals[name]].includes(programs[name]));
   const accept = async (): Promise<void> => {
-    if (!(await telling.retell({ input, programs }))) return;
-    page.offer.value = undefined;
-    page.goTo(scene, true);
+    if (await follow(page, link, true)) page.offer.value = undefined;
   };
   return (
     <div class="offer" data-tone="reader">
@@ -129,7 +127,7 @@ function Offer({ page, link }: PageProps & { readonly link: StoryLink }): Compon
       <pre tabIndex={0}>
         {[input.manifest ?? input.command, ...edited.map((name) => programs[name])].join('\n\n')}
       </pre>
-      <button type="button" class="action" onClick={accept}>
+      <button type="button" class="main-button" onClick={accept}>
         {telling.pending.value ? 'Running…' : 'Run this story'}
       </button>
     </div>

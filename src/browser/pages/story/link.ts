@@ -1,13 +1,15 @@
 /**
  * A link to a story: `#story1.`, and then packed JSON with the input, the programs and the scene. The number is the
- * version. A program that the reader hasn't edited is `true`, so it follows the book.
+ * version. A program that the reader hasn't edited is `true`, so it follows the book. Version 2 adds
+ * `interventions`, and a link without any stays at version 1.
  */
 import type { StoryInput } from '../../../programs/story/input.ts';
+import { isIntervention } from '../../../programs/story/interventions/intervention.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
 import { exampleOf, switchNames } from './examples.ts';
 import type { Premise, Sources } from './telling.ts';
 
-const VERSION = 1;
+const VERSION = 2;
 const UNPACKED_BYTES_MAX = 2_000_000;
 /** A longer manifest wouldn't fit, and finding its Secrets would take seconds. */
 const MANIFEST_CHARS_MAX = 600_000;
@@ -19,7 +21,7 @@ export interface StoryLink extends Premise {
 
 /** Rejects with a LinkError if the link would be too long. */
 export async function fragmentOf(
-  { input: whole, programs, scene }: StoryLink,
+  { input: whole, programs, interventions = [], scene }: StoryLink,
   originals: Sources['originals'],
 ): Promise<{ fragment: string; hadSecrets: boolean }> {
   if ((whole.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
@@ -27,8 +29,14 @@ export async function fragmentOf(
     ? { input: whole, hadSecrets: false }
     : (await import('../../../programs/story/without-secrets.ts')).withoutSecrets(whole);
   const own = switchNames.map((name) => [name, programs[name] === originals[name] || programs[name]]);
-  const json = JSON.stringify({ ...input, ...Object.fromEntries(own), scene });
-  const fragment = `#story${VERSION}.${await pack(json)}`;
+  const isTouched = interventions.length > 0;
+  const json = JSON.stringify({
+    ...input,
+    ...Object.fromEntries(own),
+    ...(isTouched && { interventions }),
+    scene,
+  });
+  const fragment = `#story${isTouched ? VERSION : 1}.${await pack(json)}`;
   if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)
     throw new LinkError(TOO_LARGE);
   return { fragment, hadSecrets };
@@ -40,8 +48,9 @@ export async function linkIn(fragment: string, originals: Sources['originals']):
   if (Number(version) > VERSION)
     throw new LinkError('This link is from a newer version of the book. Reload the page.');
   const fields = parsed(await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'));
-  const { command, manifest, follow, without, scene } = fields;
+  const { command, manifest, follow, without, interventions = [], scene } = fields;
   if (typeof command !== 'string' || typeof scene !== 'string') throw new LinkError(broken);
+  if (!Array.isArray(interventions) || !interventions.every(isIntervention)) throw new LinkError(broken);
   const input: StoryInput = {
     command,
     ...(typeof manifest === 'string' && { manifest }),
@@ -52,7 +61,12 @@ export async function linkIn(fragment: string, originals: Sources['originals']):
     const source = fields[name] === true ? originals[name] : fields[name];
     return typeof source === 'string' ? [[name, source]] : [];
   });
-  return { input, programs: Object.fromEntries(programs), scene };
+  return {
+    input,
+    programs: Object.fromEntries(programs),
+    ...(interventions.length > 0 && { interventions }),
+    scene,
+  };
 }
 
 function parsed(json: string): Record<string, unknown> {

@@ -1,12 +1,19 @@
 /** What every part of the title page gets: the story, and the state of the controls around it. */
-import { type Signal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { isLasting } from '../../../programs/story/interventions/intervention.ts';
+import { type Clock, createClock } from '../../pictures/clock/clock.ts';
+import { type Script, scriptOf } from '../../pictures/world/story/frame.ts';
 import type { SwitchName } from './examples.ts';
 import type { StoryLink } from './link.ts';
 import type { Telling } from './telling.ts';
 
 export interface StoryPage {
   readonly telling: Telling;
-  readonly dialog: Signal<'manifest' | 'document' | undefined>;
+  /** For the story in the picture, and for the one that the other scenes go on with. */
+  readonly script: ReadonlySignal<Script>;
+  readonly lastingScript: ReadonlySignal<Script>;
+  readonly clock: Clock;
+  readonly dialog: Signal<'manifest' | 'document' | 'code' | undefined>;
   /** The text in the manifest's dialog. */
   readonly manifest: Draft;
   /** The line that this dialog selects when it opens. */
@@ -19,6 +26,10 @@ export interface StoryPage {
   readonly titles: Readonly<Record<string, string>>;
   /** Scrolls to a scene. With `begins`, the keyboard's focus moves to Next. */
   goTo(scene: string, begins?: boolean): void;
+  /** Whether the scene's text goes on below the window. */
+  readonly hasMoreText: ReadonlySignal<boolean>;
+  /** Scrolls to the rest of that text. False if there's none. */
+  readOn(): boolean;
   /** Starts loading the engine. */
   warmUp(): void;
 }
@@ -53,11 +64,20 @@ export function draftIn(storage: () => Storage, key: string, initial: string): D
   };
 }
 
-export function pageOf(telling: Telling, rest: Pick<StoryPage, 'titles' | 'goTo' | 'warmUp'>): StoryPage {
+export function pageOf(
+  telling: Telling,
+  rest: Pick<StoryPage, 'titles' | 'goTo' | 'hasMoreText' | 'readOn' | 'warmUp'>,
+): StoryPage {
   const program = (name: SwitchName): Draft =>
     draftIn(() => localStorage, `one-pod.story.${name}`, telling.originals[name]);
+  const lastingScript = computed(() => scriptOf(telling.story.value));
   return {
     telling,
+    script: computed(() =>
+      telling.shown.value === telling.story.value ? lastingScript.value : scriptOf(telling.shown.value),
+    ),
+    lastingScript,
+    clock: createClock([]),
     dialog: signal(undefined),
     // A manifest may have Secrets, so it's only kept until the tab closes.
     manifest: draftIn(() => sessionStorage, 'one-pod.story.manifest', ''),
@@ -66,6 +86,18 @@ export function pageOf(telling: Telling, rest: Pick<StoryPage, 'titles' | 'goTo'
     offer: signal(undefined),
     ...rest,
   };
+}
+
+/** Tells a link's story, goes to its scene, and repeats its interventions there. False if the story fails. */
+export async function follow(
+  { telling, goTo }: StoryPage,
+  { scene, interventions = [], ...premise }: StoryLink,
+  begins = false,
+): Promise<boolean> {
+  if (!(await telling.retell({ ...premise, interventions: interventions.filter(isLasting) }))) return false;
+  goTo(scene, begins);
+  if (!interventions.every(isLasting)) void telling.intervene(interventions, scene);
+  return true;
 }
 
 export interface PageProps {

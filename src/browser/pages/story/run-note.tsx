@@ -4,6 +4,7 @@ import type { Story, StoryScene } from '../../../programs/story/story.ts';
 import type { StoryVerdict } from '../../../programs/story/verdict.ts';
 import { exampleOf, plainPod } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
+import { Invitation } from './invitation.tsx';
 import type { PageProps } from './page.ts';
 import { ProgramSwitch } from './program-switch.tsx';
 import { descriptionOf } from './words/descriptions.ts';
@@ -20,20 +21,15 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
   if (!scene) return null;
   const verdict = scene.state === 'stuck' ? story.verdict : undefined;
   const printed = printedIn(story, scene);
+  const words = verdict ? '' : runWords(story, scene);
   return (
     <>
       <p class="visually-hidden">The picture: {descriptionOf(story, scene)}</p>
       <div class="run" data-tone={verdict && 'bad'}>
-        {verdict ? (
-          <Stuck page={page} verdict={verdict} />
-        ) : (
+        {verdict && <Stuck page={page} verdict={verdict} />}
+        {words && (
           <p>
-            <b>In your run:</b> <Words text={runWords(story, scene)} />{' '}
-            {['send', 'check', 'bind', 'report'].includes(scene.kind) && story.lines.length > 0 && (
-              <button type="button" class="link" onClick={() => (page.dialog.value = 'document')}>
-                Open the document
-              </button>
-            )}
+            <Words text={words} />
           </p>
         )}
         {printed && (
@@ -43,6 +39,7 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
         )}
         {scene.kind === 'send' && <Documents page={page} />}
       </div>
+      <Invitation page={page} id={id} />
       {scene.kind === 'check' && <ProgramSwitch page={page} name="webhook" />}
       {scene.kind === 'schedule' && <ProgramSwitch page={page} name="plugin" />}
       {telling.scene.value === id && !page.dialog.value && <ProblemNote problem={telling.problem.value} />}
@@ -78,7 +75,7 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
       </p>
       <p class="actions">
         {mend && (
-          <button type="button" class="action" onClick={() => telling.retell({ input: plainPod.input })}>
+          <button type="button" class="main-button" onClick={() => telling.retell({ input: plainPod.input })}>
             {mend}
           </button>
         )}

@@ -1,42 +1,79 @@
-/** The picture that stays in view, and its controls. */
+/** What stays in view: the picture with its scene's stops, and the bar below the whole page. */
 import type { ComponentChildren } from 'preact';
-import { useCallback, useMemo } from 'preact/hooks';
-import { createClock } from '../../pictures/clock/clock.ts';
-import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
+import { useCallback } from 'preact/hooks';
+import { PlayButton, StopBar } from '../../pictures/clock/clock-bar.tsx';
+import type { Handle } from '../../pictures/world/story/handles.ts';
 import { StoryWorld } from '../../pictures/world/story/story-world.tsx';
+import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { CopyLink } from './copy-link.tsx';
 import type { PageProps, StoryPage } from './page.ts';
+import { SecondBar } from './second-bar.tsx';
 
-/** Goes forward or back by one scene. After the poster come the ways into the book. */
-export function step({ telling, goTo }: StoryPage, by: 1 | -1): void {
+/** Goes forward or back by one scene, or first through the rest of its text. After the poster come the ways into the book. */
+export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): void {
+  if (by === 1 && readOn()) return;
   const route = telling.route.peek();
   const index = route.indexOf(telling.scene.peek()) + by;
   if (index >= 0) goTo(route[index] ?? 'onward');
 }
 
+/** An intervention can stop the story before it gets to the reader's scene. Then the picture shows where. */
+function pictured({ telling }: StoryPage): string {
+  const { scenes } = telling.shown.value;
+  const id = telling.scene.value;
+  const isUnreached = scenes.some((each) => each.id === id && each.state === 'unreached');
+  return (isUnreached && scenes.find(({ state }) => state === 'stuck')?.id) || id;
+}
+
 export function Stage({ page }: PageProps): ComponentChildren {
-  const { telling } = page;
-  const clock = useMemo(() => createClock([]), []);
+  const { telling, clock } = page;
   const openDocument = useCallback(() => (page.dialog.value = 'document'), [page]);
-  const [story, scene] = [telling.story.value, telling.scene.value];
+  const touch = useCallback(({ leadsTo }: Handle) => void telling.intervene(leadsTo), [telling]);
+  const scene = telling.scene.value;
   return (
     <>
       <div class="picture">
-        <StoryWorld story={story} scene={scene} clock={clock} onOpenDocument={openDocument} />
+        <StoryWorld
+          script={page.script.value}
+          scene={pictured(page)}
+          clock={clock}
+          onOpenDocument={openDocument}
+          onTouch={touch}
+        />
       </div>
-      <nav class="ruler" aria-label="Scenes" hidden={scene === 'title'}>
-        <div class="time">{scene !== 'poster' && <ClockBar clock={clock} />}</div>
+      <div class="scene-tools" hidden={scene === 'title'}>
+        {scene !== 'poster' && <StopBar clock={clock} />}
         <CopyLink page={page} />
-        <button type="button" onClick={() => step(page, -1)}>
-          Back
-        </button>
-        <button type="button" class="action" data-next onClick={() => step(page, 1)}>
-          Next
-        </button>
-      </nav>
+      </div>
       <p class="visually-hidden" aria-live="polite">
         {page.titles[scene]}
       </p>
+    </>
+  );
+}
+
+export function Ruler({ page }: PageProps): ComponentChildren {
+  const isTitle = page.telling.scene.value === 'title';
+  return (
+    <>
+      <Time page={page} />
+      <button type="button" hidden={isTitle} onClick={() => step(page, -1)}>
+        Back
+      </button>
+      <button type="button" class="main-button" hidden={isTitle} data-next onClick={() => step(page, 1)}>
+        {page.hasMoreText.value ? 'More' : 'Next'}
+      </button>
+    </>
+  );
+}
+
+/** The part of the ruler that changes in every frame. */
+function Time({ page }: PageProps): ComponentChildren {
+  const { story, timeline } = page.script.value;
+  return (
+    <>
+      <PlayButton clock={page.clock} />
+      <SecondBar story={story} moment={instantOf(timeline, pictured(page), page.clock.time.value)} />
     </>
   );
 }

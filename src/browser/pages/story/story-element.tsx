@@ -2,16 +2,17 @@
  * `<one-pod-story>`: the title page. The build has written the general text, and the plain Pod's story into it.
  * This element draws the parts that depend on the run, and connects scrolling, keys, dropped files and links.
  */
-import { effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../programs/story/story.ts';
+import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
 import { Poster, Unreached } from './ending.tsx';
 import { FirstScreen } from './first-screen.tsx';
-import { pageOf, type StoryPage } from './page.ts';
+import { follow, pageOf, type StoryPage } from './page.ts';
 import { RunNote } from './run-note.tsx';
 import { SceneScroller } from './scroll.ts';
-import { Stage, step } from './stage.tsx';
+import { Ruler, Stage, step } from './stage.tsx';
 import { SummarySlot } from './summary-slot.tsx';
 import { type Sources, Telling } from './telling.ts';
 
@@ -47,6 +48,8 @@ export class StoryElement extends HTMLElement {
           if (begins)
             setTimeout(() => this.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }));
         }),
+      hasMoreText: scroller.hasMoreText,
+      readOn: () => scroller.readOn(),
       warmUp: () =>
         void loadSandbox()
           .then(({ warmUp }) => warmUp(this))
@@ -60,6 +63,12 @@ export class StoryElement extends HTMLElement {
     signal.addEventListener(
       'abort',
       effect(() => this.setAttribute('data-at', telling.scene.value)),
+    );
+    // The first scene has something to touch, and that takes the engine.
+    const hasBegun = computed(() => telling.scene.value !== 'title');
+    signal.addEventListener(
+      'abort',
+      effect(() => void (hasBegun.value && page.warmUp())),
     );
     this.#listen(page, signal);
     void openLink(page);
@@ -77,9 +86,11 @@ export class StoryElement extends HTMLElement {
     };
     drawInto(this, 'first-screen', <FirstScreen page={page} />);
     drawInto(this, 'stage', <Stage page={page} />);
+    drawInto(this, 'ruler', <Ruler page={page} />);
     for (const section of sections)
       drawInto(section, 'run', <RunNote page={page} id={section.dataset['scene'] ?? ''} />);
     drawInto(this, 'summary', <SummarySlot page={page} />);
+    for (const section of sections) drawInto(section, 'copy-link', <CopyLink page={page} />);
     drawInto(this, 'unreached', <Unreached page={page} />);
     drawInto(this, 'poster', <Poster page={page} />);
     drawInto(this, 'dialogs', <Dialogs page={page} />);
@@ -108,7 +119,9 @@ export class StoryElement extends HTMLElement {
     const isInView = this.getBoundingClientRect().bottom > innerHeight / 2;
     if (
       !isInView ||
-      target.closest('dialog, textarea, input:not([role="switch"]), pre, [contenteditable], header')
+      target.closest(
+        'dialog, textarea, input:not([role="switch"]), pre, one-pod-cell, [contenteditable], header',
+      )
     )
       return;
     if (key === 'Enter' && target === document.body && page.telling.scene.peek() === 'title')
@@ -142,14 +155,14 @@ function showSections({ scenes }: Story, sections: readonly HTMLElement[]): void
   }
 }
 
-/** An example opens at once, because the build has run it. Anything else waits for a click. */
+/** An example opens at once, because it has no one else's code or text. Anything else waits for a click. */
 async function openLink(page: StoryPage): Promise<void> {
   const { telling } = page;
   if (!/^#story\d+\./.test(location.hash)) return;
   try {
-    const { scene, ...premise } = await (await import('./link.ts')).linkIn(location.hash, telling.originals);
-    page.offer.value = telling.builtNameOf(premise) ? undefined : { ...premise, scene };
-    page.goTo(!page.offer.peek() && (await telling.retell(premise)) ? scene : 'title');
+    const link = await (await import('./link.ts')).linkIn(location.hash, telling.originals);
+    page.offer.value = telling.builtNameOf({ ...link, interventions: [] }) ? undefined : link;
+    if (page.offer.peek() || !(await follow(page, link))) page.goTo('title');
   } catch (error) {
     telling.problem.value = { message: (error as Error).message };
   }

@@ -2,6 +2,7 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Problem } from '../../../programs/manifest/bad-input.ts';
 import type { StoryInput } from '../../../programs/story/input.ts';
+import { type Intervention, isLasting } from '../../../programs/story/interventions/intervention.ts';
 import type { Told } from '../../../programs/story/show.ts';
 import type { Story } from '../../../programs/story/story.ts';
 import { builtName, exampleOf, plainPod, type SwitchName, switchNames } from './examples.ts';
@@ -12,6 +13,7 @@ export type Programs = { readonly [name in SwitchName]?: string | undefined };
 export interface Premise {
   readonly input: StoryInput;
   readonly programs: Programs;
+  readonly interventions?: readonly Intervention[] | undefined;
 }
 
 export interface ProgramError {
@@ -35,10 +37,17 @@ export interface Sources {
   run(premise: Premise): Promise<Result>;
 }
 
+interface Tale {
+  readonly story: Story;
+  readonly premise: Premise;
+}
+
 export class Telling {
   readonly originals: Sources['originals'];
   readonly #sources: Sources;
   readonly #told;
+  /** A run with an intervention that only lasts while the reader stays in its scene. */
+  readonly #trial = signal<(Tale & { readonly scene: string }) | undefined>(undefined);
   /** What the reader asked for last, while it runs. */
   readonly pending = signal<Premise | undefined>(undefined);
   readonly problem = signal<Problem | undefined>(undefined);
@@ -48,6 +57,12 @@ export class Telling {
   readonly story: ReadonlySignal<Story> = computed(() => this.#told.value.story);
   /** What `story` is about. */
   readonly premise: ReadonlySignal<Premise> = computed(() => this.#told.value.premise);
+  readonly #current = computed(() =>
+    this.#trial.value?.scene === this.scene.value ? this.#trial.value : this.#told.value,
+  );
+  /** The story in the picture, and what it's about. They differ from the two above during a trial. */
+  readonly shown: ReadonlySignal<Story> = computed(() => this.#current.value.story);
+  readonly shownPremise: ReadonlySignal<Premise> = computed(() => this.#current.value.premise);
   /** What Back and Next go through. */
   readonly route: ReadonlySignal<readonly string[]> = computed(() => [
     'title',
@@ -59,15 +74,34 @@ export class Telling {
   constructor(story: Story, sources: Sources) {
     this.#sources = sources;
     this.originals = sources.originals;
-    this.#told = signal<{ story: Story; premise: Premise }>({
+    this.#told = signal<Tale>({
       story,
       premise: { input: plainPod.input, programs: {} },
+    });
+    this.scene.subscribe((scene) => {
+      if (scene !== this.#trial.peek()?.scene) this.#trial.value = undefined;
     });
   }
 
   /** Tells the story again with a change. False if that fails, and then the old story stays. */
-  async retell(change: Partial<Premise>): Promise<boolean> {
-    const premise = { ...(this.pending.peek() ?? this.premise.peek()), ...change };
+  retell(change: Partial<Premise>): Promise<boolean> {
+    const { input, programs } = this.pending.peek() ?? this.premise.peek();
+    // Interventions name the nodes and containers of one input's story.
+    const interventions = change.input ? undefined : this.premise.peek().interventions;
+    return this.#run({ input, programs, interventions, ...change });
+  }
+
+  /** Tells the story again with these interventions in the place of the current ones. */
+  async intervene(interventions: readonly Intervention[], scene = this.scene.peek()): Promise<boolean> {
+    const premise = this.premise.peek();
+    if (String(interventions) !== String(premise.interventions ?? []))
+      return this.#run({ ...premise, interventions }, scene);
+    this.pending.value = this.#trial.value = undefined;
+    return true;
+  }
+
+  /** With `scene`, a story that can't go on is only a trial in that scene. */
+  async #run(premise: Premise, scene?: string): Promise<boolean> {
     this.pending.value = premise;
     const { told, errors } = await this.#tell(premise).catch(
       ({ message }: Error): Result => ({ told: { problem: { message } }, errors: [] }),
@@ -78,7 +112,13 @@ export class Telling {
       this.errors.value = errors;
       this.problem.value = told && 'problem' in told ? told.problem : undefined;
       if (!told || 'problem' in told) return;
-      this.#told.value = { story: told.story, premise };
+      const tale = { story: told.story, premise };
+      if (scene && (told.story.verdict?.isIntended || !premise.interventions?.every(isLasting))) {
+        this.#trial.value = scene === this.scene.peek() ? { ...tale, scene } : undefined;
+        return;
+      }
+      this.#trial.value = undefined;
+      this.#told.value = tale;
       if (!this.route.peek().includes(this.scene.peek()))
         this.scene.value = this.route.peek().at(-2) ?? 'title';
     });
@@ -92,10 +132,12 @@ export class Telling {
   }
 
   /** The name of the story if the build has run it. Then nothing has to run here. */
-  builtNameOf({ input, programs }: Premise): string | undefined {
+  builtNameOf({ input, programs, interventions = [] }: Premise): string | undefined {
     const example = exampleOf(input);
     const on = switchNames.filter((name) => programs[name] !== undefined);
-    return example && on.every((name) => programs[name] === this.originals[name])
+    return example &&
+      interventions.length === 0 &&
+      on.every((name) => programs[name] === this.originals[name])
       ? builtName(example, on)
       : undefined;
   }

@@ -2,10 +2,25 @@
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../programs/manifest/bad-input.ts';
 
+/** Browsers would break `--image` after its dashes. A longer word has to break on a phone. */
+export const Code = ({ text }: { readonly text: string }): ComponentChildren => (
+  <code>
+    {text.split(/(\S+)/).map((word, index) =>
+      word.includes('-') && word.length <= 24 ? (
+        <span key={index} class="unbroken">
+          {word}
+        </span>
+      ) : (
+        word
+      ),
+    )}
+  </code>
+);
+
 export const Words = ({ text }: { readonly text: string }): ComponentChildren =>
   text
     .split('`')
-    .map((part, index) => (index % 2 ? <code key={index}>{part}</code> : part.replaceAll("'", '’')));
+    .map((part, index) => (index % 2 ? <Code key={index} text={part} /> : part.replaceAll("'", '’')));
 
 export const ProblemNote = ({ problem }: { readonly problem: Problem | undefined }): ComponentChildren => (
   <div class="problem" data-tone="bad" role="alert">

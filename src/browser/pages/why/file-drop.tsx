@@ -49,7 +49,7 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
         <p class="controls">
           <button
             type="button"
-            class="button primary read-text"
+            class="button main-button read-text"
             disabled={!store}
             onClick={() => readText(field.current?.value ?? '')}
           >
@@ -58,7 +58,7 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
           <button
             ref={chooseButton}
             type="button"
-            class="button primary"
+            class="button main-button"
             disabled={!store}
             onClick={() => picker.current?.click()}
           >

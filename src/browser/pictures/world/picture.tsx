@@ -69,6 +69,8 @@ const Leader = memo<PlacedLabel>(({ tone, box, anchor: [x, y], look }) => {
 const Tag = memo<PlacedLabel>(({ tone, text, note, look, isCode, box, fontSize }) => {
   const [width, height] = [box.right - box.left, box.bottom - box.top];
   const isFilled = look === 'loud' || look === 'number';
+  const [fill, ink] =
+    tone === 'reader' && look === 'loud' ? ['var(--pen)', '#2b1d00'] : ['var(--accent)', 'var(--paper)'];
   const noteSize = noteSizeOf(fontSize);
   const shape = { x: -width / 2, width, height, rx: look === 'number' ? width / 2 : 7 };
   return (
@@ -89,7 +91,7 @@ const Tag = memo<PlacedLabel>(({ tone, text, note, look, isCode, box, fontSize }
           />
           <rect
             {...shape}
-            fill={isFilled ? 'var(--accent)' : 'var(--paper)'}
+            fill={isFilled ? fill : 'var(--paper)'}
             stroke={look === 'number' ? 'var(--paper)' : undefined}
             stroke-width="2.5"
           />
@@ -100,7 +102,7 @@ const Tag = memo<PlacedLabel>(({ tone, text, note, look, isCode, box, fontSize }
         y={rounded(look === 'number' ? height / 2 + fontSize * 0.35 : fontSize * 1.08)}
         font-size={isCode ? noteSize : fontSize}
         font-weight="600"
-        fill={isFilled ? 'var(--paper)' : 'var(--accent)'}
+        fill={isFilled ? ink : 'var(--accent)'}
       >
         {text}
       </text>
@@ -108,7 +110,7 @@ const Tag = memo<PlacedLabel>(({ tone, text, note, look, isCode, box, fontSize }
         <text
           y={rounded(height - noteSize * 0.5)}
           font-size={noteSize}
-          fill={isFilled ? 'var(--paper)' : 'var(--ink-soft)'}
+          fill={isFilled ? ink : 'var(--ink-soft)'}
         >
           {note}
         </text>

@@ -11,8 +11,9 @@ import { GateSigns, Hall, LitTrack, TowerAndGates, Webhook } from './scenery/api
 import { Base, CONTROLLERS_BASE, SCHEDULER_BASE, Stack } from './scenery/deciders.tsx';
 import { DiskTicks, Etcd } from './scenery/etcd.tsx';
 import { DottedTrail, LitRoad, Pipe, Roads } from './scenery/lanes.tsx';
-import { NodePlot } from './scenery/node.tsx';
+import { Cordon, NodePlot } from './scenery/node.tsx';
 import { Laptop, LaptopIsland, Registry, SCREEN_FONT_SIZE, Screen } from './scenery/outside.tsx';
+import { Runc } from './scenery/sandbox.tsx';
 import type { Cargo, Mover, WorldState } from './state.ts';
 import { isInTower } from './traffic.ts';
 
@@ -35,12 +36,19 @@ export const boostAt = (zoom: number): number => clamp(1.12 / zoom, 1, 1.4);
 export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece[] {
   const pieces: Piece[] = [];
   const add = (key: string, part: string | undefined, drawing: VNode): void => {
-    pieces.push({ key, part, drawing });
+    const isOff = part === 'server' && state.stopped.has(part);
+    pieces.push({ key, part, drawing: isOff ? <g class="world-off">{drawing}</g> : drawing });
   };
   const toneOf = ({ id, tone }: Pick<Station, 'id' | 'tone'>) => (state.readers.has(id) ? 'reader' : tone);
   const addPipe = (station: Station): void => {
     const { id, pipe } = station;
-    add(`pipe ${id}`, `pipe ${id}`, <Pipe way={pipe} tone={toneOf(station)} lit={state.pipes[id] ?? 0} />);
+    // A program that has stopped has no watch.
+    const drawing = state.stopped.has(id) ? (
+      <DottedTrail way={pipe} share={1} tone="quiet" />
+    ) : (
+      <Pipe way={pipe} tone={toneOf(station)} lit={state.pipes[id] ?? 0} />
+    );
+    add(`pipe ${id}`, `pipe ${id}`, drawing);
   };
   const addWatcher = (station: Station): void => {
     const { id, at } = station;
@@ -82,7 +90,7 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
   addWatcher(layout.scheduler);
   for (const [index, stack] of state.scores.entries())
     add(`stack ${index}`, 'scheduler', <Stack index={index} stack={stack} />);
-  add('etcd', 'etcd', <Etcd members={state.disks.length} />);
+  add('etcd', 'etcd', <Etcd isOff={state.disks.map((_, member) => state.stopped.has(`disk ${member}`))} />);
   add('ticks', 'etcd', <DiskTicks disks={state.disks} />);
   addMovers(movers.filter(isBehindServer));
   add('hall', 'server', <Hall />);
@@ -109,7 +117,8 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
   }
   add('laptop', 'kubectl', <Laptop />);
   add('screen', 'kubectl', <Screen lines={state.screen} isReadable={zoom * SCREEN_FONT_SIZE >= READABLE} />);
-  if (state.hasRegistry) add('registry', 'registry', <Registry at={layout.registry} />);
+  if (state.hasRegistry)
+    add('registry', 'registry', <Registry at={layout.registry} isClosed={state.stopped.has('registry')} />);
   for (const [index, trail] of state.trails.entries())
     add(
       `trail ${index}`,
@@ -146,6 +155,10 @@ function shapeOf(cargo: Cargo): VNode {
       return <Layers at={[0, 0, -3]} tone={cargo.tone} />;
     case 'watcher':
       return <Watcher at={[-30, -28, -3]} tone={cargo.tone} awake={1} />;
+    case 'runc':
+      return <Runc />;
+    case 'barrier':
+      return <Cordon at={[-24, -10, -3]} width={48} depth={20} />;
     case 'badge':
       return <Badge tone={cargo.tone} mark={cargo.mark} />;
   }

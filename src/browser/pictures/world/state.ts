@@ -11,8 +11,9 @@ export interface WorldState {
   readonly roads: Record<string, number>;
   readonly pipes: Record<string, number>;
   readonly awake: Record<string, number>;
-  /** The ids of the stations that have stopped, and of those that the reader wrote. */
+  /** What has stopped: a station's id, `server`, `registry`, or `disk 0`. */
   readonly stopped: Set<string>;
+  /** The ids of the stations that the reader wrote. */
   readonly readers: Set<string>;
   /** How far a write has come through the API server, on the `u` axis. */
   checkedTo: number;
@@ -35,6 +36,7 @@ export interface ScreenLine {
 /** A node in the scheduler's list, with its points as bricks. */
 export interface ScoreStack {
   readonly isRefused: boolean;
+  readonly isCordoned: boolean;
   readonly bricks: readonly { readonly height: number; readonly tone: Tone; readonly landed: number }[];
 }
 
@@ -43,6 +45,7 @@ export interface NodeState {
   readonly open: number;
   readonly isCordoned?: boolean;
   readonly isDown?: boolean;
+  readonly isRuntimeDown?: boolean;
   /** How many turns containerd's gear has made. */
   readonly turns?: number;
   readonly images?: readonly { readonly layers: number; readonly tone: Tone }[];
@@ -71,6 +74,8 @@ export interface ContainerState {
   readonly isMain: boolean;
   readonly files: number;
   readonly cgroup: number;
+  /** How far the walls for its Linux namespaces have risen. */
+  readonly walls: number;
   /** The size of its process, where 1 is normal. */
   readonly size: number;
   readonly tone: Tone;
@@ -102,7 +107,7 @@ export interface Trail {
 
 export type Cargo =
   | { readonly shape: 'document' | 'copy'; readonly bars: readonly Tone[] }
-  | { readonly shape: 'slip' | 'envelope' | 'layer' | 'watcher'; readonly tone: Tone }
+  | { readonly shape: 'slip' | 'envelope' | 'layer' | 'watcher' | 'runc' | 'barrier'; readonly tone: Tone }
   | { readonly shape: 'badge'; readonly tone: Tone; readonly mark: Mark };
 
 export interface Mover {

@@ -55,7 +55,7 @@ export function Card({ cell, colors }: Props): VNode {
         <button
           ref={runButton}
           type="button"
-          class="run"
+          class="run main-button"
           data-action="run"
           title="Ctrl+Enter or ⌘↵"
           aria-keyshortcuts="Control+Enter Meta+Enter Shift+Enter"

@@ -52,7 +52,7 @@ export function openCard({ program: { files, entry }, types, note, opens }: OwnC
   section.querySelector<HTMLElement>('button.run')?.focus({ preventScroll: true });
 }
 
-function colorsOf(code: string): Colors {
+export function colorsOf(code: string): Colors {
   return new Map(tokensOf(code).map((tokens) => [tokens.map(({ text }) => text).join(''), tokens]));
 }
 

@@ -86,6 +86,15 @@ export class Playback {
         : undefined;
   }
 
+  /** Goes to the first stop that shows a step. A link's moment, and a run that the reader has made, stay where they are. */
+  openAtStep(step: number): void {
+    const { moment, run } = this.store;
+    const { origin, typed = [] } = run.peek() ?? {};
+    const position = this.run.peek().events.findIndex((event) => event.step === step) + 1;
+    if (position > 0 && origin === 'book' && typed.length === 0 && !moment.peek())
+      this.clock.seek(Math.ceil(timeAt(this.film.peek(), position)));
+  }
+
   /** Goes to where the reader's change first shows, or else to a step's first event. */
   goToPointOfInterest(step: number | undefined): void {
     const { run, without, side } = this.store;

@@ -1,7 +1,7 @@
 /** The world with its controls: the clock, the two sides of a comparison, and the details of each event. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary } from 'preact/hooks';
+import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { RunWorld } from '../../pictures/world/run/world-at.tsx';
 import { EventDetails } from './event-details.tsx';
@@ -12,7 +12,7 @@ export interface PlayerProps {
   readonly playback: Playback;
   /** The address of the book's first page. */
   readonly root: string;
-  /** The page's step, where the details open. */
+  /** The page's step, where the map and its details open. */
   readonly step?: number | undefined;
   /** Without it, there's no Close button. */
   readonly onClose?: (() => void) | undefined;
@@ -20,6 +20,10 @@ export interface PlayerProps {
 
 export function Player({ playback, root, step, onClose }: PlayerProps): ComponentChildren {
   const showsDetails = useSignal(false);
+  const hasRun = playback.store.run.value !== undefined;
+  useEffect(() => {
+    if (hasRun && step) playback.openAtStep(step);
+  }, [hasRun]);
   const toggleDetails = (): void => {
     showsDetails.value = !showsDetails.value;
     if (showsDetails.value && !playback.store.moment.value) playback.goToPointOfInterest(step);

@@ -9,6 +9,8 @@ type Facts = Omit<Story, 'scenes'>;
 export const sceneOfObstacle: Readonly<Record<StoryVerdict['obstacle'], SceneKind>> = {
   input: 'send',
   rejection: 'check',
+  storage: 'store',
+  'no watcher': 'watch',
   'no pod': 'owners',
   'no node': 'schedule',
   'no kubelet': 'bind',

@@ -1,15 +1,11 @@
 /** What happened in this run, in the scenes on the node. */
 import type { Story, StoryContainer } from '../../../../programs/story/story.ts';
-import { code, count, list, number, sentences, time } from './phrases.ts';
+import { code, list, sentences, time } from './phrases.ts';
 
 export function sandbox({ pods: [pod] }: Story): string {
-  const first = pod?.statuses.find(({ at }) => at > (pod.heardAt ?? 0));
-  return sentences(
-    first && `The kubelet's first write turned kubectl's STATUS to ${code(first.status)}.`,
-    pod?.usesHostNetwork
-      ? "This Pod has `hostNetwork: true`, so it uses its node's network and address instead."
-      : `At ${time(pod?.sandbox.cabledAt)}, the Pod had ${pod?.ip ? `the address ${pod.ip}` : 'an address'}, and none of your containers.`,
-  );
+  return pod?.usesHostNetwork
+    ? "This Pod has `hostNetwork: true`, so it uses its node's network and address instead."
+    : '';
 }
 
 export function image({ pods: [pod] }: Story): string {
@@ -29,7 +25,7 @@ function pulled({ image, isStandIn, pull }: StoryContainer): string {
   if (!pull?.layers.length)
     return `The node already had the layers of ${code(image)}, because another Pod needed them.`;
   const megabytes = (pull.layers.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6).toFixed(1);
-  return `Our simulated ${code(image)} came as ${count(pull.layers.length, 'layer')}, ${megabytes} MB in all. That took ${time(pull.to - pull.from)} from a registry next door. A public one often takes ten seconds.`;
+  return `Our ${code(image)} is tiny, ${megabytes} MB. The real one often takes ten seconds.`;
 }
 
 export function process({ pods: [pod] }: Story): string {
@@ -38,26 +34,23 @@ export function process({ pods: [pod] }: Story): string {
     containers.flatMap((each) => (each.role === role ? code(each.name) : []));
   const [main, ...others] = containers.filter(({ role }) => role === 'main');
   const [inits, sidecars] = [names('init'), names('sidecar')];
-  const started = main?.runs[0]?.startedAt;
   const followers = others.filter(({ runs }) => runs[0]?.startedAt !== undefined);
   return sentences(
     inits.length > 0 &&
       `First, the init container${inits.length > 1 ? 's' : ''} ${list(inits)} had to finish.`,
     sidecars.length > 0 && `The sidecar${sidecars.length > 1 ? 's' : ''} ${list(sidecars)} started early.`,
-    `${main?.isStandIn ? 'The stand-in for ' : ''}${code(main?.name)} started at ${time(started)}, ${main?.hasMemoryLimit ? 'with a' : 'with no'} memory limit.`,
+    main?.isStandIn && `A stand-in runs in place of ${code(main.name)}.`,
+    main?.hasMemoryLimit && 'The first wall also enforces your memory limit.',
     followers.length > 0 &&
       `${list(followers.map(({ name, isReaders }) => (isReaders ? `Your webhook's ${code(name)}` : code(name))))} followed, at the same address.`,
-    "The stored Pod doesn't know that yet.",
   );
 }
 
-export function report({ pods: [pod], writes, owners }: Story): string {
-  const own = writes.filter(({ author, name }) => author === 'kubelet' && name === pod?.name).length;
+export function report({ pods: [pod], owners }: Story): string {
   const last = pod?.statuses.at(-1);
   const main = pod?.containers.filter(({ role }) => role !== 'init') ?? [];
   const restarts = main.filter(({ runs }) => runs.length > 1).map(({ name }) => code(name));
   return sentences(
-    `The kubelet wrote ${own === 1 ? 'once' : own === 2 ? 'twice' : `${number(own)} times`} in all, and the Pod was ${last?.status === 'Completed' ? 'finished' : 'ready'} after ${time(last?.at)}.`,
     owners.at(-1)?.kind === 'Job' &&
       last?.status === 'Running' &&
       "It hadn't finished when we stopped watching.",

@@ -7,6 +7,7 @@ import { facing, onFront, type Point } from '../../shapes/projection.ts';
 import type { Area } from '../floor-plan.ts';
 import { FLOOR, scoreAt } from '../layout.ts';
 import type { ScoreStack } from '../state.ts';
+import { Cordon } from './node.tsx';
 
 export const SCHEDULER_BASE: Area = { at: [16, -418, 0], width: 350, depth: 166 };
 export const CONTROLLERS_BASE: Area = { at: [470, -394, 0], width: 256, depth: 130 };
@@ -45,6 +46,7 @@ export const Stack = memo<{ index: number; stack: ScoreStack }>(({ index, stack 
           </Fade>
         );
       })}
+      {stack.isCordoned && <Cordon at={[-6, -6, 0]} width={50} depth={50} />}
       {stack.isRefused && (
         <g transform={facing([19, 19, 26])}>
           <Badge tone="bad" mark="cross" />

@@ -4,14 +4,22 @@ import { Block, Line, Shadow } from '../../shapes/block.tsx';
 import { Disks } from '../../shapes/buildings.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { Badge } from '../../shapes/process.tsx';
-import { facing, pathThrough } from '../../shapes/projection.ts';
+import { facing, type Point, pathThrough } from '../../shapes/projection.ts';
 import { DECK, ETCD, TOWER, TOWER_RADIUS } from '../layout.ts';
 
 /** The distance between members, and their size. More than three shrink to fit. */
 const pitchOf = (members: number): number => Math.min(76, 228 / members);
 const memberAt = (member: number, members: number): number => (member - (members - 1) / 2) * pitchOf(members);
 
-export const Etcd = memo<{ members: number }>(({ members }) => {
+/** The middle of a member's front, where its tick goes. */
+export const diskAt = (member: number, members: number): Point => [
+  ETCD - 20,
+  memberAt(member, members) + 26,
+  DECK + 25,
+];
+
+export const Etcd = memo<{ isOff: readonly boolean[] }>(({ isOff }) => {
+  const members = isOff.length;
   const half = -memberAt(0, members) + 50;
   const link = TOWER + TOWER_RADIUS - 14;
   const wires =
@@ -31,7 +39,7 @@ export const Etcd = memo<{ members: number }>(({ members }) => {
       <Line d={wires} color="var(--solid)" width={5} />
       {Array.from({ length: members }, (_, member) => (
         <g key={member} transform={facing([ETCD, memberAt(member, members), DECK], pitchOf(members) / 76)}>
-          <Disks />
+          <Disks tone={isOff[member] ? 'quiet' : 'server'} />
         </g>
       ))}
     </g>
@@ -43,10 +51,7 @@ export const DiskTicks = memo<{ disks: readonly number[] }>(({ disks }) =>
   disks.map(
     (share, member) =>
       share > 0 && (
-        <g
-          key={member}
-          transform={facing([ETCD - 20, memberAt(member, disks.length) + 26, DECK + 25], 0.8 * pop(share))}
-        >
+        <g key={member} transform={facing(diskAt(member, disks.length), 0.8 * pop(share))}>
           <Badge tone="good" mark="tick" />
         </g>
       ),

@@ -123,7 +123,7 @@ function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentC
     <>
       <Block material="base" at={[width - 7, 0, 0]} size={[7, depth, wall]} radius={3} />
       <Block material="base" at={[0, 0, 0]} size={[width - 4, 7, wall]} radius={3} />
-      <g data-tone={state.isDown ? 'quiet' : 'runtime'}>
+      <g data-tone={state.isDown || state.isRuntimeDown ? 'quiet' : 'runtime'}>
         <rect
           transform={onGround(imageAt(0))}
           x="-26"
@@ -235,7 +235,7 @@ const Tile = memo<{ plot: Plot; node: string; state: NodeState }>(({ plot, node,
 });
 
 /** A fence of striped tape around a node that takes no new Pods. */
-const Cordon = memo<Area>(({ at, width, depth }) => {
+export const Cordon = memo<Area>(({ at, width, depth }) => {
   const height = Math.min(44, width / 3);
   const corners = [shifted(at, 0, 0), shifted(at, 0, depth), shifted(at, width, depth)];
   const tape = pathThrough(corners.map((corner) => shifted(corner, 0, 0, height * 0.62)));

@@ -74,7 +74,7 @@ export function screenLinesOf(command: string): ScreenLine[] {
   return lines.slice(0, ROWS - 1).map((text) => ({ text }));
 }
 
-export const Registry = memo<{ at: Point }>(({ at }) => (
+export const Registry = memo<{ at: Point; isClosed: boolean }>(({ at, isClosed }) => (
   <g data-tone="quiet" transform={facing(at)}>
     <Block material="land" at={[-22, -20, -LAND_HEIGHT]} size={[240, 140, LAND_HEIGHT]} radius={40} />
     <Shadow at={[0, 0, 0]} of={[196, 100, 16]} length={8} />
@@ -82,6 +82,6 @@ export const Registry = memo<{ at: Point }>(({ at }) => (
     <Shadow at={[22, 28, 10]} of={[152, 44, 6]} length={9} />
     <Layers at={[152, 50, 10]} count={5} tone="quiet" />
     <Layers at={[98, 50, 10]} count={3} tone="quiet" />
-    <Layers at={[44, 50, 10]} count={7} />
+    <Layers at={[44, 50, 10]} count={7} tone={isClosed ? 'quiet' : 'runtime'} />
   </g>
 ));

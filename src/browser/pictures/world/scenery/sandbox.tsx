@@ -6,7 +6,7 @@ import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from '../../shapes/outline.ts';
 import { Cgroup, Process } from '../../shapes/process.tsx';
-import { facing, pathThrough, shifted } from '../../shapes/projection.ts';
+import { facing, onFront, type Point, pathThrough, shifted } from '../../shapes/projection.ts';
 import { type Area, cableTo, imageAt, middleOf, type Spot, spotsIn } from '../floor-plan.ts';
 import type { ContainerState, SandboxState, SmallPod } from '../state.ts';
 import { pathAlong, wayThrough } from '../way.ts';
@@ -48,8 +48,38 @@ const Cable = memo<{ area: Area; share: number }>(({ area, share }) => {
   );
 });
 
+/** The walls that stand for a container's Linux namespaces. The front ones are low, so that the process shows. */
+const Walls = memo<{ at: Point; side: number; grown: number; isFront?: boolean }>(
+  ({ at, side, grown, isFront }) => {
+    const footprint: Footprint = [side, side, 3];
+    const height = side * (isFront ? 0.2 : 0.62) * ease(grown);
+    const [from, to] = isFront ? [RIGHT, LEFT] : [LEFT, RIGHT + 4];
+    return (
+      <Fade to={grown}>
+        <g data-tone="kubectl" transform={facing(shifted(at, -side / 2, -side / 2))}>
+          <path d={wallOf(footprint, height, from, to)} fill="var(--body-front)" fill-opacity=".55" />
+          <Line d={rimOf(footprint, height, from, to)} color="var(--solid)" width={1.6} />
+        </g>
+      </Fade>
+    );
+  },
+);
+
+/** The small program that sets a container up, and then exits. */
+export const Runc = memo<object>(() => (
+  <g data-tone="quiet">
+    <Block at={[-13, -13, 0]} size={[26, 26, 24]} radius={5} />
+    <Line
+      transform={onFront([0, 13, 12])}
+      d="M-7 6 1-2M6.5-3.5a4 4 0 1 1-4-4"
+      color="var(--deep)"
+      width={2.6}
+    />
+  </g>
+));
+
 const Container = memo<{ spot: Spot; state: ContainerState }>(({ spot: { at, radius }, state }) => {
-  const { isMain, files, cgroup, size, tone, mark } = state;
+  const { isMain, files, cgroup, walls, size, tone, mark } = state;
   if (state.isMissing) return <Missing d={`M0 0a${radius} ${radius} 0 1 0-.1 0`} transform={facing(at)} />;
   const glass = radius * 1.25;
   const image = imageAt(0);
@@ -68,6 +98,7 @@ const Container = memo<{ spot: Spot; state: ContainerState }>(({ spot: { at, rad
           <Layers at={at} width={2 * glass + 6} />
         </g>
       </Fade>
+      <Walls at={at} side={2 * glass + 12} grown={walls} />
       <Cgroup at={shifted(at, 0, 0, 6)} radius={glass} grown={cgroup}>
         {size > 0 && (
           <g transform={facing([0, 0, 0], size)}>
@@ -75,6 +106,7 @@ const Container = memo<{ spot: Spot; state: ContainerState }>(({ spot: { at, rad
           </g>
         )}
       </Cgroup>
+      <Walls at={at} side={2 * glass + 12} grown={walls} isFront />
     </>
   );
 });

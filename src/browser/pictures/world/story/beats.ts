@@ -1,4 +1,5 @@
 /** What moves in each scene, and in which order. */
+import { targetsOf } from '../../../../programs/story/interventions/intervention.ts';
 import type { StoryContainer, StoryScene, Write } from '../../../../programs/story/story.ts';
 import { type Cast, rejectingGateOf, writesTo } from './cast.ts';
 import { type Beat, type Timeline, timelineOf } from './timeline.ts';
@@ -14,9 +15,42 @@ export function timelineFor(cast: Cast): Timeline {
     reached.map((scene) => {
       const beats = beatsOf(cast, scene);
       const ending = scene.state === 'stuck' ? [beat('verdict', 'Stuck', 0.6, scene.to)] : [];
-      return { id: scene.id, beats: [...beats, ...ending] };
+      const runsOn =
+        scene.kind === 'watch' && cast.story.interventions?.some((each) => /^(?:stop|pause) /.test(each));
+      return {
+        id: scene.id,
+        beats: [
+          ...beats,
+          ...ending,
+          ...epilogueOf(cast, scene).map((each) => ({ ...each, isEpilogue: true })),
+        ],
+        runsOn: Boolean(runsOn),
+      };
     }),
   );
+}
+
+/** What follows a scene's own beats: the reader's `kill` or `cut`, or the look at the laptop. */
+function epilogueOf(
+  { story: { aftermath, interventions, page } }: Cast,
+  { kind, state }: StoryScene,
+): Beat[] {
+  const isCut = targetsOf(interventions, 'cut').length > 0;
+  const isNoticed = aftermath?.noticedAt !== undefined;
+  if (kind === 'process' && aftermath && !isCut)
+    return [beat('kill', 'Killed', 1.6), ...(isNoticed ? [beat('revive', 'Restarted', 2.2)] : [])];
+  if (kind !== 'report' || state !== 'done') return [];
+  if (aftermath && isCut)
+    return [
+      beat('cut', 'Cut off', 1.4),
+      ...(isNoticed ? [beat('notice', 'NotReady', 2.4)] : []),
+      ...(aftermath.evictedAt === undefined ? [] : [beat('evict', aftermath.status, 3)]),
+    ];
+  return [
+    beat('home', 'Laptop', 1.4),
+    beat('get', 'get pods', 1.8),
+    ...(page ? [beat('visit', 'curl', 2.2)] : []),
+  ];
 }
 
 /** The write that creates an object on the way to the Pod. Level 0 is the followed document. */
@@ -49,7 +83,9 @@ function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
         beat('type', 'Typed', 0.9),
         ...(passage
           ? [beat('build', 'Written', 1.1, passage.sentAt * 0.9), beat('send', 'Sent', 1.3, passage.sentAt)]
-          : []),
+          : story.verdict?.isIntended
+            ? [beat('build', 'Written', 1.1)]
+            : []),
       ];
     case 'check': {
       const gate = rejectingGateOf(passage) ?? 5;
@@ -62,13 +98,20 @@ function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
       ];
     }
     case 'store':
+      if (isStuck) return [beat('hang', 'Waiting', 3, passage?.answeredAt), beat('answer', 'Answered', 1.6)];
       return [
         beat('carry', 'In etcd', 1.4),
         beat('save', 'Stored', 1.3, scene.to),
         beat('answer', 'Answered', 1.8),
       ];
     case 'watch':
-      return [beat('copy 0', 'Copied', 3, scene.to)];
+      return [
+        beat('match', 'Matched', 2.2),
+        ...(targetsOf(story.interventions, 'pause').length > 0
+          ? [beat('wake', 'Started', 1.8, story.owners[0]?.madeAt ?? pod?.decidedAt)]
+          : []),
+        beat('copy 0', isStuck ? 'Waiting' : 'Copied', 3, scene.to),
+      ];
     case 'owners': {
       const level = (scene.owner ?? 0) + 1;
       const write = creationOf(cast, level);
@@ -159,18 +202,19 @@ export const probesOf = ({ probes }: StoryContainer): StoryContainer['probes'] =
 
 function containerBeatsOf(container: StoryContainer, isMain: boolean): Beat[] {
   const { pull, runs } = container;
-  const pullSeconds = pull?.failed ? 0.8 : 1.2 + 0.3 * Math.min(7, pull?.layers.length ?? 0);
+  const layers = Math.min(7, pull?.layers.length ?? 0);
+  const pullSeconds = pull?.failed ? 0.8 : isMain ? 1.4 + 0.6 * layers : 1.2 + 0.3 * layers;
   return [
     ...(isMain ? [beat(keyOf('ask', container), 'Asked', 0.9, pull?.from)] : []),
     beat(keyOf('pull', container), pull?.failed ? 'Refused' : 'Pulled', pullSeconds, pull?.to),
-    ...(isMain ? [beat(keyOf('create', container), 'Files', 0.9, runs[0]?.createdAt)] : []),
+    ...(isMain ? [beat(keyOf('create', container), 'Walls', 7, runs[0]?.createdAt)] : []),
     ...runs
       .slice(0, 2)
       .flatMap(({ startedAt, exitedAt }, run) => [
         beat(
           keyOf('start', container, run),
           run ? 'Restarted' : 'Started',
-          isMain && !run ? 2.6 : 1,
+          isMain && !run ? 2 : 1,
           startedAt,
         ),
         beat(keyOf('exit', container, run), 'Exited', 0.9, exitedAt),

@@ -1,11 +1,8 @@
-/** What lies on top of the picture: the document's most telling lines with their authors, and kubectl's STATUS. */
+/** What lies on top of the picture: the document's most telling lines with their authors. */
 
-import type { ComponentChildren } from 'preact';
-import { type Author, documentAt, type Story } from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+import { type Author, documentAt } from '../../../../programs/story/story.ts';
 import { memo } from '../../shapes/memo.tsx';
 import type { Tone } from '../../shapes/tone.ts';
-import { statusOf } from './cast.ts';
 import type { Frame, Script } from './frame.ts';
 
 const authors: Readonly<Record<Author, readonly [name: string, tone: Tone]>> = {
@@ -76,15 +73,3 @@ export const Card = memo<CardContent & { onOpen: (() => void) | undefined }>(
     </div>
   ),
 );
-
-/** What `kubectl get pods` would print at this time. */
-export function Status({ story, now }: { story: Story; now: number }): ComponentChildren {
-  const { status, isReady, isFailing } = statusOf(story.pods[0], now);
-  const tone = isReady || (status === 'Completed' && !story.verdict) ? 'good' : isFailing ? 'bad' : 'quiet';
-  return (
-    <p class="world-status" data-tone={tone}>
-      <span>STATUS at {timeWords(now)}</span>
-      <code>{status ?? 'no Pod'}</code>
-    </p>
-  );
-}

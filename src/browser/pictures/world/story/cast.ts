@@ -84,6 +84,8 @@ export function statusOf(
 
 /** The index of the gate that rejected a request. */
 export function rejectingGateOf(passage: Passage | undefined): number | undefined {
+  // A timeout comes from etcd, behind the gates.
+  if (passage?.status === 504) return undefined;
   const gate = passage?.gates.findIndex(({ outcome }) => outcome === 'rejected') ?? -1;
   return gate < 0 ? undefined : gate;
 }

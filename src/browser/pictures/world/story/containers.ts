@@ -25,7 +25,21 @@ export function runOf(
 }
 
 /** While the main container starts for the first time, its process is still runc until this share. */
-export const EXEC = 0.8;
+export const EXEC = 0.4;
+
+/** How far runc has come with the main container: it appears, starts a bare process, and puts up each wall. */
+export function setupOf(
+  { share }: Instant,
+  container: StoryContainer,
+): Record<'runc' | 'process' | 'cgroup' | 'walls' | 'files', number> {
+  const done = share(keyOf('create', container), container.runs[0]?.createdAt);
+  const part = (index: number): number => between(done, index / 5, index / 5 + 0.12);
+  return { runc: part(0), process: part(1), cgroup: part(2), walls: part(3), files: part(4) };
+}
+
+/** How far the reader's `kill` has taken the main process away, and how far the kubelet has brought it back. */
+export const killedOf = ({ share }: Instant): number =>
+  ease(between(share('kill'), 0, 0.4)) * (1 - ease(share('revive')));
 
 export function containerOf(cast: Cast, moment: Instant, container: StoryContainer): ContainerState {
   const { share } = moment;
@@ -33,10 +47,13 @@ export function containerOf(cast: Cast, moment: Instant, container: StoryContain
   const { run, started, exited, exitCode } = runOf(moment, container);
   const isStuck = isMain && share('verdict') > 0;
   const isFirst = isMain && run === 0;
+  const setup = setupOf(moment, container);
+  const killed = isMain ? killedOf(moment) : 0;
   const probed = probesOf(container).some(
     ({ at, passed }, probe) => passed && share(keyOf('probe', container, probe), at) >= 1,
   );
   const look = ((): Pick<ContainerState, 'tone' | 'mark'> => {
+    if (killed > 0 && share('revive') === 0) return { tone: 'bad', mark: 'cross' };
     if (exited > 0.5)
       return exitCode || isStuck ? { tone: 'bad', mark: 'cross' } : { tone: 'quiet', mark: 'tick' };
     if (isFirst && started < EXEC) return { tone: 'quiet', mark: undefined };
@@ -48,16 +65,13 @@ export function containerOf(cast: Cast, moment: Instant, container: StoryContain
       mark: container.role === 'init' ? 'waiting' : 'tick',
     };
   })();
-  const grown = isFirst
-    ? pop(between(started, 0, 0.3)) * (1 + 0.14 * pulse(between(started, EXEC, 1)))
-    : pop(started);
+  const grown = isFirst ? pop(setup.process) * (1 + 0.14 * pulse(between(started, EXEC, 1))) : pop(started);
   return {
     isMain,
-    files: isMain
-      ? share(keyOf('create', container), container.runs[0]?.createdAt)
-      : Math.min(1, 2 * started + run),
-    cgroup: (isFirst ? between(started, 0.3, 0.7) : started) * (1 - exited),
-    size: grown * (1 - 0.25 * ease(exited)),
+    files: isMain ? setup.files : Math.min(1, 2 * started + run),
+    cgroup: (isFirst ? setup.cgroup : started) * (1 - exited) * (1 - killed),
+    walls: (isFirst ? setup.walls : isMain ? started : 0) * (1 - exited) * (1 - killed),
+    size: grown * (1 - 0.25 * ease(exited)) * (1 - 0.6 * killed),
     ...look,
     isMissing:
       isStuck &&

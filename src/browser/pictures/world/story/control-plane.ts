@@ -49,7 +49,9 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): vo
   state.screen = hasAnswer ? [...typed, answer] : typed;
   state.hasWebhook = Boolean(passage?.webhook ?? podPassage?.webhook);
   state.disks = etcd.map((_, member) =>
-    between(share('save'), member / etcd.length, (member + 1) / etcd.length),
+    state.stopped.has(`disk ${member}`)
+      ? 0
+      : between(share('save'), member / etcd.length, (member + 1) / etcd.length),
   );
   if (isShown('send') || isShown('enter')) state.roads['kubectl'] = between(u, -160, 10);
   if (isShown('enter') || isShown('carry')) state.checkedTo = u;
@@ -168,6 +170,16 @@ export function actorFor(cast: Cast, level: number): Station | undefined {
   return cast.pod && cast.pod.boundAt !== cast.pod.storedAt ? cast.layout.scheduler : undefined;
 }
 
+/** The engine starts a controller with its first object, but a real controller manager always watches all Pods. */
+export function othersWatching(cast: Cast, level: number): Station[] {
+  const { story, layout } = cast;
+  if (story.owners.length === 0) return [layout.scheduler, ...layout.controllers];
+  const write = story.writes.indexOf(creationOf(cast, level) as Write);
+  return story.watchers
+    .filter(({ role, copies }) => role !== 'kubelet' && copies.some((copy) => copy.write === write))
+    .flatMap(({ name }) => stationOf(cast, name) ?? []);
+}
+
 export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void {
   const { story, layout, drawnPods } = cast;
   for (let level = 0; level <= story.owners.length; level++) {
@@ -178,21 +190,13 @@ export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void
     const times = level < story.owners.length ? [0] : drawnPods.map(({ storedAt }) => storedAt);
     for (const [pile] of times.entries()) {
       const share = moment.shareAmong(key, times, pile);
-      if (actor && (moment.share(key) > 0 || pile > 0))
+      if (actor && !state.stopped.has(actor.id) && (moment.share(key) > 0 || pile > 0))
         sendCopy(state, actor, { key: `${key} ${pile}`, cargo, share, isLit, pile: Math.min(pile, 2) });
     }
     // The other watchers of this kind get a copy too, and have nothing to do with it.
-    const write = story.writes.indexOf(creationOf(cast, level) as Write);
-    for (const { name, copies } of story.watchers) {
-      const other = stationOf(cast, name);
-      if (
-        other &&
-        other !== actor &&
-        other.tone === 'scheduler' &&
-        copies.some((copy) => copy.write === write)
-      )
-        sendCopy(state, other, { key: `${key} ${name}`, cargo, share: moment.share(key), isLit: false });
-    }
+    for (const other of othersWatching(cast, level))
+      if (other !== actor && !state.stopped.has(other.id))
+        sendCopy(state, other, { key: `${key} ${other.id}`, cargo, share: moment.share(key), isLit });
   }
   const bound: Tone[] = [
     ...barsAt(cast, story.owners.length).stored,

@@ -18,9 +18,15 @@ export interface Take {
 export interface Direction {
   /** The points that the camera has to see. They don't depend on the time. */
   readonly shot: readonly Point[];
+  /** The fewer points that a small picture is cropped to. */
+  readonly crop?: readonly Point[];
+  /** Where the camera moves during the scene, and how far it has come. */
+  readonly move?: { readonly shot: readonly Point[]; readonly share: number };
   /** The parts of the world that the scene is about. By default, nothing fades. */
   readonly focus?: readonly string[];
   readonly labels: readonly (Label | false | undefined)[];
+  /** It shows the whole world, which needs less of a margin. */
+  readonly isOverview?: boolean;
   readonly hasCard?: boolean;
   readonly hasKey?: boolean;
 }

@@ -9,11 +9,13 @@ import type { Direction, Take } from './direction.ts';
 import { report, request } from './last-scenes.ts';
 import { image, process, sandbox } from './node-scenes.ts';
 import { drawNodes } from './on-nodes.ts';
+import { drawOutages, markNodes } from './outages.ts';
 import { poster, title } from './overview.ts';
 import { scoresOf } from './scores.ts';
 import { check, send, store } from './server-scenes.ts';
 import { type Instant, instantOf, type Timeline } from './timeline.ts';
-import { bind, owners, schedule, watch } from './watcher-scenes.ts';
+import { watch } from './watch-scene.ts';
+import { bind, owners, schedule } from './watcher-scenes.ts';
 
 /** What all of a story's frames have in common. */
 export interface Script extends Cast {
@@ -36,10 +38,12 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   const scene = script.story.scenes.find((each) => each.id === id && each.state !== 'unreached');
   const moment = instantOf(script.timeline, id, time);
   const state = emptyState();
+  drawOutages(state, script, moment);
   drawOriginal(state, script, moment);
   drawWrites(state, script, moment, ['sandbox', 'image', 'process'].includes(scene?.kind ?? ''));
   drawCopies(state, script, moment);
   drawNodes(state, script, moment);
+  markNodes(state, script, moment);
   state.scores = scoresOf(script, moment);
   const take = { cast: script, moment, state };
   const direction = scene ? direct({ ...take, scene }) : id === 'title' ? title(take) : poster(take);

@@ -1,7 +1,12 @@
 /** The camera and the labels of the last two scenes, which step back from the node. */
 import type { StoryContainer } from '../../../../programs/story/story.ts';
-import { shifted } from '../../shapes/projection.ts';
-import { type Plot, plotOf } from '../layout.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
+import { between, ease, pop } from '../../clock/motion.ts';
+import { type Point, shifted } from '../../shapes/projection.ts';
+import { inPlot } from '../floor-plan.ts';
+import { shortened } from '../labels.ts';
+import { LAPTOP, type Plot, plotOf } from '../layout.ts';
+import type { ScreenLine } from '../state.ts';
 import { keyOf, probesOf } from './beats.ts';
 import { statusOf } from './cast.ts';
 import { containerOf } from './containers.ts';
@@ -12,6 +17,94 @@ import { sandboxIn } from './on-nodes.ts';
 import { clientOn, drawRequest, proxyOn } from './request.ts';
 import { busyShot, kubeletsWithPods, STORED } from './watcher-scenes.ts';
 
+const LAPTOP_SHOT: readonly Point[] = [
+  shifted(LAPTOP, -8, 0, 104),
+  shifted(LAPTOP, 140, 0, 124),
+  shifted(LAPTOP, 0, 110, -10),
+  [-30, 90, 0],
+];
+
+/** Where the reader can cut a kubelet's road. Every such road passes it. */
+export const ROAD_CUT: Point = [-42, 74, 0];
+
+/** The story ends where it began: the reader asks for the Pod, and then for its page. */
+function atHome({ cast, moment, state }: Take, plot: Plot): Direction['labels'] {
+  const { story, pod } = cast;
+  const { share } = moment;
+  const { status = '', isReady } = statusOf(pod, moment.now);
+  const typed = (key: string, lines: readonly string[]): ScreenLine[] =>
+    lines.flatMap((line, index) => {
+      const done = between(share(key), (0.6 * index) / lines.length, (0.6 * (index + 1)) / lines.length);
+      return done > 0 ? { text: line.slice(0, Math.ceil(done * line.length)) } : [];
+    });
+  const [hasStatus, hasPage] = [share('get') > 0.7, share('visit') > 0.7];
+  const name = shortened(pod?.name ?? '', 8);
+  if (share('get') > 0)
+    state.screen = [
+      ...typed('get', ['$ kubectl get pods']),
+      ...(hasStatus
+        ? [{ text: `${name}  ${pod?.statuses.at(-1)?.ready}  ${status}`, tone: 'good' } as const]
+        : []),
+      ...typed('visit', [`$ kubectl exec ${name}`, '  -- curl localhost']),
+      ...(hasPage ? [{ text: story.page ?? '', tone: 'good' } as const] : []),
+    ];
+  return [
+    hasStatus && {
+      tone: isReady ? 'good' : 'quiet',
+      text: status,
+      note: 'says the stored Pod',
+      at: shifted(LAPTOP, 134, 0, 72),
+      offset: [130, -70],
+      look: hasPage ? undefined : 'loud',
+    },
+    hasPage && {
+      tone: 'good',
+      text: story.page ?? '',
+      note: `says ${cast.main?.name} itself`,
+      at: shifted(LAPTOP, 20, 0, 28),
+      offset: [-20, 250],
+      look: 'loud',
+    },
+    share('home') >= 1 && {
+      tone: 'kubelet',
+      text: `${plot.nodes[0]}’s road`,
+      at: shifted(ROAD_CUT, 0, 30),
+      offset: [-20, 70],
+      isMinor: true,
+    },
+  ];
+}
+
+/** The node can't report anymore, so the stored Pod goes stale. */
+function cutOff({ cast, moment, state }: Take, plot: Plot, below: Point): Direction['labels'] {
+  const { at = 0, noticedAt = 0, evictedAt = 0, status = '' } = cast.story.aftermath ?? {};
+  const isEvicted = moment.share('evict') >= 1;
+  const size = 1.6 * pop(between(moment.share('cut'), 0, 0.5));
+  state.movers.push({ key: 'cut', at: ROAD_CUT, cargo: { shape: 'barrier', tone: 'bad' }, size });
+  return [
+    serverLabel,
+    {
+      tone: 'server',
+      text: 'The stored Pod',
+      note: isEvicted
+        ? `says ${status} after ${timeWords(evictedAt - at)}`
+        : `still says ${statusOf(cast.pod, moment.now).status}`,
+      at: STORED,
+      offset: [0, -28],
+      look: 'loud',
+    },
+    moment.share('notice') >= 1 && {
+      tone: 'bad',
+      text: `${cast.pod?.node} is NotReady`,
+      note: `after ${timeWords(noticedAt - at)}`,
+      at: inPlot(plot, [20, 50, 56]),
+      offset: [-130, 50],
+      look: 'loud',
+    },
+    { tone: 'good', text: cast.main?.name ?? '', note: 'gets no news', at: below, offset: [10, 80] },
+  ];
+}
+
 export function report(take: Take, plot: Plot): Direction {
   const { cast, moment } = take;
   const slip = slipOn(plot.kubelet);
@@ -21,9 +114,17 @@ export function report(take: Take, plot: Plot): Direction {
   const below = shifted(at, 0, radius * 1.4, 2);
   const probe = probesOf(main).findLast((_, index) => moment.share(keyOf('probe', main, index)) >= 1);
   const { status } = statusOf(cast.pod, moment.now);
-  return {
+  const home = moment.share('home');
+  const direction = {
     shot: busyShot(cast),
-    focus: ['server', 'etcd', ...kubeletsWithPods(cast)],
+    crop: [[-60, 150, 0], [-50, 0, 90], STORED, below],
+    move: { shot: LAPTOP_SHOT, share: ease(home) },
+    focus: ['kubectl', 'roads', 'server', 'etcd', ...kubeletsWithPods(cast)],
+  } as const;
+  if (home > 0) return { ...direction, labels: atHome(take, plot) };
+  if (moment.share('cut') > 0) return { ...direction, labels: cutOff(take, plot, below) };
+  return {
+    ...direction,
     hasCard: true,
     labels: [
       serverLabel,

@@ -1,12 +1,14 @@
 /** The camera and the labels of the scenes on the Pod's node. */
 import type { StoryContainer, Write } from '../../../../programs/story/story.ts';
+import { between, ease } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { around } from '../camera.ts';
 import { CONTAINERD, imageAt, inPlot, volumeAt } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { NODE_SIZE, type Plot } from '../layout.ts';
+import { arcBetween } from '../way.ts';
 import { keyOf, reportsIn } from './beats.ts';
-import { containerOf, EXEC, runOf } from './containers.ts';
+import { containerOf, EXEC, runOf, setupOf } from './containers.ts';
 import { leaveSlip } from './control-plane.ts';
 import { counted, type Direction, type Take, verdictLabel } from './direction.ts';
 import { isToken, sandboxIn, volumesOf } from './on-nodes.ts';
@@ -57,6 +59,7 @@ export function sandbox(take: Take, plot: Plot): Direction {
   const unmounted = volumes.filter(({ mountedAt }) => mountedAt === undefined);
   const missing =
     unmounted.find(({ name }) => cast.story.verdict?.message.includes(`"${name}"`)) ?? unmounted[0];
+  const isStopped = take.state.nodes[cast.pod?.node ?? '']?.isRuntimeDown;
   const hasCable = !cast.pod?.usesHostNetwork && share('cable') >= 1;
   const volume = inPlot(plot, shifted(volumeAt(0), 9, 2, 6));
   return {
@@ -79,10 +82,12 @@ export function sandbox(take: Take, plot: Plot): Direction {
         offset: [-70, 120],
       },
       {
-        tone: 'runtime',
+        tone: isStopped ? 'reader' : 'runtime',
         text: 'containerd',
+        note: isStopped ? 'stopped' : undefined,
+        look: isStopped ? 'loud' : undefined,
         at: inPlot(plot, shifted(CONTAINERD, 38, 6, 36)),
-        offset: [0, -56],
+        offset: [20, -76],
       },
       reportLabel(take, plot),
       !missing &&
@@ -93,23 +98,19 @@ export function sandbox(take: Take, plot: Plot): Direction {
           offset: [76, -14],
           isMinor: true,
         },
-      share('tray') > 0.5 && {
-        tone: 'runtime',
-        text: 'the sandbox',
-        note: hasCable ? cast.pod?.ip : undefined,
-        at: shifted(area.at, area.width * 0.64, 34, 2),
-        look: 'loud',
-      },
-      hasCable && {
-        tone: 'runtime',
-        text: 'virtual cable',
-        at: shifted(area.at, area.width * 0.3, area.depth + 17, 3),
-        offset: [70, 80],
-      },
+      share('tray') > 0.5 &&
+        share('verdict') === 0 && {
+          tone: 'runtime',
+          text: 'the sandbox',
+          note: hasCable ? cast.pod?.ip : undefined,
+          at: shifted(area.at, area.width * 0.64, 34, 2),
+          look: 'loud',
+        },
       share('pause') > 0.5 && {
         tone: 'quiet',
         text: 'pause',
-        note: 'only sleeps',
+        note: 'keeps it open',
+        isMinor: true,
         at: shifted(pause.at, -9, -4, 8),
         offset: [-70, 120],
       },
@@ -121,7 +122,7 @@ export function sandbox(take: Take, plot: Plot): Direction {
 }
 
 export function image(take: Take, plot: Plot): Direction {
-  const { cast, moment, scene } = take;
+  const { cast, moment, scene, state } = take;
   const { registry } = cast.layout;
   const container = scene.state === 'stuck' ? cast.main : cast.containers[0];
   const place = Math.max(
@@ -132,24 +133,27 @@ export function image(take: Take, plot: Plot): Direction {
   const megabytes = (layers.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6).toFixed(1);
   const pulled = container ? moment.share(keyOf('pull', container), container.pull?.to) : 0;
   const isAsked = container !== undefined && (moment.share(keyOf('ask', container)) > 0.6 || pulled > 0);
+  const landed = state.nodes[cast.pod?.node ?? '']?.images?.[place]?.layers ?? 0;
+  const isClosed = state.stopped.has('registry');
+  const shot = [
+    inPlot(plot, [90, 20, 100]),
+    inPlot(plot, [208, 44, 170]),
+    ...around(shifted(registry, -10, 0, -34), 130, 110, 70),
+  ];
   const result = container?.isStandIn
     ? { text: 'a stand-in', note: 'We don’t have this image.' }
     : layers.length
       ? { text: counted(layers.length, 'layer'), note: `${megabytes} MB` }
       : { text: 'already here' };
   return {
-    shot: [
-      ...nodeShot(plot),
-      inPlot(plot, [250, 0, 150]),
-      ...around(shifted(registry, -10, 0, -24), 210, 110, 70),
-      shifted(registry, 0, 110, -40),
-    ],
+    shot: [...shot, inPlot(plot, [0, 20, 110]), inPlot(plot, [10, 215, -20]), shifted(registry, 200, 100)],
+    crop: shot,
     focus: ['registry', ...kubeletsWithPods(cast)],
     labels: [
       {
-        tone: 'runtime',
+        tone: isClosed ? 'reader' : 'runtime',
         text: 'registry',
-        note: 'outside the cluster',
+        note: isClosed ? 'closed' : 'outside the cluster',
         at: shifted(registry, -22, 70, -24),
         offset: [-66, 14],
         look: 'plain',
@@ -165,16 +169,26 @@ export function image(take: Take, plot: Plot): Direction {
       isAsked && {
         tone: 'runtime',
         text: container.image,
-        at: plot.pull.at(0.3),
-        offset: [90, -30],
+        at: plot.pull.at(0),
+        offset: [-110, -20],
         isCode: true,
       },
+      pulled > 0 &&
+        pulled < 1 &&
+        !container?.isStandIn &&
+        layers.length > 1 && {
+          tone: 'runtime',
+          text: `${landed} of ${counted(layers.length, 'layer')}`,
+          at: inPlot(plot, shifted(imageAt(place), 0, 0, 56)),
+          offset: [-60, -66],
+          look: 'loud',
+        },
       (pulled >= 1 || !container?.pull) &&
         !container?.pull?.failed && {
           tone: 'runtime',
           ...result,
           at: inPlot(plot, shifted(imageAt(place), 0, 0, place ? 8 : 7 * Math.min(8, layers.length))),
-          offset: [50, -66],
+          offset: [-60, -66],
           look: 'loud',
         },
       verdictLabel(take, shifted(plot.pull.at(0), 12, 0, 18), [120, -20]),
@@ -187,7 +201,7 @@ function processLabel(take: Take, plot: Plot, container: StoryContainer): Label 
   const { at, radius } = sandboxIn(cast, plot).spotOf(container);
   const { run, started, exited, exitCode } = runOf(moment, container);
   const ending = exited > 0.5 ? `exited with ${exitCode}${run ? ' again' : ''}` : undefined;
-  if (started < 0.2) return false;
+  if (container === cast.main ? setupOf(moment, container).process === 0 : started < 0.2) return false;
   if (container !== cast.main) {
     const role = container.isReaders
       ? 'your sidecar'
@@ -206,7 +220,9 @@ function processLabel(take: Take, plot: Plot, container: StoryContainer): Label 
   const { tone } = containerOf(cast, moment, container);
   const notes = [
     ending,
-    isRunc && 'an ordinary process',
+    moment.share('revive') > 0.5 && `started again, at ${cast.story.aftermath?.ip}`,
+    moment.share('kill') > 0 && 'killed',
+    isRunc && 'It isn’t your program yet.',
     run > 0 && 'started again',
     container.role === 'init' && 'The others wait for it.',
     container.isStandIn && 'a stand-in for your program',
@@ -214,24 +230,45 @@ function processLabel(take: Take, plot: Plot, container: StoryContainer): Label 
   const note = notes.find(Boolean) || 'an ordinary process';
   return {
     tone,
-    text: isRunc ? 'runc' : container.name,
+    text: isRunc ? 'a bare process' : container.name,
     note,
     at: shifted(at, radius * 0.4, radius * 0.3, radius * 1.9),
-    offset: [130, -110],
+    offset: [170, -90],
     look: 'loud',
   };
 }
 
 export function process(take: Take, plot: Plot): Direction {
-  const { cast, state } = take;
-  const { area, spotOf } = sandboxIn(cast, plot);
+  const { cast, moment, state } = take;
+  const { spotOf } = sandboxIn(cast, plot);
   const main = state.nodes[cast.pod?.node ?? '']?.sandbox?.containers.find(({ isMain }) => isMain);
   const { at, radius } = spotOf(cast.main as StoryContainer);
+  const setup = setupOf(moment, cast.main as StoryContainer);
+  const { started, run } = runOf(moment, cast.main as StoryContainer);
+  const runc =
+    run > 0 || moment.share('verdict') > 0 ? 0 : setup.runc * (1 - between(started, EXEC + 0.2, 1));
+  const bench = shifted(at, -66, 8);
+  if (runc > 0)
+    state.movers.push({
+      key: 'runc',
+      at: arcBetween(inPlot(plot, shifted(CONTAINERD, 28, 25, 36)), bench, 30).at(ease(setup.runc)),
+      cargo: { shape: 'runc', tone: 'quiet' },
+      size: runc,
+    });
   return {
     shot: FLOOR_SHOT.map((point) => inPlot(plot, point)),
+    crop: [inPlot(plot, [20, 190, -10]), inPlot(plot, [250, 215, 0]), inPlot(plot, [208, 30, 80])],
     focus: [plot.kubelet.id],
     labels: [
+      runc > 0.5 && {
+        tone: 'quiet',
+        text: 'runc',
+        note: started > 0 ? 'exits' : 'sets it up',
+        at: shifted(bench, -8, 0, 26),
+        offset: [-70, -30],
+      },
       Boolean(main?.files) && {
+        isMinor: started > 0,
         tone: 'runtime',
         text: 'the image’s layers',
         note: 'become its files',
@@ -241,12 +278,12 @@ export function process(take: Take, plot: Plot): Direction {
         ),
         offset: [-10, -62],
       },
-      {
-        tone: 'runtime',
+      (main?.walls ?? 0) > 0.5 && {
+        tone: 'kubectl',
         text: 'Linux namespaces',
         note: 'limit what it can see',
-        at: shifted(area.at, 14, area.depth, 8),
-        offset: [-60, 96],
+        at: shifted(at, -radius, radius * 1.5, 8),
+        offset: [-10, 120],
       },
       (main?.cgroup ?? 0) > 0.5 && {
         tone: 'runtime',

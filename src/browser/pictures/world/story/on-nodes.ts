@@ -1,6 +1,6 @@
 /** The story's state on the nodes: the followed Pod in detail, and the others as small Pods. */
 import type { StoryContainer, StoryPod } from '../../../../programs/story/story.ts';
-import { between, ease, pop } from '../../clock/motion.ts';
+import { between, ease, pop, pulse } from '../../clock/motion.ts';
 import { LAYER_PITCH } from '../../shapes/layer.tsx';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
@@ -18,6 +18,8 @@ const MOST_SMALL_LAYERS = 2;
 /** We don't know a stand-in's layers, so they're always three, and gray. */
 const STAND_IN_LAYERS = 3;
 const MOST_VOLUMES = 3;
+/** How high layers fly. */
+const PULL_ARC = 90;
 
 const othersOn = ({ story }: Cast, node: string | undefined): StoryPod[] =>
   story.pods.slice(1).filter((pod) => pod.node === node);
@@ -121,7 +123,7 @@ function followedOn(
     const stays = (puller === cast.containers[0] || isRefused) && isShown(keyOf('pull', puller));
     if (asked > 0 && (stays || pulled < 1))
       state.trails.push({
-        way: arcBetween(inPlot(plot, shifted(imageAt(index), 0, 0, 20)), plot.pull.at(0), 70),
+        way: arcBetween(inPlot(plot, shifted(imageAt(index), 0, 0, 20)), plot.pull.at(0), PULL_ARC),
         share: asked,
         tone: isRefused ? 'bad' : 'runtime',
       });
@@ -170,7 +172,7 @@ function pullImage(
   const all = container.isStandIn ? STAND_IN_LAYERS : container.pull?.layers.length || 1;
   const count = Math.min(all, index === 0 ? MOST_LAYERS : MOST_SMALL_LAYERS);
   const tone = container.isReaders ? 'reader' : container.isStandIn ? 'quiet' : 'runtime';
-  const flight = Math.max(0.4, 1 - 0.15 * (count - 1));
+  const flight = Math.min(1, 2.2 / (count + 1));
   let layers = 0;
   for (let layer = 0; layer < count; layer++) {
     const start = count > 1 ? ((1 - flight) * layer) / (count - 1) : 0;
@@ -180,9 +182,9 @@ function pullImage(
     else if (flown > 0)
       state.movers.push({
         key: `layer ${plot.kubelet.id} ${index} ${layer}`,
-        at: arcBetween(plot.pull.at(0), target, 70).at(ease(flown)),
+        at: arcBetween(plot.pull.at(0), target, PULL_ARC).at(ease(flown)),
         cargo: { shape: 'layer', tone },
-        size: index === 0 ? 1 : 0.5,
+        size: index === 0 ? 1 + 0.5 * pulse(flown) : 0.5,
       });
   }
   return { layers, tone };

@@ -1,19 +1,22 @@
 /** The two pictures of the whole story: the title, which names the parts, and the poster, which numbers the scenes. */
 
-import type { StoryScene } from '../../../../programs/story/story.ts';
+import { type SceneKind, type StoryScene, sceneKinds } from '../../../../programs/story/story.ts';
 import { timeWords } from '../../../../programs/time-words.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { wholeShot } from '../camera.ts';
-import { inPlot } from '../floor-plan.ts';
+import { CONTAINERD, inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { ETCD, GATES, plotOf, scoreAt } from '../layout.ts';
+import { TOWER_TOP } from '../scenery/api-server.tsx';
 import { decisionOf, reportsIn } from './beats.ts';
 import { type Cast, controllerOf } from './cast.ts';
+import { EXEC, runOf } from './containers.ts';
 import { actorFor, leaveSlip, slipOn } from './control-plane.ts';
 import { type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
 import { sandboxIn } from './on-nodes.ts';
 import { posterLinesOf } from './poster-lines.ts';
 import { drawRequest, proxyOn } from './request.ts';
+import { kubeletsWithPods } from './watcher-scenes.ts';
 
 type Overview = Omit<Take, 'scene'>;
 
@@ -40,85 +43,94 @@ const registryLabel = ({ layout }: Cast): Label => ({
   look: 'plain',
 });
 
+/** The title plays the whole story. It names each thing when the Pod gets there, and the rest is pale. */
 export function title(take: Overview): Direction {
-  const { cast } = take;
+  const { cast, moment } = take;
   const { layout, story, main, plot } = cast;
-  leaveTraces(take);
-  const [first, last] = [layout.plots[0], layout.plots.findLast(({ isSmall }) => !isSmall)];
+  const playing = story.scenes.findIndex(({ id }) => id === moment.playing);
+  const scene = story.scenes[playing];
+  const has = (kind: SceneKind): boolean =>
+    story.scenes.some(
+      (each, index) => each.kind === kind && each.state !== 'unreached' && (playing < 0 || index <= playing),
+    );
   const stuck = story.scenes.find(({ state }) => state === 'stuck');
   const spot = plot && main && sandboxIn(cast, plot).spotOf(main);
-  const below = spot && shifted(spot.at, 0, spot.radius * 1.4, 2);
-  const startedAt = main?.runs[0]?.startedAt;
-  const small = layout.plots.find(({ isSmall }) => isSmall);
+  const hasStarted = main !== undefined && runOf(moment, main).started > EXEC;
+  const parts: Partial<Record<SceneKind, readonly string[]>> = {
+    send: ['kubectl'],
+    check: ['server'],
+    store: ['etcd'],
+    owners: ['controllers', ...layout.controllers.flatMap(({ id }) => [id, `pipe ${id}`])],
+    [story.owners.length > 0 ? 'schedule' : 'watch']: ['scheduler', 'pipe scheduler'],
+    bind: kubeletsWithPods(cast).flatMap((id) => [id, `pipe ${id}`]),
+    image: ['registry'],
+  };
+  const named = (kind: SceneKind, label: Label): Label | false =>
+    has(kind) && { ...label, look: scene?.kind === kind && !hasStarted ? 'loud' : label.look };
+  const isOver = hasStarted && has('report');
   return {
     shot: wholeShot(layout),
-    hasKey: true,
+    isOverview: true,
+    focus: sceneKinds.flatMap((kind) => (has(kind) && parts[kind]) || []),
     labels: [
-      {
+      verdictLabel(take, stuck ? placeOf(cast, stuck) : TOWER_TOP, [-20, 90]) ||
+        (spot &&
+          hasStarted && {
+            tone: main.isStandIn ? 'runtime' : 'good',
+            text: main.name,
+            note: `started after ${timeWords(main.runs[0]?.startedAt ?? 0)}`,
+            at: shifted(spot.at, 0, spot.radius * 1.4, 2),
+            offset: plot === layout.plots[0] ? [-26, 122] : [-190, 130],
+            look: 'loud',
+          }),
+      named('send', {
         tone: 'kubectl',
         text: 'your laptop',
         at: [-300, 66, -24],
         offset: [0, 24],
         look: 'plain',
-        isMinor: true,
-      },
-      serverLabel,
-      {
+        isMinor: isOver,
+      }),
+      named('check', serverLabel),
+      named('store', {
         tone: 'server',
         text: 'etcd',
-        note: 'stores the objects',
+        note: 'stores it',
         at: [ETCD + 26, 92, 50],
-        offset: [story.owners.length ? 110 : 60, story.owners.length ? -50 : -76],
-      },
-      {
+        offset: [story.owners.length ? 110 : 70, story.owners.length ? -50 : -76],
+      }),
+      named('owners', {
+        tone: 'scheduler',
+        text: 'controllers',
+        note: 'write the Pods',
+        at: shifted(layout.controllers[0].at, 0, 26, 66),
+        offset: [-100, -76],
+      }),
+      named('schedule', {
         tone: 'scheduler',
         text: 'scheduler',
         note: 'picks a node',
         at: shifted(layout.scheduler.at, 0, 26, 60),
         offset: [-80, -92],
-      },
-      {
-        tone: 'scheduler',
-        text: 'controllers',
-        note: story.owners.length ? 'write the Pods' : 'have no work here',
-        at: shifted(layout.controllers[0].at, 0, 26, 66),
-        offset: [story.owners.length ? -100 : -56, -76],
-        isMinor: true,
-      },
-      first && {
-        tone: 'kubelet',
-        text: 'kubelet',
-        note: 'one on each node',
-        at: inPlot(first, [20, 50, 56]),
-        offset: [-126, 76],
-      },
-      last && {
-        tone: 'quiet',
-        text: 'nodes',
-        note: 'run the Pods',
-        at: inPlot(last, [200, last.depth, 10]),
-        offset: [50, 66],
-        isMinor: true,
-      },
-      small && {
-        tone: 'quiet',
-        text: small.nodes[0] ?? '',
-        at: inPlot(small, [90, 60, 46]),
-        offset: [10, -62],
-        isMinor: true,
-      },
-      registryLabel(cast),
-      stuck
-        ? verdictLabel(take, placeOf(cast, stuck), [-20, 90])
-        : below &&
-          startedAt !== undefined && {
-            tone: main.isStandIn ? 'runtime' : 'good',
-            text: main.name,
-            note: `started after ${timeWords(startedAt)}`,
-            at: below,
-            offset: plot === first ? [-26, 122] : [-190, 130],
-            look: 'loud',
-          },
+      }),
+      plot &&
+        moment.share('hear') > 0.6 &&
+        named('bind', {
+          tone: 'kubelet',
+          text: 'kubelet',
+          note: `on ${cast.pod?.node}`,
+          at: inPlot(plot, [20, 50, 56]),
+          offset: [-126, 76],
+        }),
+      plot &&
+        named('sandbox', {
+          tone: 'runtime',
+          text: 'containerd',
+          at: inPlot(plot, shifted(CONTAINERD, 40, 20, 36)),
+          offset: [110, -50],
+          isMinor: isOver,
+        }),
+      named('image', { ...registryLabel(cast), isMinor: isOver }),
     ],
   };
 }
@@ -139,6 +151,7 @@ export function poster(take: Overview): Direction {
     );
   return {
     shot: wholeShot(cast.layout),
+    isOverview: true,
     hasKey: true,
     labels: [...numbers, { ...serverLabel, isMinor: true }, { ...registryLabel(cast), isMinor: true }],
   };

@@ -1,4 +1,5 @@
 /** The scheduler's points for the followed Pod, as stacks of bricks. */
+import { targetsOf } from '../../../../programs/story/interventions/intervention.ts';
 import type { StoryNode } from '../../../../programs/story/story.ts';
 import { between } from '../../clock/motion.ts';
 import type { ScoreStack } from '../state.ts';
@@ -36,6 +37,10 @@ export function scoresOf(cast: Cast, { share }: Instant): ScoreStack[] {
         });
         below += size;
       }
-    return { isRefused: Boolean(node.refused) && share('filter') > (index + 0.5) / nodes.length, bricks };
+    return {
+      isRefused: Boolean(node.refused) && share('filter') > (index + 0.5) / nodes.length,
+      isCordoned: targetsOf(cast.story.interventions, 'cordon').includes(node.name),
+      bricks,
+    };
   });
 }

@@ -17,7 +17,12 @@ export function send(take: Take): Direction {
     hasCard: true,
     labels: [
       { tone: 'kubectl', text: 'your laptop', at: [-250, 78, -24], offset: [40, 20], look: 'plain' },
-      { ...serverLabel, at: [44, -56, 90], offset: [-70, -30] },
+      {
+        ...serverLabel,
+        ...(take.state.stopped.has('server') && { tone: 'reader', note: 'stopped', look: 'loud' }),
+        at: [44, -56, 90],
+        offset: [-70, -50],
+      },
       moment.share('build') >= 1 && {
         tone: 'kubectl',
         text: `the ${kindOf(cast)}`,
@@ -65,6 +70,7 @@ export function webhookLabel({ story: { passage, podPassage } }: Cast, isOwnPod:
 export function check(take: Take): Direction {
   const { cast, moment, state } = take;
   const u = originalAt(cast, moment);
+  const next = GATES.findIndex((gate) => u <= gate);
   return {
     shot: [
       [-10, -70, 0],
@@ -78,7 +84,14 @@ export function check(take: Take): Direction {
     labels: [
       ...questions.map(([text, note], gate): Label => {
         const tone = gate === state.rejectingGate ? 'bad' : u > (GATES[gate] ?? 0) ? 'good' : 'server';
-        return { tone, text, note, at: shifted(signAt(gate), 0, 0, 17), offset: [-62, -38] };
+        return {
+          tone,
+          text,
+          note,
+          at: shifted(signAt(gate), 0, 0, 17),
+          offset: [-62, -38],
+          isMinor: gate !== next,
+        };
       }),
       { ...serverLabel, isMinor: true },
       webhookLabel(cast, Boolean(cast.story.passage?.webhook)),
@@ -95,9 +108,12 @@ export function check(take: Take): Direction {
   };
 }
 
-export function store({ cast, moment, state }: Take): Direction {
+export function store(take: Take): Direction {
+  const { cast, moment, state, scene } = take;
   const { etcd, passage } = cast.story;
-  if (moment.share('answer') >= 1)
+  const isStuck = scene.state === 'stuck';
+  const running = etcd.filter((_, member) => !state.stopped.has(`disk ${member}`)).length;
+  if (moment.share('answer') >= 1 && !isStuck)
     state.movers.push({
       key: 'answered',
       at: [CHECKED - 4, 0, DECK],
@@ -120,7 +136,8 @@ export function store({ cast, moment, state }: Take): Direction {
       {
         tone: 'server',
         text: 'etcd',
-        note: counted(etcd.length, 'member'),
+        note:
+          running < etcd.length ? `${running} of ${etcd.length} running` : counted(etcd.length, 'machine'),
         at: [ETCD - 10, 24 + 32 * Math.min(3, etcd.length), 6],
         offset: [6, 50],
       },
@@ -132,13 +149,15 @@ export function store({ cast, moment, state }: Take): Direction {
         offset: [84, -20],
         look: 'loud',
       },
-      moment.share('answer') > 0 && {
-        tone: 'good',
-        text: passage?.status === 201 ? '201 Created' : '200 OK',
-        note: 'goes back to kubectl',
-        at: [CHECKED, 8, DECK + 6],
-        offset: [60, 140],
-      },
+      verdictLabel(take, [CHECKED, 8, DECK + 6], [60, 140], 'No majority, so it isn’t stored.'),
+      moment.share('answer') > 0 &&
+        !isStuck && {
+          tone: 'good',
+          text: passage?.status === 201 ? '201 Created' : '200 OK',
+          note: 'goes back to kubectl',
+          at: [CHECKED, 8, DECK + 6],
+          offset: [60, 140],
+        },
     ],
   };
 }

@@ -2,35 +2,35 @@
 import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Story } from '../../../../programs/story/story.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import { browserDisplay, type Clock, createClock } from '../../clock/clock.ts';
-import { scriptOf } from './frame.ts';
-import { stopsOf } from './timeline.ts';
+import type { Script } from './frame.ts';
+import { stopBefore, stopsOf } from './timeline.ts';
 import { type Sight, type Size, sightOf, World, type WorldProps } from './world.tsx';
 
 export interface StoryWorldProps {
-  readonly story: Story;
+  readonly script: Script;
   /** A scene's id, `title` or `poster`. */
   readonly scene: string;
   /** It gets the scene's stops. */
   readonly clock: Clock;
   readonly inset?: Size['inset'];
   readonly onOpenDocument?: () => void;
+  readonly onTouch?: WorldProps['onTouch'];
 }
 
 const GLIDE_SECONDS = 0.9;
 
 export function StoryWorld({
-  story,
+  script,
   scene,
   clock,
   inset,
   onOpenDocument,
+  onTouch,
 }: StoryWorldProps): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const script = useMemo(() => scriptOf(story), [story]);
   const glide = useMemo(
     () => createClock([{ name: 'Left' }, { name: 'Arrived', seconds: GLIDE_SECONDS }]),
     [],
@@ -50,6 +50,8 @@ export function StoryWorld({
       clock.load(stopsOf(script.timeline, scene));
       glide.seek(from ? 0 : 1);
       if (from) glide.play();
+      // `kill` and `cut` come after everything that the reader has just seen.
+      if (!isCalm) clock.seek(stopBefore(script.timeline, scene, ['kill', 'cut']));
       if (!isCalm && clock.end.peek() > 0) clock.play();
     });
     return () => [clock, glide].forEach((each) => void each.pause());
@@ -64,6 +66,7 @@ export function StoryWorld({
     time: clock.time.value,
     glide: shown.from && share < 1 ? { from: shown.from, share } : undefined,
     onOpenDocument,
+    onTouch,
   };
   if (shown.scene === scene) drawn.current = props;
   return (

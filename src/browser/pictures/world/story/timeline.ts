@@ -13,10 +13,14 @@ export interface Beat {
   readonly seconds: number;
   /** The run's time at its end. By default, that time stands still. */
   readonly at?: number | undefined;
+  /** Only its own scene plays it. */
+  readonly isEpilogue?: boolean;
 }
 
 interface PlacedBeat extends Beat {
   readonly scene: string;
+  /** The scenes that play it in fast motion: the title, and an earlier scene that runs on. */
+  readonly fastIn: readonly string[];
   /** In the story's seconds. */
   readonly sceneStart: number;
   readonly start: number;
@@ -33,9 +37,19 @@ const SETTLE_SECONDS = 0.8;
 /** Pods move together, one after another, if the run has them this close. */
 export const TOGETHER_MICROS = 150_000;
 
-export function timelineOf(scenes: readonly { id: string; beats: readonly Beat[] }[]): Timeline {
+const FAST_MOTION = 0.2;
+
+export interface Act {
+  readonly id: string;
+  readonly beats: readonly Beat[];
+  /** After its own beats, it plays the rest of the story. */
+  readonly runsOn?: boolean;
+}
+
+export function timelineOf(scenes: readonly Act[]): Timeline {
   const timeline: PlacedBeat[] = [];
-  for (const { id, beats } of scenes) {
+  let fastIn = ['title'];
+  for (const { id, beats, runsOn } of scenes) {
     const sceneStart = timeline.at(-1)?.end ?? 0;
     for (const beat of beats) {
       const { end = 0, to: from = 0 } = timeline.at(-1) ?? {};
@@ -43,6 +57,7 @@ export function timelineOf(scenes: readonly { id: string; beats: readonly Beat[]
       timeline.push({
         ...beat,
         scene: id,
+        fastIn: beat.isEpilogue ? [] : fastIn,
         sceneStart,
         start,
         end: start + beat.seconds,
@@ -50,34 +65,49 @@ export function timelineOf(scenes: readonly { id: string; beats: readonly Beat[]
         to: Math.max(from, beat.at ?? 0),
       });
     }
+    if (runsOn) fastIn = [...fastIn, id];
   }
   return timeline;
 }
 
-/** The title and the poster have no beats. They show the end. */
+const beatsIn = (timeline: Timeline, scene: string): Timeline =>
+  timeline.filter((beat) => beat.scene === scene || beat.fastIn.includes(scene));
+
+/** The poster has no beats. It shows the end. */
 export function stopsOf(timeline: Timeline, scene: string): Stop[] {
-  const beats = timeline.filter((beat) => beat.scene === scene);
-  const stops = beats.map(({ name, end }, index) => ({
+  const beats = beatsIn(timeline, scene);
+  const stops = beats.map(({ name, end, fastIn }, index) => ({
     name,
-    seconds: end - (beats[index - 1]?.end ?? beats[0]?.sceneStart ?? 0),
+    seconds:
+      (end - (beats[index - 1]?.end ?? beats[0]?.sceneStart ?? 0)) *
+      (fastIn.includes(scene) ? FAST_MOTION : 1),
   }));
   return [{ name: 'Start' }, ...stops];
 }
+
+/** The stop before the first of these beats, or the scene's start if it has none of them. */
+export const stopBefore = (timeline: Timeline, scene: string, keys: readonly unknown[]): number =>
+  Math.max(
+    0,
+    beatsIn(timeline, scene).findIndex(({ key }) => keys.includes(key)),
+  );
 
 /** One instant of the story. */
 export interface Instant {
   /** The run's time. */
   readonly now: number;
+  /** The scene whose beat is playing. In fast motion, that isn't the scene on the screen. */
+  readonly playing: string | undefined;
   /** How far a beat has come. Without a beat of its own, a thing that happened `at` some time moves just before it. */
   share(key: unknown, at?: number, seconds?: number): number;
   /** The same for one of several Pods, which did this at `times`. They share the beat if they're close to it. */
   shareAmong(key: unknown, times: readonly (number | undefined)[], index: number): number;
-  /** Whether a beat belongs to the scene on the screen. All do on the title and the poster. */
+  /** Whether a beat belongs to the scene on the screen. All do on the poster. */
   isShown(key: unknown): boolean;
 }
 
 export function instantOf(timeline: Timeline, scene: string, time: number): Instant {
-  const beats = timeline.filter((beat) => beat.scene === scene);
+  const beats = beatsIn(timeline, scene);
   const stop = clamp(Math.ceil(time), 1, beats.length);
   const current = beats[stop - 1];
   const seconds = current
@@ -97,6 +127,7 @@ export function instantOf(timeline: Timeline, scene: string, time: number): Inst
 
   return {
     now: current ? Math.floor(mix(current.from, current.to, progress(current))) : (timeline.at(-1)?.to ?? 0),
+    playing: current?.scene,
     share(key, at, duration) {
       const beat = byKey.get(key);
       return beat ? progress(beat) : arrival(at, duration);
@@ -112,6 +143,6 @@ export function instantOf(timeline: Timeline, scene: string, time: number): Inst
       const delay = 0.22 * between(at, first, last);
       return progress(beat) >= 1 ? 1 : between(progress(beat), delay, delay + 0.78);
     },
-    isShown: (key) => byKey.has(key) && (!current || byKey.get(key)?.scene === scene),
+    isShown: (key) => (current ? beats : timeline).some((beat) => beat.key === key),
   };
 }

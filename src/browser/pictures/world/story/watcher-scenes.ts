@@ -6,7 +6,7 @@ import { type Point, shifted } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
 import { inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
-import { DECK, ETCD, GATES, plotOf, scoreAt, TOWER } from '../layout.ts';
+import { DECK, ETCD, GATES, type Plot, plotOf, scoreAt, TOWER } from '../layout.ts';
 import { topOfStack } from '../scenery/deciders.tsx';
 import { creationOf, decisionOf } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf } from './cast.ts';
@@ -26,58 +26,6 @@ export const kubeletsWithPods = ({ story, layout }: Cast): string[] => [
 /** The cluster, without an idle control-plane node. */
 export const busyShot = ({ layout }: Cast): Point[] =>
   clusterShot({ ...layout, plots: layout.plots.filter(({ isSmall }) => !isSmall) });
-
-export function watch({ cast, moment }: Take): Direction {
-  const { layout, story } = cast;
-  const actor = actorFor(cast, 0);
-  const stations = [layout.scheduler, ...layout.controllers, ...layout.plots.map(({ kubelet }) => kubelet)];
-  return {
-    shot: clusterShot(layout),
-    focus: ['server', 'etcd', 'controllers', ...stations.flatMap(({ id }) => [id, `pipe ${id}`])],
-    hasKey: true,
-    labels: [
-      serverLabel,
-      { tone: 'server', text: 'the original', at: STORED, offset: [0, -16] },
-      {
-        tone: 'scheduler',
-        text: 'scheduler',
-        note: 'watches Pods',
-        at: shifted(layout.scheduler.at, 0, 26, 40),
-        offset: [-96, -6],
-      },
-      {
-        tone: 'scheduler',
-        text: 'controllers',
-        note: `watch ${story.owners[0] ? `${story.owners[0].kind}s` : 'Pods'} and more`,
-        at: [690, -310, 76],
-        offset: [120, -56],
-      },
-      ...layout.plots.map(
-        ({ nodes, kubelet }, index): Label => ({
-          tone: 'kubelet',
-          text: nodes.length > 1 ? `${nodes.length} kubelets` : 'kubelet',
-          note:
-            nodes.length > 1
-              ? 'watch their nodes’ Pods'
-              : index > 0
-                ? `on ${nodes[0]}`
-                : `watches ${nodes[0]}’s Pods`,
-          at: shifted(kubelet.at, 44, 56, 40),
-          offset: [28, 38],
-          isMinor: index > 0,
-        }),
-      ),
-      actor &&
-        moment.share('copy 0') >= 1 && {
-          tone: 'scheduler',
-          text: 'a copy',
-          at: shifted(actor.roof, 0, 0, 74),
-          offset: [0, -16],
-          look: 'loud',
-        },
-    ],
-  };
-}
 
 export function owners(take: Take): Direction {
   const { cast, moment, scene } = take;
@@ -193,9 +141,10 @@ export function schedule(take: Take): Direction {
           {
             tone: isOut ? 'bad' : 'quiet',
             text: node.name,
-            note: remarkOn(node, isOut),
+            note: stack?.isCordoned ? 'cordoned' : remarkOn(node, isOut),
+            isMinor: node.name !== cast.pod?.node && !stack?.isCordoned,
             at: shifted(scoreAt(index), 2, 39),
-            offset: [node.isControlPlane ? -30 : 0, 30],
+            offset: [node.isControlPlane ? -30 : 0, 52],
           },
           stack &&
             moment.share('score') >= 1 &&
@@ -205,6 +154,7 @@ export function schedule(take: Take): Direction {
               at: shifted(topOfStack(index, stack), 0, 0, 18),
               offset: [0, -16],
               look: wins ? 'loud' : undefined,
+              isMinor: !wins,
             },
         ];
       }),
@@ -233,6 +183,12 @@ export function bind(take: Take): Direction {
   ).length;
   return {
     shot: busyShot(cast),
+    crop: [
+      shifted(layout.scheduler.roof, 0, 0, 40),
+      [-50, -180, 0],
+      STORED,
+      inPlot(plot ?? (layout.plots[0] as Plot), [60, 90, 0]),
+    ],
     focus: ['scheduler', 'server', 'etcd', ...kubeletsWithPods(cast).flatMap((id) => [id, `pipe ${id}`])],
     hasCard: true,
     labels: [
@@ -259,6 +215,7 @@ export function bind(take: Take): Direction {
         at: STORED,
         offset: [0, -26],
         look: 'loud',
+        isMinor: true,
       },
       plot &&
         moment.share('hear') >= 1 && {

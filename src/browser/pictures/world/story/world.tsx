@@ -4,11 +4,13 @@ import { between, ease, mix } from '../../clock/motion.ts';
 import { DOCUMENT_HEIGHT } from '../../shapes/document.tsx';
 import { type Box, type Camera, cameraOn, mixCameras, onScreen } from '../camera.ts';
 import { Key, keySizeOf } from '../key.tsx';
-import { type PlacedLabel, placeLabels } from '../labels.ts';
+import { type Label, type PlacedLabel, placeLabels } from '../labels.ts';
 import { Labels, Scenery } from '../picture.tsx';
 import { boostAt } from '../pieces.tsx';
-import { Card, cardOf, Status } from './card.tsx';
+import { Card, cardOf } from './card.tsx';
 import { type Frame, frameOf, type Script } from './frame.ts';
+import { type Handle, handlesOf } from './handles.ts';
+import { boxOfRing, Rings } from './rings.tsx';
 
 export interface Size {
   readonly width: number;
@@ -31,11 +33,13 @@ export interface WorldProps extends Size {
   /** While the camera is still on its way here: where it comes from, and how far it has come. */
   readonly glide?: { readonly from: Sight; readonly share: number } | undefined;
   readonly onOpenDocument?: (() => void) | undefined;
+  /** With this, the scene's handles get their rings. */
+  readonly onTouch?: ((handle: Handle) => void) | undefined;
 }
 
-/** The sizes of the card and the status, in px. world.css has the same. */
+/** The size of the card, in px. world.css has the same. */
 const CARD = { width: 300, heading: 40, row: 20, margin: 14 };
-const STATUS = { width: 190, height: 56 };
+const MOST_SMALL_LABELS = 3;
 
 export interface Framing {
   readonly bounds: Box;
@@ -45,7 +49,8 @@ export interface Framing {
 }
 
 /** `top` is how much of the picture's top is kept clear. */
-export function framingOf({ shot, hasKey, focus }: Frame, { width, height, inset }: Size, top = 0): Framing {
+export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0): Framing {
+  const { shot, crop, move, hasKey, isOverview } = frame;
   const bounds = {
     left: (inset?.left ?? 0) + 4,
     top: (inset?.top ?? 0) + 4,
@@ -53,7 +58,7 @@ export function framingOf({ shot, hasKey, focus }: Frame, { width, height, inset
     bottom: height - (inset?.bottom ?? 0) - 4,
   };
   const isSmall = bounds.right - bounds.left < 560 || bounds.bottom - bounds.top < 400;
-  const margin = isSmall ? (focus ? 8 : 0) : focus ? 26 : 14;
+  const margin = isSmall ? (isOverview ? 0 : 8) : isOverview ? 14 : 26;
   const [keyWidth, keyHeight] = keySizeOf(isSmall);
   const [keyLeft, keyBottom] = [bounds.left + (isSmall ? 8 : 14), bounds.bottom - (isSmall ? 2 : 10)];
   const key = hasKey
@@ -65,7 +70,9 @@ export function framingOf({ shot, hasKey, focus }: Frame, { width, height, inset
     right: bounds.right - margin,
     bottom: bounds.bottom - margin - (key ? 26 : 0),
   };
-  return { bounds, isSmall, key, camera: cameraOn(shot, view) };
+  const first = cameraOn((isSmall && crop) || shot, view);
+  const camera = move?.share ? mixCameras(first, cameraOn(move.shot, view), move.share) : first;
+  return { bounds, isSmall, key, camera };
 }
 
 /** Labels keep clear of the key, and of the documents that rest on something. */
@@ -81,11 +88,20 @@ export function labelsIn(
       const height = DOCUMENT_HEIGHT * size * camera.zoom * boostAt(camera.zoom);
       return { left: x - height / 3, top: y - height, right: x + height / 3, bottom: y };
     });
-  return placeLabels(frame.labels, camera, {
+  return placeLabels(isSmall ? fewOf(frame.labels) : frame.labels, camera, {
     bounds,
     isSmall,
     taken: [...(key ? [key] : []), ...documents, ...taken],
   });
+}
+
+/** The labels for a small picture: the loud ones, and then the last ones, which are the newest. */
+function fewOf(labels: readonly Label[]): Label[] {
+  const words = labels.filter(({ look, isMinor }) => look !== 'number' && !isMinor);
+  const kept = words
+    .toSorted((a, b) => Number(a.look === 'loud') - Number(b.look === 'loud'))
+    .slice(-MOST_SMALL_LABELS);
+  return labels.filter((label) => label.look === 'number' || kept.includes(label));
 }
 
 export const fadeIn = (focus: readonly string[] | undefined, part: string): number =>
@@ -97,52 +113,45 @@ const isTight = ({ left, top, right, bottom }: Box): boolean => right - left < 7
 /** The frame, and the camera that sees it. */
 export function sightOf(props: WorldProps): Sight & { frame: Frame; framing: Framing } {
   const frame = frameOf(props.script, props.scene, props.time);
-  const isCovered = frame.focus !== undefined && isTight(framingOf(frame, props).bounds);
-  const framing = framingOf(frame, props, isCovered ? 34 : 0);
+  const whole = framingOf(frame, props);
+  const isCovered = !frame.isOverview && !whole.isSmall && isTight(whole.bounds);
+  const framing = isCovered ? framingOf(frame, props, 34) : whole;
   const { glide } = props;
   const camera = glide ? mixCameras(glide.from.camera, framing.camera, ease(glide.share)) : framing.camera;
   return { frame, framing, camera, focus: frame.focus };
 }
 
 export function World(props: WorldProps): ComponentChildren {
-  const { script, scene, width, height, glide, onOpenDocument } = props;
+  const { script, scene, width, height, glide, onOpenDocument, onTouch } = props;
   const { frame, framing, camera } = sightOf(props);
   const { bounds, isSmall, key } = framing;
   const isCompact = isTight(bounds);
   const current = script.story.scenes.find(({ id, state }) => id === scene && state !== 'unreached');
-  const whole =
-    current && (frame.hasCard || current.state === 'stuck') ? cardOf(script, frame, current.from) : undefined;
+  const hasCard =
+    current &&
+    !isSmall &&
+    (frame.hasCard || (current.state === 'stuck' && !script.story.verdict?.isIntended));
+  const whole = hasCard ? cardOf(script, frame, current.from) : undefined;
   const rows = whole?.rows.slice(isCompact ? -1 : bounds.bottom - bounds.top < 700 ? -3 : -7) ?? [];
   const cardHeight = CARD.heading + rows.length * CARD.row + CARD.margin;
-  const taken: Box[] = [
-    ...(current
-      ? [
-          {
-            left: bounds.right - (isCompact ? 140 : STATUS.width),
-            top: 0,
-            right: width,
-            bottom: bounds.top + (isCompact ? 44 : STATUS.height),
-          },
-        ]
-      : []),
-    ...(!whole
-      ? []
-      : isCompact
-        ? [{ left: 0, top: 0, right: bounds.right, bottom: bounds.top + 46 }]
-        : [
-            {
-              left: bounds.right - CARD.width - CARD.margin,
-              top: bounds.bottom - cardHeight,
-              right: width,
-              bottom: height,
-            },
-          ]),
-  ];
+  const card: Box = isCompact
+    ? { left: 0, top: 0, right: bounds.left + CARD.width, bottom: bounds.top + 46 }
+    : {
+        left: bounds.right - CARD.width - CARD.margin,
+        top: bounds.bottom - cardHeight,
+        right: width,
+        bottom: height,
+      };
   const faded = glide ? between(glide.share, 0, 0.7) : 1;
   const hasArrived = !glide || glide.share > 0.85;
+  const rings = (current && onTouch ? handlesOf(script, current) : []).map((handle) => ({
+    handle,
+    box: boxOfRing(handle, camera),
+  }));
+  const taken = [...(whole ? [card] : []), ...rings.map(({ box }) => box)];
   return (
     <div class="world" data-small={isCompact ? '' : undefined}>
-      <svg width={width} height={height} aria-hidden="true">
+      <svg class="world-scenery" width={width} height={height} aria-hidden="true">
         <Scenery
           layout={script.layout}
           state={frame.state}
@@ -161,8 +170,8 @@ export function World(props: WorldProps): ComponentChildren {
         }}
       >
         {whole && <Card {...whole} rows={rows} onOpen={onOpenDocument} />}
-        {current && <Status story={script.story} now={frame.moment.now} />}
       </div>
+      {onTouch && <Rings rings={rings} onTouch={onTouch} />}
     </div>
   );
 }

@@ -1,0 +1,29 @@
+/** "Show as code": the run with the reader's interventions, as a program in a card. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { switchNames } from './examples.ts';
+import type { PageProps } from './page.ts';
+
+export function AsCode({ page }: PageProps): ComponentChildren {
+  const { telling } = page;
+  const [isMissing, setMissing] = useState(false);
+  const own = switchNames.flatMap((name) => telling.premise.peek().programs[name] ?? []);
+  const text = [...own, telling.shown.peek().program].join('\n');
+  useEffect(() => {
+    const program = { files: { 'story.ts': text }, entry: 'story.ts' };
+    import('../../widgets/cell/own-card.tsx').then(
+      ({ openCard }) => openCard({ program, note: 'This is the run that you just saw. You can change it.' }),
+      () => setMissing(true),
+    );
+  }, []);
+  return (
+    <>
+      <h2 id="story-dialog">Your change, as code</h2>
+      <div data-own-cards />
+      {isMissing && <pre>{text}</pre>}
+      <form method="dialog" class="actions">
+        <button type="submit">Close</button>
+      </form>
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+/** A scene's one thing to do, and right under it, what came of it. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { isLasting } from '../../../programs/story/interventions/intervention.ts';
+import { handlesOf } from '../../pictures/world/story/handles.ts';
+import type { PageProps } from './page.ts';
+import { invitationIn, resultIn } from './words/interventions.ts';
+import { Words } from './words.tsx';
+
+export function Invitation({ page, id }: PageProps & { readonly id: string }): ComponentChildren {
+  const { telling } = page;
+  const isHere = telling.scene.value === id;
+  const script = (isHere ? page.script : page.lastingScript).value;
+  const { story } = script;
+  const scene = story.scenes.find((each) => each.id === id);
+  const handles = useMemo(() => (scene ? handlesOf(script, scene) : []), [script, scene]);
+  const done = story.interventions ?? [];
+  // An eye that's shut is there to be opened. Elsewhere, there may be a second thing to try.
+  const next = (scene?.kind !== 'watch' && handles.find(({ isOn }) => !isOn)) || handles[0];
+  const isTouched = handles.some(({ isOn }) => isOn) || !done.every(isLasting);
+  const box = useRef<HTMLDivElement>(null);
+  // On a phone, the result may be below the window when the reader touches the picture.
+  useEffect(() => {
+    if (isTouched && isHere) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [String(done)]);
+  if (!scene || (!next && !isTouched)) return null;
+  const { words, quote } = isTouched ? resultIn(story, scene) : { words: '', quote: undefined };
+  const isRunning = isHere && telling.pending.value !== undefined;
+  const undo = () =>
+    telling.intervene(
+      done.filter(
+        (each) => isLasting(each) && !handles.some(({ isOn, leadsTo }) => isOn && !leadsTo.includes(each)),
+      ),
+    );
+  return (
+    <div ref={box} class="invitation" data-tone="reader" data-touched={isTouched ? '' : undefined}>
+      <button type="button" onClick={() => next && telling.intervene(next.leadsTo, id)}>
+        {next?.isOn && scene.kind !== 'watch' ? `${next.name}.` : invitationIn(story, scene)}
+      </button>
+      <div role="status">
+        {isRunning ? (
+          <p>Running it again…</p>
+        ) : (
+          words && (
+            <>
+              <p>
+                <Words text={words} />
+              </p>
+              {quote && <pre>{quote}</pre>}
+            </>
+          )
+        )}
+      </div>
+      {isTouched && (
+        <p class="links">
+          <button type="button" class="link" onClick={undo}>
+            Undo
+          </button>
+          <button type="button" class="link" onClick={() => (page.dialog.value = 'code')}>
+            Show as code
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}

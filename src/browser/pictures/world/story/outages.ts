@@ -1,0 +1,40 @@
+/** Marks what the reader has stopped or taped off. */
+import {
+  API_SERVER,
+  CONTROLLERS,
+  SCHEDULER,
+  targetsOf,
+} from '../../../../programs/story/interventions/intervention.ts';
+import type { WorldState } from '../state.ts';
+import type { Cast } from './cast.ts';
+import type { Instant } from './timeline.ts';
+
+/** A paused component is stopped until it wakes. */
+function stoppedAt({ story: { interventions } }: Cast, { share }: Instant): string[] {
+  return [
+    ...targetsOf(interventions, 'stop'),
+    ...(share('wake') < 0.4 ? targetsOf(interventions, 'pause') : []),
+  ];
+}
+
+export function drawOutages(state: WorldState, cast: Cast, moment: Instant): void {
+  const { story, layout } = cast;
+  const parts: Readonly<Record<string, readonly string[]>> = {
+    [API_SERVER]: ['server'],
+    [SCHEDULER]: [layout.scheduler.id],
+    [CONTROLLERS]: layout.controllers.map(({ id }) => id),
+    registry: ['registry'],
+    ...Object.fromEntries(story.etcd.map(({ name }, member) => [name, [`disk ${member}`]])),
+  };
+  for (const part of stoppedAt(cast, moment).flatMap((name) => parts[name] ?? [])) state.stopped.add(part);
+}
+
+export function markNodes(state: WorldState, cast: Cast, moment: Instant): void {
+  const stopped = stoppedAt(cast, moment);
+  for (const { name } of cast.story.nodes) {
+    const isCordoned = targetsOf(cast.story.interventions, 'cordon').includes(name);
+    const isRuntimeDown = stopped.includes(`containerd/${name}`);
+    if (isCordoned || isRuntimeDown)
+      state.nodes[name] = { open: 0, pods: [], places: 0, ...state.nodes[name], isCordoned, isRuntimeDown };
+  }
+}

@@ -1,0 +1,39 @@
+/** The amber rings around a scene's handles. They're buttons on top of the picture, so a keyboard reaches them too. */
+import { memo } from '../../shapes/memo.tsx';
+import { type Box, type Camera, onScreen } from '../camera.ts';
+import type { Handle } from './handles.ts';
+
+/** In px. A finger needs this much. */
+const SMALLEST = 44;
+const CHARACTER_WIDTH = 7.8;
+
+export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera): Box {
+  const [x, y] = onScreen(camera, at);
+  const height = Math.round(Math.max(SMALLEST, 2 * radius * camera.zoom + 8));
+  const width = text ? Math.round(text.length * CHARACTER_WIDTH + 32) : height;
+  const [left, top] = [Math.max(2, Math.round(x - width / 2)), Math.max(2, Math.round(y - height / 2))];
+  return { left, top, right: left + width, bottom: top + height };
+}
+
+interface Props {
+  readonly rings: readonly { readonly handle: Handle; readonly box: Box }[];
+  readonly onTouch: (handle: Handle) => void;
+}
+
+export const Rings = memo<Props>(({ rings, onTouch }) =>
+  rings.map(({ handle, box: { left, top, right, bottom } }, index) => (
+    <button
+      key={handle.id}
+      type="button"
+      class="world-ring"
+      data-tone="reader"
+      data-first={index === 0 && !handle.isOn ? '' : undefined}
+      aria-label={handle.name}
+      style={{ translate: `${left}px ${top}px`, width: `${right - left}px`, height: `${bottom - top}px` }}
+      onClick={() => onTouch(handle)}
+    >
+      {handle.text && <b>{handle.text}</b>}
+      <span>{handle.name}</span>
+    </button>
+  )),
+);

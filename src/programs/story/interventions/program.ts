@@ -1,0 +1,47 @@
+/** A run with interventions as a program that readers can edit. */
+import type { ClusterOptions } from '#engine';
+import type { KubeObject } from '../../../engine/api/object.ts';
+import { toYaml } from '../../object-text.ts';
+import { PLUGIN_WEIGHT, type Story } from '../story.ts';
+import { FILE, literal, type Meddler, type Order } from './meddler.ts';
+
+export interface Setting {
+  /** The options that are plain data, and the objects that the cluster gets before the command. */
+  readonly options: ClusterOptions;
+  readonly objects: readonly KubeObject[];
+  /** The page puts the source of these two in front of the program. */
+  readonly hasWebhook: boolean;
+  readonly hasPlugin: boolean;
+}
+
+export function programOf(
+  { lines, isApiDown }: Meddler,
+  { options, objects, hasWebhook, hasPlugin }: Setting,
+  { command, file }: Order,
+  { pods: [pod], aftermath, endsAt }: Story,
+): string {
+  const files = Object.entries({
+    ...(objects.length > 0 && { 'assumed.yaml': objects.map(toYaml).join('\n---\n') }),
+    ...(command.includes(FILE) && { [FILE]: file }),
+  });
+  const namespace = pod && pod.namespace !== 'default' ? ` -n ${pod.namespace}` : '';
+  return [
+    "import { Cluster, display } from '#engine';",
+    '',
+    ...(files.length > 0
+      ? ['const files = {', ...files.map(([name, text]) => `  '${name}': ${literal(text)},`), '};']
+      : []),
+    'const cluster = new Cluster({',
+    ...Object.entries(options).map(([name, value]) => `  ${name}: ${literal(value)},`),
+    ...(hasWebhook ? ['  admission: { mutating: [webhook] },'] : []),
+    ...(hasPlugin ? [`  scheduler: { score: [{ plugin, weight: ${PLUGIN_WEIGHT} }] },`] : []),
+    '});',
+    ...(objects.length > 0
+      ? ["await cluster.kubectl('apply -f assumed.yaml', { files });", "await cluster.sleep('1s');"]
+      : []),
+    '',
+    ...lines,
+    ...(aftermath || isApiDown ? [] : [`await cluster.sleep('${Math.ceil(endsAt / 1e6) + 5}s');`]),
+    ...(isApiDown ? [] : [`display(await cluster.kubectl('get pods -o wide${namespace}'));`]),
+  ].join('\n');
+}

@@ -1,0 +1,37 @@
+/** The verdict for a story that stops because of an intervention. The judge would look for a mistake in the input. */
+import type { Outcome } from '../outcome.ts';
+import type { Story } from '../story.ts';
+import type { StoryVerdict } from '../verdict.ts';
+import { CONTROLLERS, SCHEDULER } from './intervention.ts';
+import type { Meddler } from './meddler.ts';
+
+/** `judge` gives the usual verdict. It isn't asked if the API server can't answer its questions. */
+export async function verdictAfter(
+  meddler: Meddler,
+  { followed, family }: Outcome,
+  printed: Story['printed'],
+  judge: () => Promise<StoryVerdict | undefined>,
+): Promise<StoryVerdict | undefined> {
+  const own = { causes: [], blame: 'missing', reason: '', fix: '', isIntended: true } as const;
+  if (meddler.isApiDown) {
+    const message = printed.text.split('\n').at(-1) ?? '';
+    const label = /refused/.test(message) ? 'Connection refused' : 'Timeout';
+    return { ...own, obstacle: followed.sent ? 'storage' : 'input', label, message, at: printed.at };
+  }
+  const verdict = await judge();
+  if (!verdict) return undefined;
+  const stopped = meddler.targets('stop');
+  const [pod] = family.pods;
+  const waits = { ...own, message: '', at: Math.max(printed.at, pod?.first.at ?? 0) };
+  if (stopped.includes(CONTROLLERS) && family.owners.length > 0 && !pod)
+    return { ...waits, obstacle: 'no watcher', label: 'No Pod' };
+  if (stopped.includes(SCHEDULER) && pod && !pod.last.spec.nodeName)
+    return { ...waits, obstacle: family.owners.length > 0 ? 'no node' : 'no watcher', label: 'Pending' };
+  const isIntended: Partial<Record<StoryVerdict['obstacle'], boolean>> = {
+    rejection: meddler.targets('as').length > 0,
+    'no node': meddler.targets('cordon').length > 0,
+    sandbox: stopped.some((name) => name === 'registry' || name === `containerd/${pod?.last.spec.nodeName}`),
+    pull: stopped.includes('registry'),
+  };
+  return isIntended[verdict.obstacle] ? { ...verdict, isIntended: true } : verdict;
+}

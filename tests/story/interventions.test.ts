@@ -1,0 +1,117 @@
+/** What a reader does in the picture is a real run, and the picture and the words follow it. */
+// @module-tag slow
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { resultIn } from '../../src/browser/pages/story/words/interventions.ts';
+import { frameOf, scriptOf } from '../../src/browser/pictures/world/story/frame.ts';
+import { handlesOf } from '../../src/browser/pictures/world/story/handles.ts';
+import { World } from '../../src/browser/pictures/world/story/world.tsx';
+import type { StoryInput } from '../../src/programs/story/input.ts';
+import type { Intervention } from '../../src/programs/story/interventions/intervention.ts';
+import type { Story, StoryScene } from '../../src/programs/story/story.ts';
+import { tellStory } from '../../src/programs/story/tell.ts';
+import { pasted, service, workload } from './manifests.ts';
+
+const nginx = { command: 'kubectl run nginx --image nginx' };
+const inputs: Readonly<Record<string, StoryInput>> = {
+  'a Pod': nginx,
+  'a typed Deployment': { command: 'kubectl create deployment nginx --image nginx --replicas 3' },
+  'a pasted manifest': pasted(
+    workload(
+      'Deployment',
+      '',
+      'containers: [{name: app, image: example.com/shop:1, envFrom: [{secretRef: {name: keys}}]}]',
+    ),
+    service('app: web', 'port: 80'),
+  ),
+};
+
+const sceneOf = ({ scenes }: Story, id: string): StoryScene =>
+  scenes.find((each) => each.id === id) as StoryScene;
+const stuckIn = ({ scenes }: Story): string | undefined => scenes.find(({ state }) => state === 'stuck')?.id;
+
+/** Runs a story's program, and returns what it displays. */
+async function printedBy({ program = '' }: Story): Promise<string> {
+  const printed: string[] = [];
+  const display = (value: string | { stdout: string }) =>
+    printed.push(typeof value === 'string' ? value : value.stdout);
+  const body = program.replace(/^import .*/, '');
+  await new Function('Cluster', 'display', `return (async () => {${body}})()`)(Cluster, display);
+  return printed.join('');
+}
+
+test.for<[string, Intervention[], string | undefined, string, RegExp]>([
+  ['send', ['stop kube-apiserver'], 'send', 'stays on the laptop', /172.18.0.2:6443 was refused/],
+  ['check', ['as jane'], 'check', 'Nothing is stored', /User "jane" cannot create resource "pods"/],
+  ['store', ['stop etcd-3'], undefined, 'still a majority', /Running/],
+  ['store', ['stop etcd-3', 'stop etcd-2'], 'store', 'waits for 34 seconds', /Timeout/],
+  ['watch', ['stop kube-scheduler'], 'watch', 'just waits, as `Pending`', /Pending/],
+  ['watch', ['pause kube-scheduler'], undefined, 'runs on node-1', /Running/],
+  ['watch', ['stop kube-controller-manager'], undefined, 'runs on node-1', /Running/],
+  ['schedule', ['cordon node-1'], undefined, 'goes to node-2', /Running.*node-2/],
+  ['schedule', ['cordon node-1', 'cordon node-2', 'cordon node-3'], 'schedule', 'No node is left', /Pending/],
+  ['bind', ['assign node-2', 'stop kube-scheduler'], undefined, 'runs on node-2', /Running.*node-2/],
+  ['sandbox', ['stop containerd/node-1'], 'sandbox', 'stays `ContainerCreating`', /ContainerCreating/],
+  ['image', ['stop registry'], 'image', 'keeps its sandbox', /Image.*10\.244\.1\.2/],
+  [
+    'process',
+    ['kill nginx'],
+    undefined,
+    "RESTARTS is 1. It's the same Pod, still at 10.244.1.2",
+    /Running +1 /,
+  ],
+  [
+    'report',
+    ['cut node-1'],
+    undefined,
+    '`Running` for 6 minutes, and only then `Terminating`',
+    /Terminating/,
+  ],
+])('in %s: %j', async ([scene, interventions, stuck, words, printed]) => {
+  const story = await tellStory(nginx, { interventions });
+  expect(stuckIn(story)).toBe(stuck);
+  expect(story.verdict?.isIntended).toBe(stuck && true);
+  expect(resultIn(story, sceneOf(story, scene)).words).toContain(words);
+  expect(await printedBy(story)).toMatch(printed);
+});
+
+describe.each(Object.entries(inputs))('for %s', (_, input) => {
+  test('each scene’s first handle leads to a run that can be drawn, told and run as code', async () => {
+    const script = scriptOf(await tellStory(input));
+    const touchable = script.story.scenes.filter((scene) => handlesOf(script, scene).length > 0);
+    expect(touchable).toHaveLength(10);
+    for (const scene of touchable) {
+      const interventions = handlesOf(script, scene)[0]?.leadsTo;
+      const story = await tellStory(input, { interventions });
+      const changed = scriptOf(story);
+      expect(sceneOf(story, scene.id).state, scene.id).not.toBe('unreached');
+      expect(story.verdict?.isIntended ?? !story.verdict, scene.id).toBe(true);
+      expect(
+        handlesOf(changed, sceneOf(story, scene.id)).some(({ isOn }) => isOn),
+        scene.id,
+      ).toBe(true);
+      const { words } = resultIn(story, sceneOf(story, scene.id));
+      const picture = renderToString(h(World, { script: changed, scene: scene.id, width: 900, height: 700 }));
+      expect(words + picture, scene.id).not.toMatch(/NaN|undefined|``/);
+      expect(await printedBy(story), scene.id).toContain(story.printed.text.split('\n').at(-1));
+    }
+  }, 120_000);
+});
+
+test('a stopped scheduler gets no copy, and a running Pod doesn’t need it', async () => {
+  const script = scriptOf(await tellStory(nginx, { interventions: ['stop kube-scheduler'] }));
+  expect(frameOf(script, 'watch').state.movers.filter(({ on }) => on === 'scheduler')).toEqual([]);
+  const cluster = new Cluster();
+  await cluster.kubectl(nginx.command);
+  await cluster.until({ pod: 'nginx', condition: 'Ready' });
+  await cluster.stop('kube-scheduler');
+  await cluster.sleep('10m');
+  expect((await cluster.kubectl('get pods')).stdout).toMatch(/1\/1 +Running +0/);
+});
+
+test('the story ends with the page that nginx serves, but not with a stand-in’s', async () => {
+  expect((await tellStory(nginx)).page).toBe('Welcome to nginx!');
+  expect((await tellStory({ command: 'run shop --image example.com/shop' })).page).toBeUndefined();
+});
