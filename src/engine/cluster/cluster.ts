@@ -463,7 +463,7 @@ export class Cluster implements Displayable {
     const { admission, authorizers, scheduler } = this.#components.options;
     const own = [admission?.plugins, authorizers, scheduler?.plugins, scheduler?.score];
     if (!own.some((plugins) => plugins?.length)) return [];
-    const { replacedBuiltIns } = await import('./on-demand.ts');
+    const { replacedBuiltIns } = await import('./replaced-built-ins.ts');
     return replacedBuiltIns(this.#components.options);
   }
 

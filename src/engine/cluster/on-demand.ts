@@ -1,17 +1,13 @@
 /** The code behind the Cluster's rarely used methods. It loads when one of them is first called. */
 import { statusError, type Transport } from '../api/client/client.ts';
 import type { KubeObject } from '../api/object.ts';
-import { plugins } from '../apiserver/admission/plugins/registry.ts';
-import { authorizers } from '../apiserver/authorizers/registry.ts';
 import type { StoredValue } from '../apiserver/storage/stored-value.ts';
 import { type SystemCalls, systemCallsOf } from '../runc/container-system-calls.ts';
-import { defaultPlugins } from '../scheduler/plugins/registry.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Certificate } from '../wire/certificates/certificate.ts';
 import type { ProxyOptions } from '../wire/http/proxy.ts';
-import type { ClusterOptions } from './options.ts';
 import type { ClusterParts } from './parts.ts';
 
 export { podVersions } from '../apiserver/storage/pod-versions.ts';
@@ -77,18 +73,6 @@ export async function untilTime(sim: Simulation, time: Duration): Promise<void> 
     );
   await sim.sleep((at - sim.now) as Micros);
   await sim.settled();
-}
-
-/** The names of the built-in scheduler plugins, admission plugins and authorizers that are replaced. */
-export function replacedBuiltIns(options: ClusterOptions): string[] {
-  const { admission, authorizers: own = [], scheduler } = options;
-  const scheduling = [...(scheduler?.plugins ?? []), ...(scheduler?.score ?? [])];
-  const names = [...(admission?.plugins ?? []), ...own, ...scheduling.map(({ plugin }) => plugin)].map(
-    ({ name }) => name,
-  );
-  return [...defaultPlugins().map(({ plugin }) => plugin), ...plugins, ...authorizers]
-    .map(({ name }) => name)
-    .filter((name) => names.includes(name));
 }
 
 type NodeAccess = typeof import('./node-access.ts');
