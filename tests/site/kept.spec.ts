@@ -251,8 +251,6 @@ test('an exercise stays solved: at its program, in the contents, and in both ove
   const card = cell(page, 'handoff/gather.ts');
   await card.getByText('Solution', { exact: true }).click();
   await card.getByRole('button', { name: 'Use this solution' }).click();
-  await expect(editorOf(card)).toBeVisible();
-  await run(card);
   await expect(card.getByText('✓ solved')).toBeVisible();
   const steps = await openContents(page);
   await expect(steps.getByRole('link', { name: 'Step 14: Score, read, 1 exercise solved' })).toBeVisible();

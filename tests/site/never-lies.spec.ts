@@ -24,7 +24,7 @@ test('while a control’s run is under way, the old verdict is gray, and the pic
 });
 
 for (const [path, writes] of [
-  ['2-gate/authorization/', 'run web --image nginx'],
+  ['2-gate/mutating-admission/', 'delete pod nginx --now\nkubectl run nginx --image redis'],
   [
     '3-handoff/watch-fan-out/',
     'delete pod nginx --now\nkubectl cordon node-1\nkubectl run nginx --image nginx',

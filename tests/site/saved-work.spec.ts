@@ -12,8 +12,8 @@ const work = JSON.parse(readFileSync(file, 'utf8'));
 
 /** The program with its history, the solved exercise, and the step that was read. */
 async function expectWork(page: Page): Promise<void> {
-  await page.goto(pageOf('steps/score.ts'));
-  const card = cell(page, 'steps/score.ts');
+  await page.goto(pageOf('handoff/scores.ts'));
+  const card = cell(page, 'handoff/scores.ts');
   await expect(card.locator('[data-part="code"]')).toContainText("console.log('my own line');");
   await run(card);
   await expect(resultOf(page)).toContainText('my own line');
@@ -31,7 +31,7 @@ test('from the browser’s storage', async ({ page }) => {
   await page.evaluate(
     ({ revisions, solved, read }) =>
       new Promise<void>((resolve, reject) => {
-        const marker = { texts: ['steps/score.ts', 'handoff/gather.ts'], solved: {}, read: [13] };
+        const marker = { texts: ['handoff/scores.ts', 'handoff/gather.ts'], solved: {}, read: [13] };
         const solvedSteps = Object.fromEntries(solved.map(({ cell, step }) => [cell, step]));
         localStorage.setItem('one-pod.kept', JSON.stringify({ ...marker, solved: solvedSteps }));
         const opening = indexedDB.open('one-pod', 3);

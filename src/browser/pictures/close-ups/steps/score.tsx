@@ -1,6 +1,6 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider } from '../kit/controls.tsx';
+import { type Option, Slider } from '../kit/controls.tsx';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { stops } from './score/stops.tsx';
@@ -33,7 +33,7 @@ export const closeUp: CloseUp<Facts> = {
       <Slider setting="taintWeight" label="Taint" options={weights} />
       <Slider setting="roomWeight" label="Room" options={weights} />
       <Slider setting="yourWeight" label="Yours" options={weights} />
-      <Choice setting="favorite" label="Favorite" options={favorites} />
+      <Slider setting="favorite" label="Favorite" options={favorites} />
     </>
   ),
   Drawing,

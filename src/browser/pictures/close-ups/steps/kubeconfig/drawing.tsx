@@ -171,9 +171,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           </Text>
         </At>
       )}
-      {(hasConnected || hasFailed) && (
+      {(hasFailed || (hasConnected && !isMisled)) && (
         <At spot={[clusterX - 56, ROWS.server - 10]}>
-          <PassOrFail isGood={hasConnected && !isMisled} shown={during(progress('Call'), 0.8, 1)} />
+          <PassOrFail isGood={hasConnected} shown={during(progress('Call'), 0.8, 1)} />
         </At>
       )}
     </>
