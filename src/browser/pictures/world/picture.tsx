@@ -6,7 +6,7 @@ import { rounded } from '../shapes/projection.ts';
 import type { Camera } from './camera.ts';
 import { noteSizeOf, type PlacedLabel } from './labels.ts';
 import type { Layout } from './layout.ts';
-import { type Piece, piecesOf } from './pieces.tsx';
+import { type Piece, piecesOf, sheets } from './pieces.tsx';
 import { FADE, Land, Veil } from './scenery/ground.tsx';
 import type { WorldState } from './state.ts';
 
@@ -18,22 +18,35 @@ interface SceneryProps {
   readonly fadeOf?: (part: string) => number;
 }
 
-export function Scenery({ layout, state, camera, fadeOf = () => 0 }: SceneryProps): ComponentChildren {
+export function Scenery(props: SceneryProps): ComponentChildren {
+  return <g transform={transformOf(props.camera)}>{sheetsOf(props)}</g>;
+}
+
+export const transformOf = ({ x, y, zoom }: Camera): string =>
+  `translate(${rounded(x)} ${rounded(y)}) scale(${rounded(zoom, 4)})`;
+
+/**
+ * The scenery from back to front, in sheets that change at different times: first the land with what has faded,
+ * and then those of the pieces.
+ */
+export function sheetsOf({ layout, state, camera, fadeOf = () => 0 }: SceneryProps): ComponentChildren[] {
   const pieces = piecesOf(layout, state, camera.zoom);
   const fade = ({ part }: Piece): number => (part === undefined ? 0 : fadeOf(part));
-  const faded = pieces.filter((piece) => fade(piece) >= 1);
-  const veil: Piece[] =
-    faded.length > 0 ? [{ key: 'veil', part: undefined, drawing: <Veil end={layout.end} /> }] : [];
-  return (
-    <g transform={`translate(${rounded(camera.x)} ${rounded(camera.y)}) scale(${rounded(camera.zoom, 4)})`}>
-      <Land end={layout.end} />
-      {[...faded, ...veil, ...pieces.filter((piece) => fade(piece) < 1)].map((piece) => (
-        <g key={piece.key} opacity={fade(piece) % 1 ? rounded(1 - FADE * fade(piece), 2) : undefined}>
-          {piece.drawing}
-        </g>
-      ))}
+  const draw = (piece: Piece): ComponentChildren => (
+    <g key={piece.key} opacity={fade(piece) % 1 ? rounded(1 - FADE * fade(piece), 2) : undefined}>
+      {piece.drawing}
     </g>
   );
+  const faded = pieces.filter((piece) => fade(piece) >= 1);
+  const ground = [
+    <Land key="land" end={layout.end} />,
+    ...faded.map(draw),
+    faded.length > 0 && <Veil key="veil" end={layout.end} />,
+  ];
+  return [
+    ground,
+    ...sheets.map((sheet) => pieces.filter((piece) => piece.sheet === sheet && fade(piece) < 1).map(draw)),
+  ];
 }
 
 export function Labels({ labels }: { labels: readonly PlacedLabel[] }): ComponentChildren {

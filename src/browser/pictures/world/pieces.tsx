@@ -17,8 +17,12 @@ import { Runc } from './scenery/sandbox.tsx';
 import type { Cargo, Mover, WorldState } from './state.ts';
 import { isInTower } from './traffic.ts';
 
+export const sheets = ['roads', 'deciders', 'server', 'nodes', 'traffic'] as const;
+
 export interface Piece {
   readonly key: string;
+  /** A picture can paint each sheet by itself. */
+  readonly sheet: (typeof sheets)[number];
   /**
    * What it's part of: `kubectl`, `server`, `etcd`, `registry`, `roads`, `controllers`, a station's id, or `pipe ID`.
    * A scene lists the parts that it's about, and the others fade. A piece without a part never fades.
@@ -35,9 +39,10 @@ export const boostAt = (zoom: number): number => clamp(1.12 / zoom, 1, 1.4);
 
 export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece[] {
   const pieces: Piece[] = [];
+  let sheet: Piece['sheet'] = 'roads';
   const add = (key: string, part: string | undefined, drawing: VNode): void => {
     const isOff = part === 'server' && state.stopped.has(part);
-    pieces.push({ key, part, drawing: isOff ? <g class="world-off">{drawing}</g> : drawing });
+    pieces.push({ key, sheet, part, drawing: isOff ? <g class="world-off">{drawing}</g> : drawing });
   };
   const toneOf = ({ id, tone }: Pick<Station, 'id' | 'tone'>) => (state.readers.has(id) ? 'reader' : tone);
   const addPipe = (station: Station): void => {
@@ -84,6 +89,7 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
     if (share)
       add(`road ${writer.id}`, undefined, <LitRoad way={writer.road} tone={toneOf(writer)} share={share} />);
   }
+  sheet = 'deciders';
   add('controllers', 'controllers', <Base {...CONTROLLERS_BASE} />);
   layout.controllers.toReversed().forEach(addWatcher);
   add('scheduler base', 'scheduler', <Base {...SCHEDULER_BASE} />);
@@ -93,6 +99,7 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
   add('etcd', 'etcd', <Etcd isOff={state.disks.map((_, member) => state.stopped.has(`disk ${member}`))} />);
   add('ticks', 'etcd', <DiskTicks disks={state.disks} />);
   addMovers(movers.filter(isBehindServer));
+  sheet = 'server';
   add('hall', 'server', <Hall />);
   add('track', 'server', <LitTrack to={Math.round(state.checkedTo)} />);
   add('tower', 'server', <TowerAndGates />);
@@ -102,6 +109,7 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
     <GateSigns passed={GATES.filter((u) => u < state.checkedTo).length} rejecting={state.rejectingGate} />,
   );
   if (state.hasWebhook) add('webhook', 'server', <Webhook />);
+  sheet = 'nodes';
   for (const { kubelet } of plots) addPipe(kubelet);
   for (const plot of plots) {
     const { id } = plot.kubelet;
@@ -119,6 +127,7 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
   add('screen', 'kubectl', <Screen lines={state.screen} isReadable={zoom * SCREEN_FONT_SIZE >= READABLE} />);
   if (state.hasRegistry)
     add('registry', 'registry', <Registry at={layout.registry} isClosed={state.stopped.has('registry')} />);
+  sheet = 'traffic';
   for (const [index, trail] of state.trails.entries())
     add(
       `trail ${index}`,

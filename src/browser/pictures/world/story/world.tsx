@@ -5,7 +5,7 @@ import { DOCUMENT_HEIGHT } from '../../shapes/document.tsx';
 import { type Box, type Camera, cameraOn, mixCameras, onScreen } from '../camera.ts';
 import { Key, keySizeOf } from '../key.tsx';
 import { type Label, type PlacedLabel, placeLabels } from '../labels.ts';
-import { Labels, Scenery } from '../picture.tsx';
+import { Labels, sheetsOf, transformOf } from '../picture.tsx';
 import { boostAt } from '../pieces.tsx';
 import { Card, cardOf } from './card.tsx';
 import { type Frame, frameOf, type Script } from './frame.ts';
@@ -148,17 +148,17 @@ export function World(props: WorldProps): ComponentChildren {
     handle,
     box: boxOfRing(handle, camera),
   }));
+  const fadeOf = (part: string): number =>
+    mix(fadeIn(glide?.from.focus, part), fadeIn(frame.focus, part), faded);
+  const sheets = sheetsOf({ layout: script.layout, state: frame.state, camera, fadeOf });
   const taken = [...(whole ? [card] : []), ...rings.map(({ box }) => box)];
   return (
     <div class="world" data-small={isCompact ? '' : undefined}>
-      <svg class="world-scenery" width={width} height={height} aria-hidden="true">
-        <Scenery
-          layout={script.layout}
-          state={frame.state}
-          camera={camera}
-          fadeOf={(part) => mix(fadeIn(glide?.from.focus, part), fadeIn(frame.focus, part), faded)}
-        />
-      </svg>
+      {sheets.map((sheet, index) => (
+        <svg key={index} class="world-scenery" width={width} height={height} aria-hidden="true">
+          <g transform={transformOf(camera)}>{sheet}</g>
+        </svg>
+      ))}
       <svg key={scene} class="world-labels" width={width} height={height} aria-hidden="true">
         {hasArrived && <Labels labels={labelsIn(frame, framing, taken)} />}
         {hasArrived && key && <Key x={key.left} y={key.top} isSmall={isSmall} />}
