@@ -27,6 +27,7 @@ for (const size of [desktop, phone])
     await page.goto(score);
     const where = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
     await where.click();
+    await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
     await scrubberOf(page).press('End');
     await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
     const opened = await layoutShift(page);

@@ -90,9 +90,13 @@ export class Playback {
   openAtStep(step: number): void {
     const { moment, run } = this.store;
     const { origin, typed = [] } = run.peek() ?? {};
-    const position = this.run.peek().events.findIndex((event) => event.step === step) + 1;
-    if (position > 0 && origin === 'book' && typed.length === 0 && !moment.peek())
-      this.clock.seek(Math.ceil(timeAt(this.film.peek(), position)));
+    const [film, first] = [
+      this.film.peek(),
+      this.run.peek().events.findIndex((event) => event.step === step),
+    ];
+    const stop = film.stops.findIndex(({ position }) => position > first);
+    if (first >= 0 && stop >= 0 && origin === 'book' && typed.length === 0 && !moment.peek())
+      this.#load(film, stop);
   }
 
   /** Goes to where the reader's change first shows, or else to a step's first event. */
