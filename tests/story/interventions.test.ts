@@ -75,6 +75,7 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   expect(story.verdict?.isIntended).toBe(stuck && true);
   expect(resultIn(story, sceneOf(story, scene)).words).toContain(words);
   expect(await printedBy(story)).toMatch(printed);
+  expect(story.program).toContain('new Cluster({\n  etcd: { members: 3 },\n});');
 });
 
 describe.each(Object.entries(inputs))('for %s', (_, input) => {

@@ -25,6 +25,8 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
   }, [String(done)]);
   if (!scene || (!next && !isTouched)) return null;
   const { words, quote } = isTouched ? resultIn(story, scene) : { words: '', quote: undefined };
+  // An invitation that's been taken up heads its result. One for a second thing to try comes after it.
+  const isDone = next?.isOn === true && scene.kind !== 'watch';
   const isRunning = isHere && telling.pending.value !== undefined;
   const undo = () =>
     telling.intervene(
@@ -34,8 +36,13 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
     );
   return (
     <div ref={box} class="invitation" data-tone="reader" data-touched={isTouched ? '' : undefined}>
-      <button type="button" onClick={() => next && telling.intervene(next.leadsTo, id)}>
-        {next?.isOn && scene.kind !== 'watch' ? `${next.name}.` : invitationIn(story, scene)}
+      <button
+        type="button"
+        data-follows={isTouched && !isDone ? '' : undefined}
+        aria-pressed={isDone}
+        onClick={() => next && telling.intervene(next.leadsTo, id)}
+      >
+        {invitationIn(story, scene)}
       </button>
       <div role="status">
         {isRunning ? (
@@ -46,7 +53,7 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
               <p>
                 <Words text={words} />
               </p>
-              {quote && <pre>{quote}</pre>}
+              {quote && <pre tabIndex={0}>{quote}</pre>}
             </>
           )
         )}

@@ -8,6 +8,8 @@ const READING_LINE = 0.5;
 
 /** How much of the text that's in view stays there when the reader pages on, in px. */
 const OVERLAP = 48;
+/** The empty space at the end of a scene's text, in px. */
+const MARGIN = 12;
 
 export class SceneScroller {
   /** Whether the scene's text goes on below the window. */
@@ -67,7 +69,7 @@ export class SceneScroller {
     // During a trip, the section counts as being where it will end up.
     const ahead = this.#trip === undefined ? 0 : section.getBoundingClientRect().top - top;
     return {
-      hidden: Math.floor(end.getBoundingClientRect().bottom - ahead - bottom - 1),
+      hidden: Math.floor(end.getBoundingClientRect().bottom - ahead - bottom - MARGIN),
       room: bottom - top,
     };
   }

@@ -1,6 +1,7 @@
 /** A run with interventions as a program that readers can edit. */
 import type { ClusterOptions } from '#engine';
 import type { KubeObject } from '../../../engine/api/object.ts';
+import { fitCluster } from '../../manifest/fit.ts';
 import { toYaml } from '../../object-text.ts';
 import { PLUGIN_WEIGHT, type Story } from '../story.ts';
 import { FILE, literal, type Meddler, type Order } from './meddler.ts';
@@ -24,6 +25,11 @@ export function programOf(
     ...(objects.length > 0 && { 'assumed.yaml': objects.map(toYaml).join('\n---\n') }),
     ...(command.includes(FILE) && { [FILE]: file }),
   });
+  // A newcomer shouldn't have to read options that make no difference.
+  const { nodes, standIns, ...rest } = options;
+  const hasOwnNodes = literal(nodes) !== literal(fitCluster([], {}).options.nodes);
+  const hasStandIns = command.includes(FILE) || pod?.containers.some(({ isStandIn }) => isStandIn);
+  const needed = { ...(hasOwnNodes && { nodes }), ...(hasStandIns && { standIns }), ...rest };
   const namespace = pod && pod.namespace !== 'default' ? ` -n ${pod.namespace}` : '';
   return [
     "import { Cluster, display } from '#engine';",
@@ -32,7 +38,7 @@ export function programOf(
       ? ['const files = {', ...files.map(([name, text]) => `  '${name}': ${literal(text)},`), '};']
       : []),
     'const cluster = new Cluster({',
-    ...Object.entries(options).map(([name, value]) => `  ${name}: ${literal(value)},`),
+    ...Object.entries(needed).map(([name, value]) => `  ${name}: ${literal(value)},`),
     ...(hasWebhook ? ['  admission: { mutating: [webhook] },'] : []),
     ...(hasPlugin ? [`  scheduler: { score: [{ plugin, weight: ${PLUGIN_WEIGHT} }] },`] : []),
     '});',

@@ -1,4 +1,5 @@
 /** The amber rings around a scene's handles. They're buttons on top of the picture, so a keyboard reaches them too. */
+import { clamp } from '../../clock/motion.ts';
 import { memo } from '../../shapes/memo.tsx';
 import { type Box, type Camera, onScreen } from '../camera.ts';
 import type { Handle } from './handles.ts';
@@ -7,11 +8,12 @@ import type { Handle } from './handles.ts';
 const SMALLEST = 44;
 const CHARACTER_WIDTH = 7.8;
 
-export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera): Box {
+export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera, bounds: Box): Box {
   const [x, y] = onScreen(camera, at);
   const height = Math.round(Math.max(SMALLEST, 2 * radius * camera.zoom + 8));
   const width = text ? Math.round(text.length * CHARACTER_WIDTH + 32) : height;
-  const [left, top] = [Math.max(2, Math.round(x - width / 2)), Math.max(2, Math.round(y - height / 2))];
+  const left = Math.round(clamp(x - width / 2, bounds.left, bounds.right - width));
+  const top = Math.round(clamp(y - height / 2, bounds.top, bounds.bottom - height));
   return { left, top, right: left + width, bottom: top + height };
 }
 

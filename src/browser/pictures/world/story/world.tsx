@@ -146,7 +146,7 @@ export function World(props: WorldProps): ComponentChildren {
   const hasArrived = !glide || glide.share > 0.85;
   const rings = (current && onTouch ? handlesOf(script, current) : []).map((handle) => ({
     handle,
-    box: boxOfRing(handle, camera),
+    box: boxOfRing(handle, camera, bounds),
   }));
   const fadeOf = (part: string): number =>
     mix(fadeIn(glide?.from.focus, part), fadeIn(frame.focus, part), faded);
