@@ -152,6 +152,7 @@ const clusterOptions = options<ClusterOptions>({
   standIns: options<NonNullable<ClusterOptions['standIns']>>({
     healthy: anything,
     replaced: strings,
+    server: anything,
     nonRoot: strings,
     hostPaths: recordOf(string),
     volumes: anything,

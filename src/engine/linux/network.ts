@@ -24,6 +24,8 @@ export interface HttpResponse {
 
 /** A program that listens on a port. */
 export interface Listener {
+  /** Its port is in the trace from the start. Other ports appear with their first connection. */
+  readonly isTraced?: boolean;
   /** The id on the node of the process that has opened the port. */
   readonly hostPid?: number;
   /** The addresses that it listens on, such as 127.0.0.1. Undefined means all. */

@@ -40,18 +40,21 @@ export function hostAndPort(text: string): readonly [host: string, port: number]
   return [text.slice(0, Math.max(colon, 0)), Number(text.slice(colon + 1))];
 }
 
-/** Listens on ports until a signal ends the process. The `stopSignals` make it exit with status 0. */
+/** Listens on ports until a signal ends the process. The `stopSignals` make it exit with status 0, `stopSeconds` later. */
 export async function serve(
   process: LinuxProcess,
   ports: readonly number[],
   listener: Listener,
   stopSignals: readonly number[] = [],
+  stopSeconds = 0,
 ): Promise<number> {
   const requests = new OpenRequests(process);
   const own = { ...listener, ...(listener.http && { http: requests.tie(listener.http) }) };
   for (const port of ports) process.network.ports.set(port, { ...own, hostPid: process.hostPid });
   try {
-    return await process.waitForSignal(stopSignals);
+    const status = await process.waitForSignal(stopSignals);
+    if (stopSeconds > 0) await process.sleep(`${stopSeconds}s`);
+    return status;
   } finally {
     requests.reset();
     for (const port of ports) process.network.ports.delete(port);

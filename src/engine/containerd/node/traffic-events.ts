@@ -81,7 +81,9 @@ export class TrafficEvents {
       entries: () => listeners.entries(),
       set: (port, listener) => {
         const since = now();
-        unreached.set(listener, () => this.#emit('port.opened', 21, { pod, port, since }, ASIDE));
+        const opened = () => this.#emit('port.opened', 21, { pod, port, since }, ASIDE);
+        if (listener.isTraced) opened();
+        else unreached.set(listener, opened);
         listeners.set(port, listener);
       },
       delete: (port) => {

@@ -4,6 +4,8 @@ import { ANY_PORT, type Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SERVER_STOP_SIGNALS } from '../../linux/signals.ts';
 import { bind, serve } from '../../linux/sockets.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
+import { parseDuration } from '../../sim/time.ts';
 import type { Program } from '../program.ts';
 
 /** Popular images whose files we know, but whose own program is a stand-in. */
@@ -19,9 +21,7 @@ export const unknownServer: Program = async (process) => {
   const { app } = process.group;
   if (app) {
     app.hasServed = true;
-    const ports = app.ports.length > 0 ? app.ports : [ANY_PORT];
-    const free = ports.filter((port) => !process.network.ports.has(port));
-    return serve(process, free, listenerOf(process), SERVER_STOP_SIGNALS);
+    return healthyServer(process, app.ports.length > 0 ? app.ports : [ANY_PORT]);
   }
   // The prompt has its own note about an image's own program.
   if (process.name !== (standInPrograms[repository] ?? '/stand-in'))
@@ -31,6 +31,20 @@ export const unknownServer: Program = async (process) => {
     );
   return answerEverything(process, SERVER_STOP_SIGNALS);
 };
+
+async function healthyServer(process: LinuxProcess, ports: readonly number[]): Promise<number> {
+  const { server } = standInsOf(process.group.sim).options;
+  if (server?.startSeconds) {
+    const isStopped = await process.wait<boolean>('the app to start', (wake) => {
+      for (const signal of SERVER_STOP_SIGNALS) process.handlers.set(signal, () => wake(true));
+      process.group.sim.after(parseDuration(`${server.startSeconds}s`), () => wake(false));
+    });
+    if (isStopped) return 0;
+  }
+  const free = ports.filter((port) => !process.network.ports.has(port));
+  const listener = { ...listenerOf(process), ...(server && { isTraced: true }) };
+  return serve(process, free, listener, SERVER_STOP_SIGNALS, server?.stopSeconds);
+}
 
 export function answerEverything(
   process: LinuxProcess,
