@@ -5,8 +5,8 @@ import { UsageError, UserError } from './user-error.ts';
 
 interface Command {
   readonly summary: string;
-  /** `run` rejects with a UserError for a problem that the user can fix. */
-  load(): Promise<{ readonly help: string; run(args: string[]): Promise<void> }>;
+  /** `run` rejects with a UserError for a problem that the user can fix. It may resolve to an exit code. */
+  load(): Promise<{ readonly help: string; run(args: string[]): Promise<unknown> }>;
 }
 
 const commands: Readonly<Record<string, Command>> = {
@@ -33,6 +33,10 @@ const commands: Readonly<Record<string, Command>> = {
   why: {
     summary: 'Explain why a Pod in your own cluster is pending',
     load: () => import('./why/command.ts'),
+  },
+  rehearse: {
+    summary: 'Try a manifest in a rollout, a drain and the loss of a node',
+    load: () => import('./rehearse/command.ts'),
   },
   mystery: {
     summary: "Check a mystery that you've written, and try its fixes",
@@ -68,9 +72,8 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<numb
   }
   try {
     const loaded = await command.load();
-    if (args.some(asksForHelp)) console.log(loaded.help);
-    else await loaded.run(args);
-    return 0;
+    const result = args.some(asksForHelp) ? console.log(loaded.help) : await loaded.run(args);
+    return typeof result === 'number' ? result : 0;
   } catch (error) {
     const { code, syscall, message } = error as NodeJS.ErrnoException;
     const isUsage = error instanceof UsageError || String(code).startsWith('ERR_PARSE_ARGS');

@@ -18,6 +18,9 @@ export const ON_DEMAND = 'on-demand.js';
 /** The part that tells the title page's story. */
 export const STORY = 'story.js';
 
+/** The part that rehearses a manifest's bad day. */
+export const REHEARSAL = 'rehearsal.js';
+
 export const partsIn = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
 
 /**

@@ -1,8 +1,8 @@
 /** Links to a story, and the files that a story can come from. */
 import { expect, test } from 'vitest';
-import { textOfFiles } from '../../src/browser/pages/story/file-text.ts';
 import { fragmentOf, linkIn, type StoryLink } from '../../src/browser/pages/story/link.ts';
 import { pack } from '../../src/browser/widgets/permalink/packing.ts';
+import { textOfFiles } from '../../src/programs/manifest/file-text.ts';
 import { readManifest } from '../../src/programs/manifest/read.ts';
 import type { StoryInput } from '../../src/programs/story/input.ts';
 

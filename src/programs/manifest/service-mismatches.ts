@@ -28,7 +28,7 @@ const ADDED_LABELS =
 const unmet = (selector: Labels, { labels }: Template): [string, string][] =>
   Object.entries(selector).filter(([key, value]) => labels[key] !== value && !ADDED_LABELS.test(key));
 
-const selectedBy = (owner: KubeObject, selector: Labels, templates: readonly Template[]): Template[] =>
+export const selectedBy = (owner: KubeObject, selector: Labels, templates: readonly Template[]): Template[] =>
   templates.filter((each) => each.namespace === namespaceOf(owner) && unmet(selector, each).length === 0);
 
 const labelText = (labels: readonly (readonly [string, unknown])[]): string =>

@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../programs/manifest/bad-input.ts';
+import { textOfFiles } from '../../../programs/manifest/file-text.ts';
 import { type Author, documentAt } from '../../../programs/story/story.ts';
 import { AsCode } from './as-code.tsx';
-import { textOfFiles } from './file-text.ts';
 import { begin, openManifest } from './first-screen.tsx';
 import type { PageProps, StoryPage } from './page.ts';
 import { ProblemNote } from './words.tsx';

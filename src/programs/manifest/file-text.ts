@@ -1,5 +1,5 @@
 /** The text of dropped or chosen files, as one manifest. */
-import { BadInput, checkSize } from '../../../programs/manifest/bad-input.ts';
+import { BadInput, checkSize } from './bad-input.ts';
 
 /** Rejects with BadInput if they're too large, or aren't text. */
 export async function textOfFiles(files: readonly Blob[]): Promise<string> {

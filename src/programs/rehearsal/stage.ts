@@ -1,0 +1,166 @@
+/** A new cluster with the manifest on it. It records how each workload's fleet changes. */
+import { Cluster, type Pod } from '#engine';
+import { BadInput } from '../manifest/bad-input.ts';
+import { prepare } from '../manifest/fit.ts';
+import { type Workload, wantedBy } from '../manifest/workloads.ts';
+import { type Fleet, type FleetPod, FleetWatch, workloadKey } from '../questions/fleet.ts';
+import type { Plan, Subject } from './plan.ts';
+
+export interface Take {
+  /** Since the event began. */
+  readonly micros: number;
+  readonly fleet: Fleet;
+}
+
+/** In seconds: how long we wait for news beyond a workload's own delays, and for a controller that's backing off. */
+const PATIENCE = 60;
+const BACK_OFF = 400;
+const FILE = 'your.yaml';
+
+export const readyPods = ({ pods, nodes }: Fleet): FleetPod[] =>
+  pods.filter(
+    ({ state, node }) => state === 'ready' && !nodes.some(({ name, isDown }) => isDown && name === node),
+  );
+
+export class Stage {
+  readonly cluster: Cluster;
+  readonly watch = new FleetWatch();
+  readonly plan: Plan;
+  /** What kubectl said about the documents that it couldn't apply. */
+  refused: string[] = [];
+  readonly #takes = new Map<Subject, Take[]>();
+  readonly #lastJson = new Map<Subject, string>();
+  /** A Pod that crashes goes through the same states again and again, which isn't news. */
+  readonly #seen = new Set<string>();
+  #newsAt = 0;
+  #began = 0;
+
+  constructor(plan: Plan) {
+    this.plan = plan;
+    this.cluster = new Cluster({ ...plan.fit.options, explainsWaits: false });
+  }
+
+  /** Throws BadInput if the API server rejects a workload, or a Service or budget. */
+  async apply(): Promise<void> {
+    const { cluster, watch, plan } = this;
+    await cluster.sleep('0s');
+    for (const { kv } of cluster.trace.untraced) watch.store(kv.key, kv.value);
+    for (const event of cluster.trace.events) watch.take(event);
+    cluster.trace.subscribe((event) => watch.take(event) && this.#record());
+    await prepare(cluster, plan.fit);
+    this.begin();
+    const { stderr } = await cluster.kubectl(`apply -f ${FILE}`, { files: { [FILE]: plan.manifest.text } });
+    this.refused = stderr.split('\n').filter((line) => /^(?:error|The |resource mapping)/i.test(line));
+    const needed = plan.manifest.objects.filter(
+      (object, document) =>
+        (/^(?:Service|PodDisruptionBudget|HorizontalPodAutoscaler|ResourceQuota)$/.test(object.kind) &&
+          !/\.(?:dev|io)\//.test(object.apiVersion)) ||
+        plan.subjects.some((subject) => subject.document === document),
+    );
+    const missing = needed.find(
+      (object) => !watch.list(object.kind).some((each) => workloadKey(each) === workloadKey(object)),
+    );
+    if (missing)
+      throw new BadInput(
+        `The cluster rejects the ${missing.kind} \`${missing.metadata.name ?? 'without a name'}\`. Fix that first.`,
+        stderr.trim().slice(0, 2_000),
+      );
+  }
+
+  /** Starts a new recording. */
+  begin(): void {
+    this.#began = this.#newsAt = this.cluster.now;
+    this.#takes.clear();
+    this.#lastJson.clear();
+    this.#record();
+  }
+
+  /** The recording so far. Its last take is the present. */
+  takesOf(subject: Subject): Take[] {
+    return [
+      ...(this.#takes.get(subject) ?? []),
+      { micros: this.cluster.now - this.#began, fleet: this.fleetOf(subject) },
+    ];
+  }
+
+  fleetOf({ key }: Subject): Fleet {
+    return this.watch.fleet(key);
+  }
+
+  podsOf({ key }: Subject): Pod[] {
+    return this.watch.list<Pod>('Pod').filter((pod) => this.watch.workloadOf(pod) === key);
+  }
+
+  stored<T extends Workload = Workload>({ kind, key }: Subject): T | undefined {
+    return this.watch.list<T>(kind).find((each) => workloadKey(each) === key);
+  }
+
+  wanted(subject: Subject): number {
+    const stored = this.stored(subject);
+    return Math.max(1, (stored && wantedBy(stored)) ?? 1, subject.autoscaler?.[0].spec?.minReplicas ?? 1);
+  }
+
+  /** Whether it has all its Pods, they're ready, and no other is on its way out. */
+  isWhole(subject: Subject): boolean {
+    const fleet = this.fleetOf(subject);
+    return fleet.pods.length >= this.wanted(subject) && readyPods(fleet).length === fleet.pods.length;
+  }
+
+  /** The longest that one of the manifest's Pods may take to stop, and its successor to become available, in seconds. */
+  get patience(): number {
+    const delays = this.plan.subjects.map((subject) => {
+      const { spec, containers, workload } = subject;
+      const probes = containers.flatMap(({ container }) =>
+        [container.startupProbe ?? [], container.readinessProbe ?? []].flat(),
+      );
+      const probing = probes.map(
+        ({ initialDelaySeconds = 0, periodSeconds = 10, successThreshold = 1 }) =>
+          initialDelaySeconds + periodSeconds * successThreshold,
+      );
+      const hooks =
+        JSON.stringify(containers.map(({ container }) => container.lifecycle?.postStart)).match(/\d+/g) ?? [];
+      const { minReadySeconds = 0 } = (workload.spec ?? {}) as { minReadySeconds?: number };
+      const own = [
+        ...probing,
+        ...hooks.map((each) => Math.min(Number(each), BACK_OFF)),
+        minReadySeconds,
+        spec.terminationGracePeriodSeconds ?? 30,
+      ];
+      return own.reduce((sum, each) => sum + each, this.fleetOf(subject).rejection ? BACK_OFF : 0);
+    });
+    return PATIENCE + this.plan.setup.startSeconds + Math.min(Math.max(...delays), 7_200);
+  }
+
+  /** Lets time pass until `isDone`, or until nothing new has happened for a while. */
+  async until(isDone: () => boolean, atLeastSeconds = 0): Promise<void> {
+    const { cluster, plan } = this;
+    const from = cluster.now;
+    // A controller whose Pods fail at once makes new ones forever.
+    const mostNews =
+      this.#seen.size +
+      20 * plan.subjects.reduce((sum, each) => sum + this.wanted(each) + plan.setup.nodes, 0);
+    while (!isDone() && this.#seen.size < mostNews) {
+      const quiet = (cluster.now - Math.max(from, this.#newsAt)) / 1e6;
+      if (quiet > this.patience && cluster.now - from > atLeastSeconds * 1e6) return;
+      await cluster.sleep(quiet > 10 ? '5s' : '1s');
+    }
+    // kube-proxy writes its rules once a second.
+    await cluster.sleep('2s');
+  }
+
+  #record(): void {
+    const { now } = this.cluster;
+    for (const subject of this.plan.subjects) {
+      const fleet = this.fleetOf(subject);
+      const json = JSON.stringify(fleet);
+      if (json === this.#lastJson.get(subject)) continue;
+      this.#lastJson.set(subject, json);
+      const takes = this.#takes.get(subject) ?? [];
+      takes.push({ micros: now - this.#began, fleet });
+      this.#takes.set(subject, takes);
+      const before = this.#seen.size;
+      for (const { uid, state } of fleet.pods) this.#seen.add(`${uid} ${state}`);
+      if (this.#seen.size > before) this.#newsAt = now;
+    }
+  }
+}

@@ -1,0 +1,44 @@
+/** Small manifests for the rehearsal. Without changes, `app()` gets through all four events. */
+import { stringify } from 'yaml';
+
+export const labels = { app: 'web' };
+
+interface Changes {
+  readonly kind?: string;
+  readonly spec?: object;
+  readonly pod?: object;
+  readonly container?: object;
+  readonly service?: object;
+  readonly name?: string;
+}
+
+export const object = (apiVersion: string, kind: string, spec: object, name = 'web'): string =>
+  `---\n${stringify({ apiVersion, kind, metadata: { name }, spec }, { aliasDuplicateObjects: false })}`;
+
+export function app({
+  kind = 'Deployment',
+  spec,
+  pod,
+  container,
+  service,
+  name = 'web',
+}: Changes = {}): string {
+  const server = {
+    name: 'web',
+    image: 'registry.example.com/web:1',
+    ports: [{ containerPort: 8080 }],
+    readinessProbe: { httpGet: { port: 8080 }, periodSeconds: 5 },
+    lifecycle: { preStop: { sleep: { seconds: 3 } } },
+    ...container,
+  };
+  const own = { app: name };
+  const template = { metadata: { labels: own }, spec: { containers: [server], ...pod } };
+  const replicas = kind === 'DaemonSet' ? undefined : 3;
+  return (
+    object('apps/v1', kind, { replicas, selector: { matchLabels: own }, template, ...spec }, name) +
+    object('v1', 'Service', { selector: own, ports: [{ port: 80, targetPort: 8080 }], ...service }, name)
+  );
+}
+
+export const budget = (spec: object, name = 'web'): string =>
+  object('policy/v1', 'PodDisruptionBudget', { selector: { matchLabels: labels }, ...spec }, name);
