@@ -8,7 +8,7 @@ const BROWSER = 'src/browser/';
 const layers: Readonly<Record<string, readonly string[]>> = {
   base: ['styles', 'words', 'dom', 'code', 'from-file'],
   state: ['change', 'run', 'terminal', 'saved-work', 'class'],
-  pictures: ['clock', 'shapes', 'world', 'output', 'byte-viewer', 'close-ups'],
+  pictures: ['clock', 'shapes', 'world', 'output', 'byte-viewer', 'close-ups', 'fleet'],
   widgets: [
     'editor',
     'shell',
@@ -32,6 +32,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'lab',
     'service-check',
     'why',
+    'rehearsal',
     'class',
     'offline',
     'your-work',

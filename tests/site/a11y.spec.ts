@@ -23,6 +23,7 @@ const kinds = [
   'your-work/',
   'errors/',
   'why/',
+  'rehearsal/',
   'recorded/',
   'simulated/',
   'source/trace/steps.ts/',

@@ -8,7 +8,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { type OutputChunk, type Plugin, rolldown, VERSION } from 'rolldown';
-import { FIRST_RUN, ON_DEMAND, STORY } from '../../programs/assets.ts';
+import { FIRST_RUN, ON_DEMAND, REHEARSAL, STORY } from '../../programs/assets.ts';
 import type { EngineNames } from '../../programs/link.ts';
 import { engineTypes } from '../prerender/engine-types.ts';
 import { nameEmitCalls } from './emit-calls.ts';
@@ -70,8 +70,10 @@ export async function buildRuntimeAssets(
   await mkdir(outdir, { recursive: true });
   const { chunks, exported } = await engineChunks(engine, !readable);
   for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
-  // Only the title page needs the story, so it isn't among the parts that every page fetches.
-  const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => name !== STORY);
+  // The story and the rehearsal each have one page, so they aren't among the parts that every page fetches.
+  const engineFiles = chunks
+    .map(({ fileName }) => fileName)
+    .filter((name) => name !== STORY && name !== REHEARSAL);
 
   const names: EngineNames = { values: exported, types: await engineTypes(engine) };
   const ENGINE_NAMES = JSON.stringify(names);
@@ -114,15 +116,21 @@ async function pack(outdir: string, file: string, names: readonly string[], pref
 
 /**
  * The engine as ES modules: `engine.js`, one chunk with all that it needs before it can run, and the parts that load on
- * demand. One chunk, because twenty small ones weigh a tenth more when each is compressed by itself. The story uses the
- * engine's inner modules, so it's built with them.
+ * demand. One chunk, because twenty small ones weigh a tenth more when each is compressed by itself. The story and the
+ * rehearsal use the engine's inner modules, so they're built with them.
  */
 async function engineChunks(
   entry: string,
   minify: boolean,
 ): Promise<{ readonly chunks: readonly OutputChunk[]; readonly exported: readonly string[] }> {
   const imports = new Map<string, readonly string[]>();
-  const input = { engine: entry, ...(entry === ENGINE && { story: join(src, 'programs/story/show.ts') }) };
+  const input = {
+    engine: entry,
+    ...(entry === ENGINE && {
+      story: join(src, 'programs/story/show.ts'),
+      rehearsal: join(src, 'programs/rehearsal/show.ts'),
+    }),
+  };
   const options = { input, logLevel: 'warn' as const };
   const numbering = nameEmitCalls(root);
   const reading: Plugin = {

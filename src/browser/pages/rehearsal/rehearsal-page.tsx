@@ -1,0 +1,110 @@
+/** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
+import { type ComponentChildren, render } from 'preact';
+import { quietLine, worstFirst } from '../../../programs/rehearsal/report.ts';
+import { reportText } from '../../../programs/rehearsal/report-text.ts';
+import { storeOf } from '../../state/run/store-of.ts';
+import { keptForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
+import { Sentence } from '../why/sentence.tsx';
+import { Findings, Rows } from './answer.tsx';
+import { CopyButton } from './copy-button.tsx';
+import { rehearsalExamples } from './examples.ts';
+import { Assumptions, ManifestChoice } from './inputs.tsx';
+import { rehearsalFragment, rehearsalIn } from './link.ts';
+import { RehearsalStore, type StoreProps } from './rehearsal-store.ts';
+import { Screen } from './screen.tsx';
+
+export function startRehearsalPage(place: HTMLElement): void {
+  const store = new RehearsalStore(storeOf(place).runtimes);
+  const followLink = (): boolean => {
+    if (!/^#rehearsal\d/.test(location.hash)) return false;
+    rehearsalIn(location.hash).then(
+      ({ manifest, setup }) => store.open(manifest, setup),
+      ({ message }: Error) => (store.problem.value = { message }),
+    );
+    return true;
+  };
+  addEventListener('hashchange', followLink);
+  if (!followLink()) store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? ''));
+  place.replaceChildren();
+  render(
+    <RehearsalPage store={store} root={new URL(place.dataset['rootUrl'] ?? '', document.baseURI).href} />,
+    place,
+  );
+}
+
+function RehearsalPage({ store, root }: StoreProps & { readonly root: string }): ComponentChildren {
+  const [workload, event, problem] = [store.workload.value, store.event.value, store.problem.value];
+  const shots = workload?.results.find((each) => each.event === event)?.shots ?? [];
+  return (
+    <div
+      class="bad-day"
+      data-stage={store.isRunning.value ? (store.report.value?.stage ?? 'events') : 'done'}
+    >
+      <div class="top">
+        <ManifestChoice store={store} />
+        <Sharing store={store} root={root} />
+      </div>
+      <div class="answer">
+        <h1>What happens to {workload?.name ?? 'it'} on a bad day?</h1>
+        {problem && (
+          <div class="problem" role="alert">
+            <Sentence text={problem.message} />
+            {problem.quote && <pre>{problem.quote}</pre>}
+          </div>
+        )}
+        <Workloads store={store} />
+        <Rows store={store} />
+      </div>
+      <section class="screen" aria-label="The event, played">
+        <Screen key={`${workload?.key} ${event} ${shots.length}`} shots={shots} service={workload?.service} />
+      </section>
+      <Findings store={store} root={root} />
+      <Assumptions store={store} />
+    </div>
+  );
+}
+
+function Workloads({ store }: StoreProps): ComponentChildren {
+  const report = store.report.value;
+  if (!report || report.workloads.length < 2) return null;
+  const pick = (key: string): void => {
+    store.pickedKey.value = key;
+    store.pickedEvent.value = undefined;
+  };
+  return (
+    <select
+      class="workloads"
+      aria-label="Workload"
+      value={store.workload.value?.key}
+      onChange={({ currentTarget }) => pick(currentTarget.value)}
+    >
+      {worstFirst(report).map((each, index, { length }) => (
+        <option key={each.key} value={each.key}>
+          {`${index + 1} of ${length}: ${each.kind} ${each.name}. ${(each.findings[0]?.title ?? (report.stage === 'events' ? '' : quietLine(each))).replaceAll('`', '')}`}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function Sharing({ store, root }: StoreProps & { readonly root: string }): ComponentChildren {
+  const report = store.report.value;
+  const link = async () => {
+    const { fragment, hadSecrets } = await rehearsalFragment({
+      manifest: store.manifest.value,
+      setup: store.setup.value,
+    });
+    const words = `Link copied. It holds the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Check it for passwords in other places, such as env. Nothing was sent to a server.`;
+    return { text: location.href.replace(/#.*|$/, fragment), words };
+  };
+  const markdown = async () => ({
+    text: report ? `${reportText(report, { site: root.startsWith('http') ? root : undefined })}\n` : '',
+    words: 'Copied. It has the findings and their lines, but not the rest of the manifest.',
+  });
+  return (
+    <div class="sharing">
+      <CopyButton label="Copy link" copy={link} isDisabled={!report} />
+      <CopyButton label="Copy as Markdown" copy={markdown} isDisabled={!report || store.isRunning.value} />
+    </div>
+  );
+}

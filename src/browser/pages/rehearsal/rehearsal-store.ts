@@ -1,0 +1,145 @@
+/** What the page shows: a manifest, the assumptions, and the report so far. */
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { View } from '#engine';
+import { REHEARSAL } from '../../../programs/assets.ts';
+import type { Problem } from '../../../programs/manifest/bad-input.ts';
+import { exitCodes, type RunningProgram } from '../../../programs/protocol.ts';
+import {
+  badness,
+  type EventName,
+  type Finding,
+  type Report,
+  type Setup,
+  usualSetup,
+  type WorkloadReport,
+  worstFirst,
+} from '../../../programs/rehearsal/report.ts';
+import type { Rehearsed } from '../../../programs/rehearsal/show.ts';
+import { CHUNK_LOADER } from '../../../programs/sandbox/messages.ts';
+import type { Runtimes } from '../../state/run/runtimes.ts';
+import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
+
+const TIMEOUT_MINUTES = 5;
+
+/** The state before a fix, and the event that the fix was for. */
+interface Earlier {
+  readonly manifest: string;
+  readonly workload: WorkloadReport;
+  readonly title: string;
+  readonly cost: string;
+}
+
+export class RehearsalStore {
+  readonly manifest = signal('');
+  readonly setup = signal<Setup>(usualSetup);
+  readonly report = signal<Report | undefined>(undefined);
+  readonly problem = signal<Problem | undefined>(undefined);
+  readonly isRunning = signal(false);
+  readonly earlier = signal<readonly Earlier[]>([]);
+  /** What the reader has picked. Until then, the page follows the worst workload and event. */
+  readonly pickedKey = signal<string | undefined>(undefined);
+  readonly pickedEvent = signal<EventName | undefined>(undefined);
+  readonly #runtimes: Runtimes;
+  #running: RunningProgram | undefined;
+  #turn = 0;
+
+  readonly workload: ReadonlySignal<WorkloadReport | undefined> = computed(() => {
+    const workloads = this.report.value ? worstFirst(this.report.value) : [];
+    return workloads.find(({ key }) => key === this.pickedKey.value) ?? workloads[0];
+  });
+
+  readonly event: ReadonlySignal<EventName> = computed(() => {
+    const { findings = [], results = [] } = this.workload.value ?? {};
+    const [worst] = results.toSorted((a, b) => badness(b.ending) - badness(a.ending));
+    return this.pickedEvent.value ?? findings[0]?.events[0] ?? worst?.event ?? 'start';
+  });
+
+  constructor(runtimes: Runtimes) {
+    this.#runtimes = runtimes;
+  }
+
+  open(manifest: string, setup = this.setup.peek()): void {
+    this.earlier.value = [];
+    this.pickedKey.value = this.pickedEvent.value = undefined;
+    void this.run(manifest, setup);
+  }
+
+  tryFix({ fix }: Finding): void {
+    const workload = this.workload.peek();
+    if (!fix || !workload) return;
+    this.earlier.value = [
+      ...this.earlier.value,
+      { manifest: this.manifest.peek(), workload, title: fix.title, cost: fix.cost },
+    ];
+    this.pickedEvent.value = this.event.peek();
+    this.pickedKey.value = workload.key;
+    keepForRehearsal(fix.manifest);
+    void this.run(fix.manifest);
+  }
+
+  undoFix(): void {
+    const last = this.earlier.value.at(-1);
+    this.earlier.value = this.earlier.value.slice(0, -1);
+    if (!last) return;
+    keepForRehearsal(last.manifest);
+    void this.run(last.manifest);
+  }
+
+  async run(manifest: string, setup = this.setup.peek()): Promise<void> {
+    const turn = ++this.#turn;
+    this.#running?.kill();
+    batch(() => {
+      this.manifest.value = manifest;
+      this.setup.value = setup;
+      this.report.value = this.problem.value = undefined;
+      this.isRunning.value = true;
+    });
+    const problem = await this.#rehearse(manifest, setup, () => turn === this.#turn).catch(
+      ({ message }: Error) => ({ message }),
+    );
+    if (turn !== this.#turn) return;
+    this.problem.value ??= problem;
+    this.isRunning.value = false;
+  }
+
+  async #rehearse(manifest: string, setup: Setup, isCurrent: () => boolean): Promise<Problem | undefined> {
+    const runtimes = this.#runtimes;
+    await Promise.all([runtimes.load(REHEARSAL), runtimes.warmEngine()]);
+    if (!isCurrent()) return undefined;
+    // The manifest is in the program as JSON, so it stays data.
+    const main = `const { showRehearsal } = await ${CHUNK_LOADER}('${REHEARSAL}');\nawait showRehearsal(${JSON.stringify(manifest)}, ${JSON.stringify(setup)});`;
+    const program = { entry: 'main.js', files: { 'main.js': main } };
+    let quote: string | undefined;
+    this.#running = runtimes.sandbox.run(program, {
+      timeoutMs: TIMEOUT_MINUTES * 60_000,
+      onMessage: (message) => {
+        if (message.type !== 'output' || !isCurrent()) return;
+        if (message.output.kind === 'view') this.#show(message.output.view);
+        if (message.output.kind === 'error') quote ??= message.output.error.message;
+      },
+    });
+    const running = this.#running;
+    const exitCode = await running.exit;
+    running.kill();
+    if (exitCode === 0) return undefined;
+    if (exitCode === exitCodes.timedOut)
+      return {
+        message: `This took more than ${TIMEOUT_MINUTES} minutes, so we stopped it. Try fewer workloads or fewer replicas.`,
+      };
+    return {
+      message: "Couldn't finish this rehearsal.",
+      quote,
+    };
+  }
+
+  #show(view: View): void {
+    const rehearsed =
+      view.kind === 'object' ? (view.value as { rehearsed?: Rehearsed }).rehearsed : undefined;
+    if (rehearsed && 'report' in rehearsed) this.report.value = rehearsed.report;
+    else if (rehearsed) this.problem.value = rehearsed.problem;
+  }
+}
+
+export interface StoreProps {
+  readonly store: RehearsalStore;
+}

@@ -1,0 +1,273 @@
+/** Pods on their nodes, the requests that go to them, and every "no" that holds them up. Its time counts stops. */
+import '../shapes/tones.css';
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { Fleet, FleetPod } from '../../../programs/questions/fleet.ts';
+import { clamp, during, mix } from '../clock/motion.ts';
+import { At } from '../close-ups/kit/place.tsx';
+import { Text, unbrokenTime } from '../close-ups/kit/text.tsx';
+import { Line } from '../shapes/block.tsx';
+import { Badge } from '../shapes/process.tsx';
+import { type Area, EDGE, type FleetLayout, fleetLayout, type Spot } from './layout.ts';
+import { Barrier, Heap, NodeFloor, Note, PodInTray, Router } from './pieces.tsx';
+import { nodeReason, rejectionWords } from './reasons.ts';
+
+export interface FleetStop {
+  readonly fleet: Fleet;
+  readonly micros: number;
+  readonly seconds?: number | undefined;
+  readonly failedMicros?: number;
+  readonly outageMicros?: number;
+}
+
+interface FleetProps {
+  readonly stops: readonly FleetStop[];
+  readonly time: number;
+  readonly width: number;
+  readonly height: number;
+  /** Without it, no requests are drawn. */
+  readonly service?: string | undefined;
+}
+
+/** A Pod has arrived after this share of a move. The rest shows the new state. */
+const MOVE = 0.35;
+
+const bottomOf = ({ x, y, width, height }: Area): Spot => [x + width / 2, y + height];
+
+/** Its Pods have `data-pod="namespace/name"`, inside their node's `data-node`. */
+export function FleetPicture({ stops, time, width, height, service }: FleetProps): ComponentChildren {
+  const layout = useMemo(
+    () =>
+      fleetLayout(
+        stops.map(({ fleet }) => fleet),
+        width,
+        height,
+      ),
+    [stops, width, height],
+  );
+  const index = clamp(Math.ceil(time), 0, stops.length - 1);
+  const stop = stops[index];
+  if (!stop) return null;
+  const { fleet } = stop;
+  const before = stops[index - 1]?.fleet ?? fleet;
+  const share = during(time - index + 1, 0, MOVE);
+  const gone = share < 1 ? before.pods.filter(({ uid }) => !fleet.pods.some((pod) => pod.uid === uid)) : [];
+  const podsOn = (node: string | undefined): ComponentChildren =>
+    [...gone, ...fleet.pods]
+      .filter((pod) => pod.node === node)
+      .map((pod) => {
+        const was = before.pods.find(({ uid }) => uid === pod.uid);
+        const to = layout.spotOf(pod);
+        if (!to) return null;
+        const from = (was && layout.spotOf(was)) ?? to;
+        const isLost = fleet.nodes.some(({ name, isDown }) => isDown && name === node);
+        return (
+          <g key={pod.uid} data-pod={pod.key}>
+            <At
+              spot={[mix(from[0], to[0], share), mix(from[1], to[1], share)]}
+              scale={gone.includes(pod) ? 1 - share : was ? 1 : share}
+            >
+              <PodInTray
+                version={pod.version}
+                state={pod.state}
+                isLost={isLost}
+                isStuck={isStuck(pod)}
+                radius={node ? layout.radius : Math.min(layout.radius, 20)}
+              />
+            </At>
+          </g>
+        );
+      });
+  const playingSeconds = stops
+    .slice(0, index)
+    .reduce((sum, { seconds = 1 }) => sum + seconds, (time - index + 1) * (stop.seconds ?? 1));
+  const ready = fleet.pods.filter(({ state }) => state === 'ready').length;
+  return (
+    <svg
+      width={width}
+      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      style="display:block;font-family:var(--sans)"
+      role="img"
+      aria-label={`The cluster. Nodes: ${fleet.nodes.length}. Pods: ${fleet.pods.length}. Ready: ${ready}.`}
+    >
+      {service && (
+        <Requests stop={stop} layout={layout} seconds={playingSeconds} isLast={index === stops.length - 1} />
+      )}
+      {fleet.nodes.map((node) => {
+        const floor = layout.floors.get(node.name);
+        return floor && <NodeFloor key={node.name} node={node} floor={floor} layout={layout} />;
+      })}
+      {fleet.nodes.map((node, place) => {
+        const floor = layout.floors.get(node.name);
+        const wasDrained = Boolean(
+          stop.outageMicros !== undefined &&
+            stops.slice(0, index).some((each) => each.fleet.nodes[place]?.isCordoned),
+        );
+        const [tone, reason] = (layout.hasWords && nodeReason(node, fleet, wasDrained)) || [];
+        return (
+          <g key={node.name} data-node={node.name}>
+            {podsOn(node.name)}
+            {floor && tone && reason && (
+              <At spot={[floor.x + floor.width / 2, floor.y + (floor.width < 130 ? 14 : -3)]}>
+                <Note tone={tone} width={floor.width}>
+                  {reason}
+                </Note>
+              </At>
+            )}
+          </g>
+        );
+      })}
+      {podsOn(undefined)}
+      <Waiting stops={stops.slice(0, index + 1)} area={layout.waiting} />
+      <Losses stop={stop} area={layout.budget} hasService={Boolean(service)} />
+    </svg>
+  );
+}
+
+const isStuck = ({ state, trouble }: FleetPod): boolean => state === 'unschedulable' || trouble !== undefined;
+
+/** A request is green on its way. Only its arrival shows whether it fails. */
+function Requests({
+  stop: { fleet },
+  layout,
+  seconds,
+  isLast,
+}: {
+  stop: FleetStop;
+  layout: FleetLayout;
+  seconds: number;
+  isLast: boolean;
+}): ComponentChildren {
+  const { service } = layout;
+  const [x, bottom] = bottomOf(service);
+  const y = service.y + service.height * 0.42;
+  const hasRoute = fleet.pods.some(({ requests }) => requests);
+  const pipe = (key: string, from: Spot, to: Spot, fails: boolean): ComponentChildren => (
+    <g key={key} data-tone="good">
+      <Line d={`M${from} ${to}`} color="var(--tint)" width={12} />
+      {[0, 1, 2].map((ball) => {
+        const share = (seconds * 0.9 + ball / 3) % 1;
+        return (
+          <circle
+            key={ball}
+            cx={mix(from[0], to[0], share)}
+            cy={mix(from[1], to[1], share)}
+            r="4"
+            fill="var(--solid)"
+          />
+        );
+      })}
+      {fails && (
+        <At spot={[to[0], to[1] + 11]}>
+          <Badge tone="bad" mark="cross" />
+        </At>
+      )}
+    </g>
+  );
+  return (
+    <g>
+      {[...layout.floors].map(([name, floor]) => {
+        const own = fleet.pods.filter(({ node, requests }) => node === name && requests);
+        const [toX, toY] = bottomOf(floor);
+        return (
+          own.length > 0 &&
+          pipe(
+            name,
+            [x, y],
+            [toX, toY + EDGE],
+            own.some(({ requests }) => requests === 'failed'),
+          )
+        );
+      })}
+      {pipe('in', [x, bottom - 24], [x, y], false)}
+      <At spot={[x, y]}>
+        <Router tone={hasRoute ? 'good' : 'bad'} />
+      </At>
+      <Text x={x} y={bottom - 8} tone={hasRoute ? 'good' : 'bad'} isBold>
+        {hasRoute ? 'Service' : isLast ? 'The Service reaches no Pod' : 'Service: no Pod'}
+      </Text>
+    </g>
+  );
+}
+
+/** The words under the Pods that have no node, or under the one that the API server rejects. */
+function Waiting({ stops, area }: { stops: readonly FleetStop[]; area: Area }): ComponentChildren {
+  const stop = stops.at(-1);
+  const waiting = stop?.fleet.pods.filter(({ state }) => state === 'unschedulable') ?? [];
+  const [first] = waiting;
+  const rejection = stop?.fleet.rejection;
+  if (!stop || (!first && !rejection)) return null;
+  const since = stops.find(({ fleet }) => fleet.pods.some(({ uid }) => uid === first?.uid)) ?? stop;
+  const long = stop.micros - since.micros > 5e6 ? ` for ${unbrokenTime(stop.micros - since.micros)}` : '';
+  const who =
+    waiting.length > 1
+      ? `${waiting.length} Pods`
+      : first?.version === 1
+        ? 'New Pod'
+        : `The v${first?.version} Pod`;
+  const [x, y] = bottomOf(area);
+  return (
+    <At spot={[x, y - (area.width < 200 ? 0 : 14)]}>
+      {!first && (
+        <At spot={[0, -80]}>
+          <circle
+            data-tone="bad"
+            r="20"
+            fill="none"
+            stroke="var(--solid)"
+            stroke-width="2"
+            stroke-dasharray="5 4"
+          />
+          <Badge tone="bad" mark="cross" />
+        </At>
+      )}
+      <Note tone="bad" width={Math.min(area.width, 190)}>
+        {first ? `${who}: no node fits${long}` : rejectionWords(rejection ?? '')}
+      </Note>
+    </At>
+  );
+}
+
+/** The budget's barrier, or else the requests that have failed so far. */
+function Losses({
+  stop,
+  area,
+  hasService,
+}: {
+  stop: FleetStop;
+  area: Area;
+  hasService: boolean;
+}): ComponentChildren {
+  const { fleet, failedMicros = 0, outageMicros = 0, micros } = stop;
+  const isHeld = fleet.pods.some((pod) => pod.isHeld);
+  const words = isHeld
+    ? 'The budget refuses the eviction'
+    : outageMicros > 0
+      ? `No Pod was ready for ${unbrokenTime(outageMicros)}`
+      : failedMicros > 0 && `Some requests failed for ${unbrokenTime(failedMicros)}`;
+  const [x, y] = bottomOf(area);
+  const hasRun =
+    hasService &&
+    stop.failedMicros !== undefined &&
+    micros > 0 &&
+    fleet.pods.some(({ requests }) => requests === 'answered');
+  return (
+    <At spot={[x, y - (area.width < 200 ? 0 : 14)]}>
+      <At spot={[0, area.width < 200 ? -70 : -54]}>
+        {isHeld ? (
+          <At spot={[0, -12]}>
+            <Barrier />
+          </At>
+        ) : (
+          failedMicros > 0 && <Heap micros={failedMicros} />
+        )}
+      </At>
+      {(words || hasRun) && (
+        <Note tone={words ? 'bad' : 'good'} width={Math.min(area.width, 190)}>
+          {words || 'No request failed'}
+        </Note>
+      )}
+    </At>
+  );
+}

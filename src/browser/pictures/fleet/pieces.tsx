@@ -1,0 +1,157 @@
+/** The things in a fleet's picture. */
+import type { ComponentChildren } from 'preact';
+import type { FleetNode, FleetPod } from '../../../programs/questions/fleet.ts';
+import { At } from '../close-ups/kit/place.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapped } from '../close-ups/kit/text.tsx';
+import { Box, Tower } from '../close-ups/kit/things.tsx';
+import { Drum, Line } from '../shapes/block.tsx';
+import { memo } from '../shapes/memo.tsx';
+import { Badge, type Mark, Process } from '../shapes/process.tsx';
+import type { Tone } from '../shapes/tone.ts';
+import { type Area, EDGE, type FleetLayout } from './layout.ts';
+
+/** Words on a card, whose bottom edge is centered on the origin. */
+export function Note({
+  tone,
+  width,
+  children,
+}: {
+  tone: Tone;
+  width: number;
+  children: string;
+}): ComponentChildren {
+  const lines = wrapped(children, width - 10, 3);
+  const height = lines.length * LINE_HEIGHT + 6;
+  return (
+    <At spot={[0, -height / 2]}>
+      <Box
+        tone={tone}
+        width={Math.max(...lines.map((line) => widthOf(line))) + 14}
+        height={height}
+        radius={7}
+        fill="var(--paper-raised)"
+        stroke="var(--solid)"
+      />
+      <Text tone={tone} width={width - 10} lines={3}>
+        {children}
+      </Text>
+    </At>
+  );
+}
+
+export const NodeFloor = memo<{ node: FleetNode; floor: Area; layout: FleetLayout }>(
+  ({ node, floor, layout }) => {
+    const { x, y, width, height } = floor;
+    const edge = layout.hasWords ? EDGE : 4;
+    const name = node.zone && width > 150 ? `${node.name} · ${node.zone}` : node.name;
+    return (
+      <g data-tone={node.isDown ? 'bad' : 'quiet'}>
+        <rect x={x} y={y} width={width} height={height + edge} rx={edge / 2} fill="var(--base-front)" />
+        <rect
+          x={x}
+          y={y}
+          width={width}
+          height={height}
+          rx={edge / 2}
+          fill="var(--base-top)"
+          stroke="var(--base-front)"
+        />
+        {node.isCordoned && (
+          <rect
+            data-tone="kubectl"
+            x={x}
+            y={y}
+            width={width}
+            height={height}
+            rx={edge / 2}
+            fill="none"
+            stroke="var(--solid)"
+            stroke-width="4"
+            stroke-dasharray="10 7"
+          />
+        )}
+        {layout.hasWords && (
+          <Text x={x + width / 2} y={y + height + edge / 2} color="var(--ink)" width={width}>
+            {name}
+          </Text>
+        )}
+        {layout.hasTowers && (
+          <At spot={[x + 27, y + 54]} scale={0.46}>
+            <Tower tone="kubelet" isStopped={node.isDown || node.lacksKubelet} />
+          </At>
+        )}
+      </g>
+    );
+  },
+);
+
+const marks: Readonly<Record<FleetPod['state'], Mark>> = {
+  pending: 'waiting',
+  unschedulable: 'waiting',
+  starting: 'waiting',
+  'not ready': 'waiting',
+  ready: 'tick',
+  failing: 'cross',
+  stopping: 'stopping',
+  finished: 'asleep',
+};
+
+/** A Pod is a ball in a tray. From one version to the next, the ball's hue and the tray's shape change. */
+export const PodInTray = memo<{
+  version: number;
+  state: FleetPod['state'];
+  isLost: boolean;
+  isStuck: boolean;
+  radius: number;
+}>(({ version, state, isLost, isStuck, radius }) => {
+  const isOdd = version % 2 === 1;
+  const tone = isLost || state === 'finished' ? 'quiet' : isOdd ? 'kubectl' : 'server';
+  const [half, round] = [radius * 1.35, isOdd ? radius * 1.35 : 1];
+  const tray = { x: -half, width: 2 * half, height: radius * 1.1, rx: round, ry: round * 0.41 };
+  const isWell = state === 'ready' && !isLost;
+  return (
+    <g data-tone={tone}>
+      <rect {...tray} y={radius * 0.35} fill="var(--base-left)" />
+      <rect {...tray} y={radius * 0.15} fill="var(--base-top)" />
+      <At spot={[0, radius * 0.85]}>
+        <Process tone={tone} radius={radius} letter={`v${version}`} isPale={!isWell} />
+      </At>
+      <At spot={[radius * 0.95, -radius * 0.75]} scale={Math.min(1, radius / 17)}>
+        <Badge
+          tone={isWell ? 'good' : isLost || isStuck ? 'bad' : 'quiet'}
+          mark={isLost ? 'cross' : marks[state]}
+        />
+      </At>
+    </g>
+  );
+});
+
+export const Router = memo<{ tone: Tone }>(({ tone }) => (
+  <g data-tone={tone}>
+    <Drum at={[0, 0, -8]} radius={27} height={16} />
+    <Line d="M0 5V-4M0-4-12-12M0-4 12-12M0-4V-17" color="var(--deep)" width={3} />
+  </g>
+));
+
+export const Barrier = memo<object>(() => (
+  <g data-tone="bad">
+    <rect x="-52" y="-12" width="14" height="34" rx="3" fill="var(--body-left)" />
+    <rect x="-46" y="-8" width="98" height="12" rx="6" fill="#fff" stroke="var(--pen)" />
+    <path d="M-36-2h84" stroke="var(--pen)" stroke-width="12" stroke-dasharray="12 12" />
+  </g>
+));
+
+/** Failed requests. It grows with the time in which they failed, because their number is chance. */
+export const Heap = memo<{ micros: number }>(({ micros }) => {
+  const rows = Math.min(5, 2 + Math.floor(Math.log10(1 + micros / 1e5)));
+  const balls = Array.from({ length: rows }, (_, row) =>
+    Array.from({ length: rows - row }, (_, index) => [(index + (row + 1 - rows) / 2) * 11, -9 * row]),
+  );
+  return (
+    <g data-tone="bad">
+      {balls.flat().map(([x, y]) => (
+        <circle key={`${x} ${y}`} cx={x} cy={y} r="5.5" fill="var(--pen)" stroke="var(--paper)" />
+      ))}
+    </g>
+  );
+});

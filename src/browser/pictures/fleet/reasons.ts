@@ -1,0 +1,59 @@
+/** A few words for each "no" in a fleet's picture. */
+import type { Fleet, FleetNode, Refusal } from '../../../programs/questions/fleet.ts';
+import type { Tone } from '../shapes/tone.ts';
+
+const refusalWords: Readonly<Record<string, string>> = {
+  NodePorts: 'Host port is taken',
+  PodTopologySpread: 'Would be uneven',
+  NodeAffinity: 'Wrong labels',
+  TaintToleration: 'Has a taint',
+  NodeUnschedulable: 'Cordoned',
+  VolumeBinding: 'The disk is elsewhere',
+  VolumeZone: 'The disk is elsewhere',
+  VolumeRestrictions: 'The disk is in use',
+};
+
+function wordsOf({ plugin, reason }: Refusal): string {
+  if (plugin === 'InterPodAffinity')
+    return /anti/.test(reason) ? 'Anti-affinity: has one already' : 'Affinity: lacks a partner';
+  return refusalWords[plugin] ?? reason;
+}
+
+const troubleWords: Readonly<Record<string, string>> = {
+  FailedAttachVolume: 'Its disk is on another node',
+  FailedMount: 'Can’t mount a volume',
+};
+
+/** What to write above a node. */
+export function nodeReason(
+  node: FleetNode,
+  { pods }: Fleet,
+  wasDrained: boolean,
+): readonly [Tone, string] | undefined {
+  const own = pods.filter((pod) => pod.node === node.name);
+  const trouble = own.find((pod) => pod.trouble)?.trouble;
+  const refusal = pods.find(({ refusals }) => refusals)?.refusals?.[node.name];
+  if (node.isDown || node.lacksKubelet) {
+    const isEvicted = own.some(({ state }) => state === 'stopping');
+    const effect = node.isReady ? 'not noticed yet' : isEvicted ? 'Pods stay Terminating' : 'NotReady';
+    return ['bad', `${node.isDown ? 'Dead' : 'No kubelet'}: ${effect}`];
+  }
+  if (!node.isReady) return ['bad', 'NotReady'];
+  if (trouble) return ['bad', troubleWords[trouble] ?? trouble];
+  if (own.some(({ isHeld }) => isHeld)) return ['bad', 'Can’t be drained'];
+  if (node.isCordoned) return ['kubectl', own.length > 0 ? 'Cordoned for a drain' : 'Drained and cordoned'];
+  if (refusal) return ['bad', wordsOf(refusal)];
+  if (own.length === 0 && pods.length > 0 && node.lastTime)
+    return [
+      'quiet',
+      node.lastTime === 'fitted'
+        ? 'Empty: other nodes scored higher'
+        : `Was ruled out. ${wordsOf(node.lastTime)}`,
+    ];
+  return wasDrained ? ['good', 'Drain done'] : undefined;
+}
+
+export const rejectionWords = (rejection: string): string =>
+  /exceeded quota/.test(rejection)
+    ? 'Next Pod rejected: the quota is full'
+    : 'The API server rejects the next Pod';

@@ -1,0 +1,19 @@
+/** The manifest that the rehearsal opens with. It may have Secrets in it, so it only lasts as long as the tab. */
+const KEY = 'one-pod.rehearsal';
+
+export function keepForRehearsal(manifest: string | undefined): void {
+  try {
+    sessionStorage.removeItem(KEY);
+    if (manifest !== undefined) sessionStorage.setItem(KEY, manifest);
+  } catch {
+    // Storage is full or forbidden, so the rehearsal opens with an example.
+  }
+}
+
+export function keptForRehearsal(): string | undefined {
+  try {
+    return sessionStorage.getItem(KEY) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,154 @@
+// @module-tag slow
+/** One manifest for each class of fault, and healthy ones that look like them. */
+import { expect, test } from 'vitest';
+import { rehearsalExamples } from '../../src/browser/pages/rehearsal/examples.ts';
+import { rehearse } from '../../src/programs/rehearsal/rehearse.ts';
+import { type Report, usualSetup, worstFirst } from '../../src/programs/rehearsal/report.ts';
+import { reportText } from '../../src/programs/rehearsal/report-text.ts';
+import { app, budget, labels, object } from './manifests.ts';
+
+const quick = (text: string, setup = usualSetup): Promise<Report> => rehearse(text, setup, { isQuick: true });
+const endingsOf = (report: Report, index = 0): string =>
+  (worstFirst(report)[index]?.results ?? []).map(({ ending }) => String(ending)).join(' ');
+const idsOf = (report: Report): string[] => worstFirst(report)[0]?.findings.map(({ id }) => id) ?? [];
+
+const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
+const hostPort = { ports: [{ containerPort: 8080, hostPort: 8080 }] };
+const slow = { readinessProbe: { httpGet: { port: 8080 }, initialDelaySeconds: 200 } };
+const together = {
+  affinity: {
+    podAffinity: {
+      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
+    },
+  },
+};
+const spread = { topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }] };
+const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
+const server = { name: 'web', image: 'nginx' };
+const one = budget({ maxUnavailable: 1 });
+
+const cases: readonly (readonly [name: string, manifest: string, endings: string, ids: string[]])[] = [
+  ['nothing wrong', app() + one, 'ok ok ok ok', []],
+  ['a host port on every node', app({ container: hostPort }) + one, 'ok stuck ok ok', ['NodePorts']],
+  [
+    'more host ports than nodes',
+    app({ container: hostPort, spec: { replicas: 4 } }),
+    'stuck null null null',
+    ['NodePorts'],
+  ],
+  ['a budget that rounds up to all', app() + budget({ minAvailable: '70%' }), 'ok ok blocked ok', ['budget']],
+  ['a budget that leaves one', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
+  ['two budgets', app() + one + budget({ minAvailable: 1 }, 'other'), 'ok ok blocked ok', ['budgets']],
+  [
+    'a replacement without a node',
+    app({ pod: spread, spec: { replicas: 6 } }) + one,
+    'ok ok blocked ok',
+    ['budget'],
+  ],
+  ['slow probes, with a budget', app({ container: slow, spec: { replicas: 2 } }) + one, 'ok ok ok ok', []],
+  [
+    'slow probes, without one',
+    app({ container: slow, spec: { replicas: 2 } }),
+    'ok ok outage ok',
+    ['unprotected'],
+  ],
+  ['minReadySeconds', app({ spec: { minReadySeconds: 200 } }) + one, 'ok ok ok ok', []],
+  ['Recreate', app({ spec: { strategy: { type: 'Recreate' } } }) + one, 'ok outage ok ok', ['strategy']],
+  [
+    'all may be unavailable',
+    app({ spec: { strategy: { rollingUpdate: { maxUnavailable: '100%' } } } }) + one,
+    'ok outage ok ok',
+    ['strategy'],
+  ],
+  [
+    'a wrong port',
+    app({ service: { ports: [{ port: 80 }] } }) + one,
+    'unreachable ok ok ok',
+    ['port `web` 0'],
+  ],
+  [
+    'a port without a name',
+    app({ service: { ports: [{ port: 80, targetPort: 'http' }] } }) + one,
+    'unreachable ok ok ok',
+    ['port `web` 0'],
+  ],
+  [
+    'no hook',
+    app({ container: { lifecycle: undefined, readinessProbe: undefined }, spec: { replicas: 2 } }) + one,
+    'ok loses-requests loses-requests ok',
+    ['race'],
+  ],
+  [
+    'a hook that we cannot run',
+    app({ container: { lifecycle: { preStop: { exec: { command: ['/drain'] } } } } }) + one,
+    'ok null null ok',
+    [],
+  ],
+  [
+    'all on one node',
+    app({ pod: together, spec: { replicas: 2 } }),
+    'ok ok outage outage',
+    ['unprotected', 'together'],
+  ],
+  ['a StatefulSet', app({ kind: 'StatefulSet' }) + one, 'ok ok ok never-recovers', ['stateful']],
+  [
+    'a DaemonSet that surges onto its host port',
+    app({
+      kind: 'DaemonSet',
+      container: hostPort,
+      spec: { updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } },
+    }),
+    'ok stuck ok ok',
+    ['NodePorts'],
+  ],
+  ['a bare Pod', object('v1', 'Pod', { containers: [server] }), 'ok null blocked never-recovers', ['bare']],
+];
+
+test.for(cases)('%s', async ([, manifest, endings, ids]) => {
+  const report = await quick(manifest);
+  expect([endingsOf(report), idsOf(report)]).toEqual([endings, ids]);
+});
+
+test('the number of nodes and the app are the reader’s', async () => {
+  const manifest = app({ container: { ...hostPort, lifecycle: undefined } }) + one;
+  expect(endingsOf(await quick(manifest, { ...usualSetup, nodes: 4, sigterm: 'lingers' }))).toBe(
+    'ok ok ok ok',
+  );
+  const late = await quick(app({ container: { readinessProbe: undefined } }), {
+    ...usualSetup,
+    startSeconds: 15,
+  });
+  expect(idsOf(late)).toEqual(['early']);
+});
+
+test('a blocked drain doesn’t count against another workload', async () => {
+  const report = await quick(app({ name: 'other' }) + app() + budget({ maxUnavailable: 0 }));
+  expect(worstFirst(report).map(({ name }) => name)).toEqual(['web', 'other']);
+  expect([endingsOf(report), endingsOf(report, 1)]).toEqual(['ok ok blocked ok', 'ok ok ok ok']);
+});
+
+test('a disk that one replica has doesn’t get a second one as its fix', async () => {
+  const report = await rehearse(
+    app({ pod: disk, spec: { replicas: 1 } }) + budget({ minAvailable: 1 }),
+    usualSetup,
+  );
+  expect(reportText(report)).not.toContain('replicas: 2');
+  expect(idsOf(report)).toContain('budget');
+});
+
+test('the first example is mended fix by fix, and keeps its comment', async () => {
+  let manifest = rehearsalExamples[0]?.manifest ?? '';
+  const seen: string[] = [];
+  for (let round = 0; round < 3; round++) {
+    const report = await rehearse(manifest, usualSetup);
+    seen.push(endingsOf(report));
+    manifest = report.workloads[0]?.findings[0]?.fix?.manifest ?? manifest;
+  }
+  expect(seen).toEqual([
+    'ok stuck blocked ok',
+    'ok loses-requests blocked ok',
+    'ok loses-requests loses-requests ok',
+  ]);
+  expect(endingsOf(await quick(manifest))).toBe('ok ok ok ok');
+  expect(manifest).toContain('# Never two on one node.');
+}, 300_000);
