@@ -73,8 +73,9 @@ export class ColumnElement extends HTMLElement {
         store.run.peek() ? undefined : this.#opening(root),
       ]);
       const step = Number(this.dataset['opensAtStep']);
+      const showsFleet = document.querySelector('one-pod-playground') !== null;
       if (store.isMapOpen.peek())
-        this.#removePlayer ??= showPlayer(place, store, opening, { root, step, onClose });
+        this.#removePlayer ??= showPlayer(place, store, opening, { root, step, showsFleet, onClose });
     } catch (error) {
       console.warn(error);
       place.textContent = "Couldn't load the map. Check your connection and reload.";

@@ -1,9 +1,11 @@
 /** The Playground's "Try" buttons. Each one is a few commands that fit the reader's cluster. */
 
-import type { KubeObject, Pod } from '#engine';
+import type { KubeObject } from '#engine';
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
+import { FleetWatch, workloadKey } from '../../../programs/questions/fleet.ts';
 import { isReady } from '../../../programs/questions/pod-state.ts';
+import { busiestNode, drainCommand, rolloutCommand, targetOf } from '../../../programs/rehearsal/commands.ts';
 
 export const experiments = {
   scale: 'Scale',
@@ -30,32 +32,27 @@ export const deploymentIn = (objects: readonly KubeObject[]): Deployment | undef
 export function commandsFor(experiment: Experiment, objects: readonly KubeObject[]): string[] {
   const deployment = deploymentIn(objects);
   if (!deployment) return [];
-  const { name, namespace } = deployment.metadata;
+  const { namespace } = deployment.metadata;
   const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`;
-  const target = `deployment/${name}${inNamespace}`;
+  const target = targetOf(deployment);
   const wait = `kubectl rollout status ${target} --timeout 2m`;
-  if (experiment === 'rollout') return [`kubectl rollout restart ${target}`, wait];
+  if (experiment === 'rollout') return [rolloutCommand(deployment), wait];
   if (experiment === 'scale') {
     const replicas = (deployment.spec?.replicas ?? 1) < MANY_REPLICAS ? MANY_REPLICAS : FEW_REPLICAS;
     return [`kubectl scale ${target} --replicas ${replicas}`, wait];
   }
 
   const labels = Object.entries(deployment.spec?.selector?.matchLabels ?? {});
-  const pods = objects.filter(
-    (object): object is Pod =>
-      object.kind === 'Pod' && labels.every(([label, value]) => object.metadata.labels?.[label] === value),
-  );
   const nodes = objects.filter((object): object is Node => object.kind === 'Node');
-  const podsOn = ({ metadata }: Node): number =>
-    pods.filter((pod) => pod.spec?.nodeName === metadata.name && !pod.metadata.deletionTimestamp).length;
-  const node = nodes.toSorted((a, b) => podsOn(b) - podsOn(a))[0]?.metadata.name;
-  const drain = `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`;
+  const watch = new FleetWatch();
+  for (const object of objects) watch.store(String(object.metadata.uid), object);
+  const node = busiestNode(watch.fleet(workloadKey(deployment)));
   const selector = labels.map((pair) => pair.join('=')).join(',');
   const commands = {
-    drain: [`${drain} --timeout 1m`],
+    drain: [drainCommand(node, 60)],
     budget: [
       `kubectl create pdb ${BUDGET}${inNamespace} --selector ${selector} --min-available 100%`,
-      `${drain} --timeout 12s`,
+      drainCommand(node, 12),
     ],
     dead: [`ssh ${node} systemctl stop kubelet`, 'sleep 6m'],
   };

@@ -43,13 +43,17 @@ export class Playback {
     const stop = next < this.clock.end.value ? this.film.value.stops[next] : undefined;
     return this.store.moment.value?.position ?? stop?.position ?? this.run.value.events.length;
   });
+  /** The stop that the clock is moving to. A clock that stands between two stops hasn't reached the second one. */
+  readonly stop: ReadonlySignal<number> = computed(() =>
+    (this.clock.target.value === undefined ? Math.floor : Math.ceil)(this.clock.time.value),
+  );
   /** What's happening on the screen. */
   readonly words: ReadonlySignal<string> = computed(() => {
     const moment = this.store.moment.value;
     const event = moment !== this.#clockMoment.value && moment && this.run.value.events[moment.position - 1];
     if (event) return printed(describe(event));
     const { stops } = this.film.value;
-    const caption = stops[Math.ceil(this.clock.time.value)]?.caption.replace(/\.$/, '');
+    const caption = stops[this.stop.value]?.caption.replace(/\.$/, '');
     return caption || (stops[0]?.position ? 'The cluster before your command' : 'Nothing has happened yet');
   });
 

@@ -7,6 +7,7 @@ import { RunWorld } from '../../pictures/world/run/world-at.tsx';
 import { EventDetails } from './event-details.tsx';
 import { EventList } from './event-list.tsx';
 import type { Playback } from './playback.ts';
+import { RunFleet } from './run-fleet.tsx';
 
 export interface PlayerProps {
   readonly playback: Playback;
@@ -14,11 +15,13 @@ export interface PlayerProps {
   readonly root: string;
   /** The page's step, where the map and its details open. */
   readonly step?: number | undefined;
+  /** Draws only the Pods and nodes, instead of the whole world. */
+  readonly showsFleet?: boolean;
   /** Without it, there's no Close button. */
   readonly onClose?: (() => void) | undefined;
 }
 
-export function Player({ playback, root, step, onClose }: PlayerProps): ComponentChildren {
+export function Player({ playback, root, step, showsFleet, onClose }: PlayerProps): ComponentChildren {
   const showsDetails = useSignal(false);
   const hasRun = playback.store.run.value !== undefined;
   useEffect(() => {
@@ -39,7 +42,7 @@ export function Player({ playback, root, step, onClose }: PlayerProps): Componen
         </div>
       )}
       <div class="player-world">
-        <World key={playback.store.run.value?.id} playback={playback} />
+        <World key={playback.store.run.value?.id} playback={playback} showsFleet={Boolean(showsFleet)} />
       </div>
       <div class="player-now">
         <Caption playback={playback} />
@@ -62,10 +65,15 @@ export function Player({ playback, root, step, onClose }: PlayerProps): Componen
 
 type Props = Pick<PlayerProps, 'playback'>;
 
-function World({ playback: { film, clock } }: Props): ComponentChildren {
+function World({ playback, showsFleet }: Pick<PlayerProps, 'playback' | 'showsFleet'>): ComponentChildren {
   // A reader's program can put anything into its trace.
   const [error] = useErrorBoundary();
-  return error ? <p>Couldn’t draw this run.</p> : <RunWorld film={film.value} clock={clock} />;
+  if (error) return <p>Couldn’t draw this run.</p>;
+  return showsFleet ? (
+    <RunFleet playback={playback} />
+  ) : (
+    <RunWorld film={playback.film.value} clock={playback.clock} />
+  );
 }
 
 function Caption({ playback: { store, words } }: Props): ComponentChildren {

@@ -30,6 +30,8 @@ export interface CountedNode {
   /** What the stored Node says, and whether it's really cut off. They differ for a while. */
   readonly isReady: boolean;
   readonly isDown: boolean;
+  /** containerd keeps running without the kubelet. */
+  readonly isRuntimeDown: boolean;
 }
 
 /** An owner, a disruption budget or a Service. */
@@ -167,6 +169,7 @@ export function censusOf({ objects, faults, requests }: Stored): Census {
         isControlPlane: 'node-role.kubernetes.io/control-plane' in labels,
         isCordoned: node.spec?.unschedulable ?? false,
         isReady: isReady(node),
+        isRuntimeDown: faults.has(name) || faults.has(`containerd/${name}`),
         isDown: faults.has(name) || faults.has(`kubelet/${name}`) || faults.has(`node/${name}`),
       };
     });

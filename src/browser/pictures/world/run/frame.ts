@@ -116,11 +116,18 @@ function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmS
   }
   const hasPods = ({ census }: FilmStop, name: string): number =>
     Number(census.pods.some(({ node }) => node === name));
-  for (const { name, isDown } of after.census.nodes) {
+  for (const { name, isDown, isRuntimeDown } of after.census.nodes) {
     const { isCordoned = false } =
       (share < STORED ? before : after).census.nodes.find((node) => node.name === name) ?? {};
     const open = mix(hasPods(before, name), hasPods(after, name), between(share, 0.65, 0.95));
-    state.nodes[name] = { open, isCordoned, isDown, pods: pods.get(name) ?? [], places: film.room };
+    state.nodes[name] = {
+      open,
+      isCordoned,
+      isDown,
+      isRuntimeDown,
+      pods: pods.get(name) ?? [],
+      places: film.room,
+    };
   }
 }
 

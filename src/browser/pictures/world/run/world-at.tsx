@@ -23,7 +23,7 @@ export interface WorldAtProps {
 }
 
 /** The board's sizes, in px. world.css has the same. */
-const BOARD = { width: 290, row: 21, padding: 24 };
+export const BOARD = { width: 290, row: 21, padding: 24 };
 const MOST_ROWS = 6;
 
 /** Its Pods have `data-pod="namespace/name"`, and its nodes have `data-node`. */
@@ -85,7 +85,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
 }
 
 /** The objects that count Pods. An owner has the letter that its Pods have. */
-const Board = memo<{ rows: readonly Row[]; letters: readonly (string | undefined)[]; most: number }>(
+export const Board = memo<{ rows: readonly Row[]; letters: readonly (string | undefined)[]; most: number }>(
   ({ rows, letters, most }) => {
     const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
     return (

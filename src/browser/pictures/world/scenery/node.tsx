@@ -123,7 +123,7 @@ function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentC
     <>
       <Block material="base" at={[width - 7, 0, 0]} size={[7, depth, wall]} radius={3} />
       <Block material="base" at={[0, 0, 0]} size={[width - 4, 7, wall]} radius={3} />
-      <g data-tone={state.isDown || state.isRuntimeDown ? 'quiet' : 'runtime'}>
+      <g data-tone={state.isRuntimeDown ? 'quiet' : 'runtime'}>
         <rect
           transform={onGround(imageAt(0))}
           x="-26"

@@ -1,0 +1,53 @@
+/** The Playground's picture: the Pods and nodes at each of the film's stops, under the objects that count them. */
+import type { ComponentChildren } from 'preact';
+import { useMemo, useRef } from 'preact/hooks';
+import { fleetsAt } from '../../../programs/questions/fleet.ts';
+import { timeWords } from '../../../programs/time-words.ts';
+import { useSize } from '../../base/dom/use-size.ts';
+import { FleetPicture } from '../../pictures/fleet/fleet-picture.tsx';
+import type { Census, Row } from '../../pictures/world/run/census.ts';
+import { BOARD, Board } from '../../pictures/world/run/world-at.tsx';
+import type { Playback } from './playback.ts';
+
+const MOST_ROWS = 4;
+
+/** The Pods show their version, so a Deployment's ReplicaSets need no rows. */
+const rowsOf = ({ rows }: Census): Row[] => rows.filter(({ isChild }) => !isChild);
+
+export function RunFleet({ playback }: { readonly playback: Playback }): ComponentChildren {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const [film, run, time] = [playback.film.value, playback.run.value, playback.clock.time.value];
+  const stops = useMemo(
+    () =>
+      fleetsAt(
+        run,
+        film.stops.map(({ position }) => position),
+      ).map((fleet, index) => ({
+        fleet,
+        micros: (film.stops[index]?.at ?? 0) - (film.stops[0]?.at ?? 0),
+      })),
+    [film, run],
+  );
+  const index = Math.min(playback.stop.value, stops.length - 1);
+  const census = film.stops[index]?.census;
+  const rows = census ? rowsOf(census) : [];
+  const mostRows = Math.min(MOST_ROWS, Math.max(1, ...film.stops.map((stop) => rowsOf(stop.census).length)));
+  const top = mostRows * BOARD.row + BOARD.padding;
+  return (
+    <div class="world-box" ref={box}>
+      {size && (
+        <div class="world" style={{ paddingBlockStart: top }}>
+          <FleetPicture
+            stops={stops}
+            time={Math.min(time, index)}
+            width={size.width}
+            height={Math.max(120, size.height - top)}
+          />
+          {rows.length > 0 && <Board rows={rows} letters={[]} most={MOST_ROWS} />}
+          <p class="world-time">+{timeWords(stops[index]?.micros ?? 0)}</p>
+        </div>
+      )}
+    </div>
+  );
+}
