@@ -3,6 +3,7 @@ import './summary.css';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SummaryLine } from '../../../programs/story/summary.ts';
+import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
 import { bring } from '../../state/terminal/brought-manifest.ts';
 import { exampleOf } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
@@ -11,6 +12,7 @@ import { Words } from './words.tsx';
 
 /** A longer list of workloads that are well is folded. */
 const WELL_MAX = 4;
+const REHEARSAL_PAGE = /\/rehearsal\/(?:index\.html)?$/;
 
 export function ManifestSummary({ page }: PageProps): ComponentChildren {
   const { telling } = page;
@@ -23,6 +25,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
       const link = target instanceof Element && target.closest('a');
       if (link instanceof HTMLAnchorElement && /\/playground\/(?:index\.html)?$/.test(link.pathname))
         bring(link, { text, ...summary.cluster });
+      if (link instanceof HTMLAnchorElement && REHEARSAL_PAGE.test(link.pathname)) keepForRehearsal(text);
     };
     addEventListener('click', takeAlong);
     return () => removeEventListener('click', takeAlong);
@@ -101,6 +104,12 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
         </fieldset>
       )}
       <p class="actions">
+        <a
+          class="main-button"
+          href={document.querySelector<HTMLAnchorElement>('a[data-rehearsal]')?.href ?? ''}
+        >
+          What happens to it on a bad day?
+        </a>
         <button type="button" onClick={() => openManifest(page, text)}>
           Edit your YAML
         </button>
