@@ -68,14 +68,16 @@ export class ColumnElement extends HTMLElement {
     const root = new URL(this.dataset['rootUrl'] ?? '', document.baseURI).href;
     if (onClose && !store.run.peek()) void store.open();
     try {
-      const [{ showPlayer }, opening] = await Promise.all([
+      const [{ showPlayer }, Picture, opening] = await Promise.all([
         import('../../widgets/player/show-player.tsx'),
+        document.querySelector('one-pod-playground')
+          ? import('../../widgets/player/run-fleet.tsx').then(({ RunFleet }) => RunFleet)
+          : import('../../widgets/player/run-world.tsx').then(({ WholeWorld }) => WholeWorld),
         store.run.peek() ? undefined : this.#opening(root),
       ]);
       const step = Number(this.dataset['opensAtStep']);
-      const showsFleet = document.querySelector('one-pod-playground') !== null;
       if (store.isMapOpen.peek())
-        this.#removePlayer ??= showPlayer(place, store, opening, { root, step, showsFleet, onClose });
+        this.#removePlayer ??= showPlayer(place, store, opening, { root, step, Picture, onClose });
     } catch (error) {
       console.warn(error);
       place.textContent = "Couldn't load the map. Check your connection and reload.";

@@ -1,13 +1,11 @@
 /** The world with its controls: the clock, the two sides of a comparison, and the details of each event. */
 import { useSignal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, ComponentType } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
-import { RunWorld } from '../../pictures/world/run/world-at.tsx';
 import { EventDetails } from './event-details.tsx';
 import { EventList } from './event-list.tsx';
 import type { Playback } from './playback.ts';
-import { RunFleet } from './run-fleet.tsx';
 
 export interface PlayerProps {
   readonly playback: Playback;
@@ -15,13 +13,13 @@ export interface PlayerProps {
   readonly root: string;
   /** The page's step, where the map and its details open. */
   readonly step?: number | undefined;
-  /** Draws only the Pods and nodes, instead of the whole world. */
-  readonly showsFleet?: boolean;
+  /** The whole world, or the Playground's Pods and nodes. A page only loads the one that it shows. */
+  readonly Picture: ComponentType<Props>;
   /** Without it, there's no Close button. */
   readonly onClose?: (() => void) | undefined;
 }
 
-export function Player({ playback, root, step, showsFleet, onClose }: PlayerProps): ComponentChildren {
+export function Player({ playback, root, step, Picture, onClose }: PlayerProps): ComponentChildren {
   const showsDetails = useSignal(false);
   const hasRun = playback.store.run.value !== undefined;
   useEffect(() => {
@@ -42,7 +40,7 @@ export function Player({ playback, root, step, showsFleet, onClose }: PlayerProp
         </div>
       )}
       <div class="player-world">
-        <World key={playback.store.run.value?.id} playback={playback} showsFleet={Boolean(showsFleet)} />
+        <World key={playback.store.run.value?.id} playback={playback} Picture={Picture} />
       </div>
       <div class="player-now">
         <Caption playback={playback} />
@@ -65,15 +63,11 @@ export function Player({ playback, root, step, showsFleet, onClose }: PlayerProp
 
 type Props = Pick<PlayerProps, 'playback'>;
 
-function World({ playback, showsFleet }: Pick<PlayerProps, 'playback' | 'showsFleet'>): ComponentChildren {
+function World({ playback, Picture }: Pick<PlayerProps, 'playback' | 'Picture'>): ComponentChildren {
   // A reader's program can put anything into its trace.
   const [error] = useErrorBoundary();
   if (error) return <p>Couldn’t draw this run.</p>;
-  return showsFleet ? (
-    <RunFleet playback={playback} />
-  ) : (
-    <RunWorld film={playback.film.value} clock={playback.clock} />
-  );
+  return <Picture playback={playback} />;
 }
 
 function Caption({ playback: { store, words } }: Props): ComponentChildren {

@@ -5,8 +5,8 @@ import { fleetsAt } from '../../../programs/questions/fleet.ts';
 import { timeWords } from '../../../programs/time-words.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import { FleetPicture } from '../../pictures/fleet/fleet-picture.tsx';
+import { BOARD, Board } from '../../pictures/world/run/board.tsx';
 import type { Census, Row } from '../../pictures/world/run/census.ts';
-import { BOARD, Board } from '../../pictures/world/run/world-at.tsx';
 import type { Playback } from './playback.ts';
 
 const MOST_ROWS = 4;

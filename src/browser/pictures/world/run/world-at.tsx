@@ -4,12 +4,11 @@ import { useRef } from 'preact/hooks';
 import { timeWords } from '../../../../programs/time-words.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../clock/clock.ts';
-import { memo } from '../../shapes/memo.tsx';
-import { Process } from '../../shapes/process.tsx';
 import { shifted } from '../../shapes/projection.ts';
 import { cameraOn, clusterShot } from '../camera.ts';
 import { placeLabels } from '../labels.ts';
 import { Labels, Scenery } from '../picture.tsx';
+import { BOARD, Board } from './board.tsx';
 import type { Census, Row } from './census.ts';
 import type { Film } from './film.ts';
 import { frameAt } from './frame.ts';
@@ -22,8 +21,6 @@ export interface WorldAtProps {
   readonly height: number;
 }
 
-/** The board's sizes, in px. world.css has the same. */
-export const BOARD = { width: 290, row: 21, padding: 24 };
 const MOST_ROWS = 6;
 
 /** Its Pods have `data-pod="namespace/name"`, and its nodes have `data-node`. */
@@ -83,31 +80,6 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
     </div>
   );
 }
-
-/** The objects that count Pods. An owner has the letter that its Pods have. */
-export const Board = memo<{ rows: readonly Row[]; letters: readonly (string | undefined)[]; most: number }>(
-  ({ rows, letters, most }) => {
-    const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
-    return (
-      <ul class="world-board">
-        {shown.map(({ uid, kind, name, says, isBad, isChild, isOld }, row) => (
-          <li key={uid} data-tone={isBad ? 'bad' : 'quiet'} data-child={isChild ? '' : undefined}>
-            {letters[row] && (
-              <svg viewBox="-9 -18 18 18" role="img" aria-label={`Pods marked ${letters[row]}`}>
-                <Process tone="good" radius={9} letter={letters[row]} isPale={isOld} />
-              </svg>
-            )}
-            <span title={name}>
-              {isOld ? `old ${kind}` : kind} {!isChild && <b>{name}</b>}
-            </span>
-            <span>{says}</span>
-          </li>
-        ))}
-        {shown !== rows && <li>and {rows.length - shown.length} more</li>}
-      </ul>
-    );
-  },
-);
 
 /** Fills its box, and shows the clock's time. The clock needs the film's stops. */
 export function RunWorld({ film, clock }: { readonly film: Film; readonly clock: Clock }): ComponentChildren {

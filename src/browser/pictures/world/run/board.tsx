@@ -1,0 +1,31 @@
+import { memo } from '../../shapes/memo.tsx';
+import { Process } from '../../shapes/process.tsx';
+import type { Row } from './census.ts';
+
+/** The board's sizes, in px. world.css has the same. */
+export const BOARD = { width: 290, row: 21, padding: 24 };
+
+/** The objects that count Pods. An owner has the letter that its Pods have. */
+export const Board = memo<{ rows: readonly Row[]; letters: readonly (string | undefined)[]; most: number }>(
+  ({ rows, letters, most }) => {
+    const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
+    return (
+      <ul class="world-board">
+        {shown.map(({ uid, kind, name, says, isBad, isChild, isOld }, row) => (
+          <li key={uid} data-tone={isBad ? 'bad' : 'quiet'} data-child={isChild ? '' : undefined}>
+            {letters[row] && (
+              <svg viewBox="-9 -18 18 18" role="img" aria-label={`Pods marked ${letters[row]}`}>
+                <Process tone="good" radius={9} letter={letters[row]} isPale={isOld} />
+              </svg>
+            )}
+            <span title={name}>
+              {isOld ? `old ${kind}` : kind} {!isChild && <b>{name}</b>}
+            </span>
+            <span>{says}</span>
+          </li>
+        ))}
+        {shown !== rows && <li>and {rows.length - shown.length} more</li>}
+      </ul>
+    );
+  },
+);

@@ -1,0 +1,8 @@
+/** The player's picture next to the text: the whole world. */
+import type { ComponentChildren } from 'preact';
+import { RunWorld } from '../../pictures/world/run/world-at.tsx';
+import type { Playback } from './playback.ts';
+
+export const WholeWorld = ({ playback }: { readonly playback: Playback }): ComponentChildren => (
+  <RunWorld film={playback.film.value} clock={playback.clock} />
+);
