@@ -67,6 +67,12 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     ['port `web` 0'],
   ],
   [
+    'a second port that is not declared',
+    app({ service: { ports: [8080, 8443].map((port) => ({ name: `p${port}`, port })) } }) + one,
+    'ok ok ok ok',
+    [],
+  ],
+  [
     'a port without a name',
     app({ service: { ports: [{ port: 80, targetPort: 'http' }] } }) + one,
     'unreachable ok ok ok',

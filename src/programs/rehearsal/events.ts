@@ -49,7 +49,8 @@ export function deadEndOf(
     const rules = stage.watch.rules.filter(
       (rule) => rule.service === `${subject.namespace}/${service.metadata.name}`,
     );
-    const port = (service.spec?.ports ?? []).findIndex((each) => {
+    const ports = service.spec?.ports ?? [];
+    const dead = ports.filter((each) => {
       const own = rules.filter((rule) => rule.port === each.port && rule.protocol === 'TCP');
       const answers = own
         .flatMap(({ endpoints }) => endpoints)
@@ -59,7 +60,11 @@ export function deadEndOf(
         });
       return own.length > 0 && !answers;
     });
-    if (port >= 0) return { service, document, port };
+    // An app may listen on a number that it doesn't declare, so that only counts if none of the Service's ports works.
+    const port = dead.find(
+      ({ targetPort }) => typeof targetPort === 'string' || dead.length === ports.length,
+    );
+    if (port) return { service, document, port: ports.indexOf(port) };
   }
   return undefined;
 }

@@ -201,7 +201,7 @@ function unprotected(played: Played): Fault {
     id: 'unprotected',
     rank: 'outage',
     step: 28,
-    text: "If nodes are drained without a pause, the last ready Pod goes before any replacement is ready.",
+    text: 'If nodes are drained without a pause, the last ready Pod goes before any replacement is ready.',
   } as const;
   if (own)
     return {
