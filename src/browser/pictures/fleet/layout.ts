@@ -40,7 +40,7 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
   const [cell, pitch] = [Math.min(width / columns, 300), above / rows];
   const hasWords = cell >= 80 && pitch >= 95;
   const [gap, reason, edge] = hasWords ? [Math.min(10, cell / 28), REASON, EDGE] : [2, 3, 4];
-  const depth = Math.min(pitch - reason - edge, 150);
+  const depth = Math.min(pitch - reason - edge, 210);
   const floors = new Map(
     names.map((name, index): [string, Area] => {
       const x = (width - columns * cell) / 2 + (index % columns) * cell + gap;
