@@ -1,10 +1,10 @@
 import type { AdmissionRequest, MutatingHook } from '#engine';
 import { Cluster, display, patched } from '#engine';
 
-const automount = true; // In the Pod
-const disabled: string[] = []; // Plugins
-const unmount = false;
-const optOut = false;
+const automount = true; // A field of your Pod
+const disabled: string[] = []; // Plugins to switch off
+const unmount = false; // Delete the token's mount
+const optOut = false; // Turn automount off late
 
 // Your webhook gets each new Pod, and may change it.
 function review({ object }: AdmissionRequest) {

@@ -84,6 +84,7 @@ export function Card({ cell, colors }: Props): VNode {
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}
       {cell.panel.value && <div class="panel">{cell.panel.value}</div>}
+      <TypeProblem cell={cell} />
       {result && results && <results.ResultView cell={cell} result={result} />}
       {cell.checks.value.length > 0 && (
         <ul class="checks" data-part="checks" aria-label="Checks">
@@ -127,6 +128,18 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
       {source.rest && `: ${source.rest}`}
     </button>
+  );
+}
+
+/** A program runs without its types, so a misspelled field is no error there. This names it. */
+function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
+  const problem = cell.typeProblem.value;
+  const isSettled = cell.result.value?.code === cell.text.value && cell.errors.length === 0;
+  if (!problem || !isSettled) return null;
+  return (
+    <p class="type-problem">
+      <b>Line {problem.line}:</b> {problem.message}
+    </p>
   );
 }
 

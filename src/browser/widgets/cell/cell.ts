@@ -12,7 +12,7 @@ import { settingLines } from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
-import type { Editor, EditorModule, LineRange, Span } from '../editor/editor.ts';
+import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
 import { Notices } from './notices.tsx';
 import type { SavedText } from './saved-text.ts';
 import { type CellSource, fileNameOf, isStepProgram, linesInView, programWith, yamlOf } from './source.ts';
@@ -79,6 +79,7 @@ export class Cell {
   /** For a step's program: its picture for a narrow screen, and the picture's last caption once it has got there. */
   readonly smallPicture = signal<ComponentChildren>(undefined);
   readonly ending = signal<ComponentChildren>(undefined);
+  readonly typeProblem = signal<Problem | undefined>(undefined);
   readonly checks = signal<readonly CheckResult[]>([]);
   readonly isSolved = signal(false);
   /** Something that's open below the buttons, such as a shell. */

@@ -24,6 +24,7 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
       label: `Editor for ${cell.file}`,
       // An editor can't be changed while it reports a change, and a new text may fold or color it.
       onChange: () => isShowing || queueMicrotask(() => cell.type(editor.value)),
+      onTypeProblem: (problem) => (cell.typeProblem.value = problem),
       onRun: () => void cell.run(),
       onLeave,
     });
@@ -52,6 +53,7 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
     return () => {
       for (const stop of stops) stop();
       editor.dispose();
+      cell.typeProblem.value = undefined;
       parent.current?.replaceChildren();
     };
   }, [createEditor, cell.file]);

@@ -26,7 +26,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && run.cell?.original !== undefined;
-  const before = shown ? 'your last run that worked' : 'the run from the text';
+  const before = shown ? 'your last run that worked' : 'the book’s program';
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasCluster || !hasError) [cell.calls.value, cell.callsOf.value] = [callsOf(run), code];
   cell.result.value = {

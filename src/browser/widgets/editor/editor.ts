@@ -46,6 +46,8 @@ export interface EditorOptions {
   /** Accessible name. */
   readonly label: string;
   onChange(value: string): void;
+  /** The first thing that the types say is wrong, in an editor that knows them. */
+  onTypeProblem?(problem: Problem | undefined): void;
   /** Shift+Enter. */
   onRun(): void;
   /** Escape, which moves the focus out of the editor. */

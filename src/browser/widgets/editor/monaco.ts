@@ -23,7 +23,6 @@ typescript.typescriptDefaults.setCompilerOptions({
   moduleResolution: typescript.ModuleResolutionKind.NodeJs,
   lib: ['esnext'],
   strict: true,
-  noUncheckedIndexedAccess: true,
   exactOptionalPropertyTypes: true,
   allowNonTsExtensions: true,
   baseUrl: 'file:///',
@@ -70,6 +69,14 @@ export function createEditor(options: EditorOptions): Editor {
     fixedOverflowWidgets: true,
   });
   const settings = editor.createDecorationsCollection();
+  const markerListener = monaco.editor.onDidChangeMarkers(() => {
+    const first = monaco.editor
+      .getModelMarkers({ resource: uri, owner: 'typescript' })
+      .find(({ severity }) => severity === monaco.MarkerSeverity.Error);
+    options.onTypeProblem?.(
+      first && { line: first.startLineNumber, column: first.startColumn, message: first.message },
+    );
+  });
 
   const fit = (): void => {
     options.parent.style.blockSize = `${editor.getContentHeight()}px`;
@@ -136,6 +143,7 @@ export function createEditor(options: EditorOptions): Editor {
     find: () => editor.trigger('one-pod', 'actions.find', undefined),
     dispose() {
       unfollowTheme();
+      markerListener.dispose();
       editor.dispose();
       model.dispose();
     },

@@ -29,11 +29,10 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Lose the token without changing your Pod.',
+      text: 'Lose the token, but keep automount on.',
       isMet: (facts) => hasNoToken(facts) && !podOptsOut(facts),
       finding: 'One plugin adds the token.',
-      hint: (facts) =>
-        podOptsOut(facts) ? 'That changed your Pod. Who adds the token?' : webhookHint(facts),
+      hint: (facts) => (podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts)),
     },
     {
       text: 'Let the plugin add it, and still lose it.',
