@@ -1,6 +1,7 @@
 /** The five rows that all close-ups have: the goal, the controls, the drawing, its caption, and its clock. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { useLasting } from '../../base/dom/use-lasting.ts';
 import { ClockBar } from '../clock/clock-bar.tsx';
 import type { Label } from './close-up-state.ts';
 import { GoalRow } from './goal.tsx';
@@ -44,6 +45,7 @@ export function Frame(props: FrameProps): ComponentChildren {
   const [goal, setGoal] = useState(props.firstGoal ?? 0);
   const [showsCode, setShowsCode] = useState(false);
   const controls = { settings: settingsIn(program), set: actions?.set };
+  const isWaiting = useLasting(isPending === true);
   const hasNext = goal + 1 < closeUp.goals.length;
   const ownItems: MenuItem[] = [
     {
@@ -74,9 +76,9 @@ export function Frame(props: FrameProps): ComponentChildren {
       <div class="close-up-controls" data-elsewhere={label?.isElsewhere || undefined}>
         <closeUp.Controls />
       </div>
-      <div class="close-up-picture">
+      <div class="close-up-picture" data-waiting={isWaiting || undefined}>
         <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
-        {isPending && <b class="close-up-busy">Running…</b>}
+        {isWaiting && <b class="close-up-busy">Running…</b>}
       </div>
       {showsCode && (
         <pre class="close-up-code">

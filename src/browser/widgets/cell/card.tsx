@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLasting } from '../../base/dom/use-lasting.ts';
 import type { Cell } from './cell.ts';
 import type { Colors } from './code-lines.tsx';
 import { EditorPane } from './editor-pane.tsx';
@@ -26,6 +27,7 @@ export function Card({ cell, colors }: Props): VNode {
   const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
   const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
   const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
+  const isSlow = useLasting(cell.running.value !== undefined || status?.tone === 'running');
   const { isVeiled, check } = cell.source;
   const code = <PrintedCode cell={cell} colors={colors} />;
   return (
@@ -71,13 +73,13 @@ export function Card({ cell, colors }: Props): VNode {
         >
           Tools
         </button>
-        {cell.running.value && (
+        {cell.running.value && isSlow && (
           <button type="button" class="stop" onClick={() => cell.running.value?.abort()}>
             Stop
           </button>
         )}
         <span class="status" data-part="status" data-tone={status?.tone} role="status">
-          {status?.words}
+          {(isSlow || status?.tone !== 'running') && status?.words}
         </span>
         {check && cell.isSolved.value && <span class="solved">✓ solved</span>}
         <RuntimeMenu cell={cell} />

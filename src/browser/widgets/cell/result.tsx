@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { needsNode } from '../../../programs/needs-node.ts';
+import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
@@ -21,6 +22,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const outputs = isWithout ? without.outputs : result.outputs;
   const sentence = (isWithout ? result.sentenceWithout : result.sentence) ?? [];
   const isOld = cell.text.value !== result.code;
+  const isLasting = useLasting(isOld || cell.running.value !== undefined);
   const waits = cell.waitsForRun || needsNode(cell.program.files);
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
 
@@ -47,6 +49,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     <section
       ref={element}
       class={`result ${isOld || cell.running.value ? 'old' : ''}`}
+      data-lasting={isLasting || undefined}
       aria-label={`Output of ${fileNameOf(cell.file)}`}
     >
       <p class="stale" role="status">
