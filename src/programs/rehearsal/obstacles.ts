@@ -3,7 +3,7 @@ import type { Place } from '../manifest/lines.ts';
 import { wellFormed } from '../manifest/templates.ts';
 import { diagnose } from '../why/causes/diagnose.ts';
 import { causeOfRejection } from '../why/causes/messages.ts';
-import { causeWords, explanation } from '../why/causes/words.ts';
+import { causeWords, stageWords } from '../why/causes/words.ts';
 import { ClusterExport } from '../why/cluster-export.ts';
 import type { Played } from './events.ts';
 import type { Subject } from './plan.ts';
@@ -108,7 +108,8 @@ export function obstacleOf({ stage, subject }: Played): Obstacle | undefined {
   return {
     id: kind,
     title: titles[kind] ?? "A Pod has a node, but doesn't get ready.",
-    text: explanation(found, pod),
+    // Only the cause, because no run has proven the advice that comes with it.
+    text: found.cause ? causeWords(found.cause)[0] : stageWords(found, pod)[1],
     places: [inPod ?? inContainer ?? []].flat(),
     isOurs: blame === 'not simulated' || kind === 'readiness gate',
   };

@@ -123,7 +123,7 @@ function scoped(result: EventResult, other: EventResult | undefined, setup: Setu
     other.ending === result.ending
       ? `It ends the same way for a fast and a slow app, on ${setup.nodes} nodes.`
       : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
-  return { ...result, scope };
+  return { ...result, scope, dependsOnApp: other.ending !== result.ending };
 }
 
 /** A fault that shows in several events is one finding. An outage that another app doesn't have ranks lower. */

@@ -41,7 +41,8 @@ export function reportText(report: Report, options: TextOptions = {}): string {
 function workloadText(workload: WorkloadReport, options: TextOptions): string[] {
   const { kind, name, results, findings } = workload;
   const rows = results.map(
-    ({ event, ending, sentence }) => `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}`,
+    ({ event, ending, sentence, scope, dependsOnApp }) =>
+      `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}${ending === 'ok' && dependsOnApp ? ` ${scope}` : ''}`,
   );
   return [
     `## ${kind} \`${name}\``,

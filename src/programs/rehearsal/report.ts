@@ -71,6 +71,7 @@ export interface EventResult {
   readonly shots: readonly Shot[];
   /** What the other app showed. */
   readonly scope?: string;
+  readonly dependsOnApp?: boolean;
 }
 
 /** A line of the manifest, counted from 1. */
@@ -150,5 +151,7 @@ export function quietLine({ findings, results }: WorkloadReport): string {
   const quiet = findings.filter(({ rank }) => rank === 'quiet').map(({ title }) => title);
   if (quiet.length < findings.length) return quiet.join(' ');
   if (quiet.length > 0) return `${quiet.join(' ')} We found nothing worse.`;
+  if (results.some(({ dependsOnApp }) => dependsOnApp))
+    return 'We found nothing to fix for this app, but another one fares worse.';
   return results[0]?.ending ? 'We found nothing to fix.' : '';
 }

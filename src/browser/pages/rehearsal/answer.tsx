@@ -47,7 +47,8 @@ export function Rows({ store }: StoreProps): ComponentChildren {
             </svg>
             <span>
               <small>
-                {eventTitles[event]}{' '}
+                {eventTitles[event]}
+                {result?.dependsOnApp && ', depending on your app'}{' '}
                 {was && result && was.ending !== result.ending && <s>{was.sentence.replaceAll('`', '')}</s>}
               </small>
               <b>
