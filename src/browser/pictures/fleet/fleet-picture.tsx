@@ -199,7 +199,8 @@ function Waiting({ stops, area }: { stops: readonly FleetStop[]; area: Area }): 
   const rejection = stop?.fleet.rejection;
   if (!stop || (!first && !rejection)) return null;
   const since = stops.find(({ fleet }) => fleet.pods.some(({ uid }) => uid === first?.uid)) ?? stop;
-  const long = stop.micros - since.micros > 5e6 ? ` for ${unbrokenTime(stop.micros - since.micros)}` : '';
+  const long =
+    stop.micros - since.micros > 5e6 ? `, even after ${unbrokenTime(stop.micros - since.micros)}` : '';
   const who =
     waiting.length > 1
       ? `${waiting.length} Pods`

@@ -15,7 +15,7 @@ const refusalWords: Readonly<Record<string, string>> = {
 
 function wordsOf({ plugin, reason }: Refusal): string {
   if (plugin === 'InterPodAffinity')
-    return /anti/.test(reason) ? 'Anti-affinity: has one already' : 'Affinity: lacks a partner';
+    return /anti/.test(reason) ? 'Anti-affinity forbids another' : 'Affinity: lacks a partner';
   return refusalWords[plugin] ?? reason;
 }
 
@@ -50,7 +50,7 @@ export function nodeReason(
         ? 'Empty: other nodes scored higher'
         : `Was ruled out. ${wordsOf(node.lastTime)}`,
     ];
-  return wasDrained ? ['good', 'Drain done'] : undefined;
+  return wasDrained ? ['good', 'Drained, then reopened'] : undefined;
 }
 
 export const rejectionWords = (rejection: string): string =>
