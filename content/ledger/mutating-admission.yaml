@@ -13,6 +13,8 @@ claims:
     - { ledger: m04 }
   webhook-contract:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go, function: mutatingDispatcher.Dispatch }
+  second-round:
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/reinvocation.go, function: reinvoker.Admit }
   hook-of-your-own:
     - { cell: gate/add-team.ts, holds: team }
   price:

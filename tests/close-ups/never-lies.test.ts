@@ -4,7 +4,7 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../src/browser/pictures/close-ups/close-up-state.ts';
 import { sceneOf } from '../../src/browser/pictures/close-ups/scene.ts';
 import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
-import { closeUp as authorization } from '../../src/browser/pictures/close-ups/steps/authorization.tsx';
+import { closeUp as admission } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import type { RunRequest } from '../../src/browser/state/run/run.ts';
@@ -51,7 +51,7 @@ test('while the controls are ahead of the picture, it’s pending, and the goal 
 });
 
 test.each([
-  ['authorization', authorization as CloseUp, ['run web --image nginx']],
+  ['mutating-admission', admission as CloseUp, ['delete pod nginx --now', 'run nginx --image redis']],
   [
     'watch-fan-out',
     watches as CloseUp,

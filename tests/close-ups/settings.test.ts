@@ -16,7 +16,12 @@ const sum = 1 + 2;
 
 test('the settings are the top-level constants with a literal value', () => {
   expect(settingsIn(program)).toEqual({ weight: 3, hook: "it's", off: [], isDown: false });
-  expect(settingLines(program)[2]).toEqual({ name: 'off', number: 3, text: 'const off: string[] = [];' });
+  expect(settingLines(program)[2]).toEqual({
+    name: 'off',
+    number: 3,
+    text: 'const off: string[] = [];',
+    value: [22, 24],
+  });
 });
 
 test('a changed value reads back the same, and the rest of the program stays', () => {

@@ -34,10 +34,10 @@ describe('the clock', () => {
     expect(createClock(stops).time.value).toBe(2);
   });
 
-  test('plays each move at its own pace, rests at stops, and never loops', () => {
+  test('plays each move at its own pace, rests at its start and at stops, and never loops', () => {
     const [clock, timeAfter] = start(false, 1);
     clock.play();
-    expect([0, 1, 2.5, 4, 7, 60].map(timeAfter)).toEqual([0, 0.5, 1, 1.25, 2, 2]);
+    expect([0, 1, 2, 3.5, 5, 8, 60].map(timeAfter)).toEqual([0, 0, 0.5, 1, 1.25, 2, 2]);
     expect(clock.isPlaying.value).toBe(false);
   });
 

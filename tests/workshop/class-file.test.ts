@@ -141,7 +141,7 @@ test('a backup is intact if it’s restored after a crash as the docs say', asyn
   };
   expect(restored(undefined)).not.toBe('Ada');
   expect(
-    restored(/To restore a backup.*? delete `(.*?)`/.exec(readFileSync('docs/class.md', 'utf8'))?.[1]),
+    restored(/To restore one.*? delete `(.*?)`/.exec(readFileSync('docs/class.md', 'utf8'))?.[1]),
   ).toBe('Ada');
 });
 
