@@ -177,6 +177,27 @@ test('on a phone, Next pages through a scene’s text before it leaves the scene
   }
 });
 
+test('on a phone, Next undoes a change and still arrives at the next heading', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.setViewportSize({ width: 390, height: 760 });
+  await page.goto('');
+  await button(page, 'Follow it').click();
+  await button(page, 'Stop the API server').click();
+  await expect(scene(page, 'send')).toContainText('was refused');
+  await button(page, 'Next').click();
+  await expect(scene(page, 'send')).not.toContainText('was refused');
+  await at(page, 'check');
+  // On its way, the heading is uncovered even if the page then scrolls too far.
+  await page.waitForTimeout(1_500);
+  const isUncovered = await scene(page, 'check')
+    .getByRole('heading')
+    .evaluate((heading) => {
+      const { left, top } = heading.getBoundingClientRect();
+      return heading.contains(document.elementFromPoint(left + 4, top + 8));
+    });
+  expect(isUncovered).toBe(true);
+});
+
 test('the poster can be saved, and printed by itself', async ({ page }) => {
   await page.goto('');
   await page.evaluate(() => Object.assign(window, { print() {} }));

@@ -17,13 +17,17 @@ export class SceneScroller {
   readonly #root: HTMLElement;
   readonly #scene: Signal<string>;
   #trip: ReturnType<typeof setTimeout> | undefined;
+  #destination = '';
 
   /** Follows the sections in `root` that have `data-scene`. */
   constructor(root: HTMLElement, scene: Signal<string>, signal: AbortSignal) {
     this.#root = root;
     this.#scene = scene;
     addEventListener('scroll', () => this.#trip === undefined && this.#look(), { passive: true, signal });
-    const sizes = new ResizeObserver(() => this.#measure());
+    const sizes = new ResizeObserver(() =>
+      // Next can undo a change, which shortens the scene above and moves the destination.
+      this.#trip === undefined ? this.#measure() : this.goTo(this.#destination),
+    );
     for (const part of root.querySelectorAll('.scene, [data-part="run"]')) sizes.observe(part);
     signal.addEventListener('abort', () => sizes.disconnect());
     this.#look();
@@ -35,6 +39,7 @@ export class SceneScroller {
     if (!section) return;
     const isNear = Math.abs(section.getBoundingClientRect().top) < 2 * innerHeight;
     if (section.dataset['scene']) this.#scene.value = id;
+    this.#destination = id;
     clearTimeout(this.#trip);
     this.#trip = setTimeout(() => {
       this.#trip = undefined;

@@ -103,6 +103,7 @@ const results: Partial<Record<SceneKind, (story: Story) => string>> = {
       evictedAt === undefined
         ? `Seven minutes later, the stored Pod still says ${code(status)}.`
         : `But the stored Pod says ${statusOf(story)} for ${Math.round((evictedAt - at) / 60e6)} minutes, and only then ${code(status)}.`,
+      'Nothing can tell the node to stop the container.',
       replacedOn && `A controller replaces it on ${replacedOn}.`,
     );
   },

@@ -92,7 +92,7 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
         [`Write nodeName: ${node} yourself`, 'Leave it to the scheduler'],
         [-170, 130, 0],
       );
-      const text = `${line.isOn ? '−' : '+'} nodeName: ${node}`;
+      const text = `${line.isOn ? 'remove' : 'try'} nodeName: ${node}`;
       const leadsTo = line.leadsTo.filter((each) => !each.startsWith('stop '));
       const scheduler = line.isOn ? [stop(SCHEDULER, 'the scheduler', eyeOf(layout.scheduler), 20)] : [];
       return node ? [{ ...line, id: 'assign', text, leadsTo }, ...scheduler] : [];
