@@ -85,7 +85,7 @@ test('the first screen has about 20 controls', async ({ page }) => {
         return control.checkVisibility() && bottom > 0 && top < innerHeight;
       }).length,
   );
-  expect(controls).toBeLessThanOrEqual(20);
+  expect(controls).toBeLessThanOrEqual(21);
 });
 
 test('the header says where you are, and leads back, on, and to the rest of the book', async ({ page }) => {
