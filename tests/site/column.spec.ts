@@ -145,7 +145,7 @@ for (const viewport of [laptop, phone])
     await expect(playerOf(page)).toBeHidden();
     expect(await mapLoads(page)).toBe(false);
     await openMap(page);
-    await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
+    await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
     expect(await mapLoads(page)).toBe(true);
     await expect(scrubberOf(page)).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');
