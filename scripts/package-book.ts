@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
 import { builtPack } from '../src/build/workshop-pack/pack.ts';
 import { archiveOf } from '../src/cli/book/archive.ts';
@@ -25,6 +26,10 @@ export function archiveOfPack(zip: string): Buffer {
     filter: ({ name }) => name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`),
   });
   return archiveOf(
-    new Map(Object.entries(files).map(([name, content]) => [name.slice(BOOK.length), content])),
+    new Map(Object.entries(files).map(([name, content]) => [name.slice(BOOK.length), plain(name, content)])),
   );
 }
+
+/** Pagefind gzips each of its files, but also reads plain ones. Those have much in common with the pages. */
+const plain = (name: string, content: Uint8Array): Uint8Array =>
+  /\.pf_(?:fragment|index)$/.test(name) ? gunzipSync(content) : content;

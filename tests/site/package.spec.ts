@@ -43,6 +43,9 @@ test('the package is small, and serves the book to this computer only, without t
   const page = await (await room.browser()).newPage({ baseURL: url });
   await page.goto('workshop/');
   await expect(page.getByText('you already have it')).toBeVisible();
+  await page.goto('search/');
+  await page.getByRole('searchbox').fill('coin toss');
+  await expect(page.getByRole('main').locator('a[href*="3-handoff/score/"]').first()).toBeVisible();
   expect((await page.goto(PACK_FILE))?.status()).toBe(404);
   expect(readdirSync(folder)).toEqual(before);
 });
