@@ -126,7 +126,7 @@ test('a phase’s overview leads to its steps', async ({ page }) => {
 test('the footer has five doors, and “Fix my Pod” leads to an error message', async ({ page }) => {
   await page.goto('glossary/');
   const doors = page.getByRole('contentinfo').getByRole('navigation').getByRole('link');
-  await expect(doors).toHaveText([/^Read /, /^Practice /, /^Fix my Pod /, /^Experiment /, /^Teach /]);
+  await expect(doors).toHaveText([/^Steps /, /^Mysteries /, /^Fix my Pod /, /^Playground /, /^Teach /]);
   await doors.nth(2).click();
   await page.getByRole('link', { name: 'ImagePullBackOff' }).click();
   await expect(page.getByRole('heading', { name: 'ImagePullBackOff' })).toBeInViewport();
@@ -169,5 +169,5 @@ test('an address that does not exist says so, with the way back', async ({ page,
   consoleErrors.length = 0;
   await expect(page.getByRole('main')).toContainText('NotFound');
   await page.getByRole('link', { name: 'title page' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('One Pod');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^One Pod /);
 });
