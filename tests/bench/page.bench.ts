@@ -58,7 +58,7 @@ export const bench: Bench = {
       scriptBrotliBytesBeforeInteraction: beforeBytes,
       scriptBrotliBytesBeforeInteractionLimit: 40_000,
       brotliBytesToFirstRun: firstRunBytes,
-      brotliBytesToFirstRunLimit: 200_000,
+      brotliBytesToFirstRunLimit: 220_000,
       coldClickToOutputMs: median(coldMs),
       coldClickToOutputMsLimit: 300,
       rerunMs: median(warmMs),

@@ -276,7 +276,9 @@ function command(id: number, command: number, request: CommandRequest): void {
 
 async function stop(id: number): Promise<void> {
   const run = runs.get(id);
-  if (!run) {
+  // A reusable worker is free at once, so that the run that replaces this one finds it.
+  if (!run || (run.ended && run.isReusable)) {
+    end(id);
     tell({ type: 'stopped', run: id, activity: 'waiting' });
     return;
   }
