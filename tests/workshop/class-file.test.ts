@@ -140,9 +140,9 @@ test('a backup is intact if it’s restored after a crash as the docs say', asyn
     }
   };
   expect(restored(undefined)).not.toBe('Ada');
-  expect(
-    restored(/To restore one.*? delete `(.*?)`/.exec(readFileSync('docs/class.md', 'utf8'))?.[1]),
-  ).toBe('Ada');
+  expect(restored(/To restore one.*? delete `(.*?)`/.exec(readFileSync('docs/class.md', 'utf8'))?.[1])).toBe(
+    'Ada',
+  );
 });
 
 test('Node 22’s warning about SQLite is dropped, and other warnings aren’t', async () => {
