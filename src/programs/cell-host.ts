@@ -111,7 +111,9 @@ export function startCellHost(options: CellHostOptions): CellHost {
       } catch (thrown) {
         fail(thrown);
       }
-      const names = await clusters.at(-1)?.replaced();
+      // This may have to load a part of the engine. Without a network, the run still has to end.
+      const replacing = clusters.at(-1)?.replaced();
+      const names = await replacing?.catch(() => undefined);
       if (names?.length) post({ type: 'swapped', names });
       trace.end();
       post({ type: 'ended', exitCode });
