@@ -182,7 +182,8 @@ test('on a phone, Next undoes a change and still arrives at the next heading', a
   await page.setViewportSize({ width: 390, height: 760 });
   await page.goto('');
   await button(page, 'Follow it').click();
-  await button(page, 'Stop the API server').click();
+  // While the ring glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
+  await button(page, 'Stop the API server').click({ scroll: 'none' });
   await expect(scene(page, 'send')).toContainText('was refused');
   await button(page, 'Next').click();
   await expect(scene(page, 'send')).not.toContainText('was refused');
