@@ -88,7 +88,10 @@ test('if StackBlitz can’t be reached, the card says so, and the program still 
 
 test.describe('on a host that can’t send the headers', () => {
   test.use({ serviceWorkers: 'allow' });
-  test('the menu adds them with the service worker, and removes it again', async ({ page }) => {
+  test('the menu adds them while the book is being saved, and removes them again', async ({
+    page,
+    context,
+  }) => {
     const folder = resolve(import.meta.dirname, '../../dist');
     const host = await serve({
       folder,
@@ -100,8 +103,12 @@ test.describe('on a host that can’t send the headers', () => {
     });
     const standIn = await serveStandIn();
     await containersAt(page, standIn.origin);
+    // As on a slow network, the book is never saved completely.
+    const stalled = Promise.withResolvers<void>();
+    await context.route(`${host.url}1-client/`, () => stalled.resolve());
     const card = await open(page, host.url);
     await menuOf(card).click();
+    await stalled.promise;
     await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
     await card.getByRole('button', { name: 'Add the headers with a service worker' }).click();
     await expect(menuOf(card)).toHaveText('Runs in: WebContainer');

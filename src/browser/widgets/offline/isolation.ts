@@ -3,7 +3,7 @@
  * service worker, which adds them to what the page loads (worker.js).
  */
 
-import { SERVICE_WORKER } from './offline.ts';
+import { SERVICE_WORKER, stopSaving } from './offline.ts';
 
 export type Isolation =
   | { readonly kind: 'isolated'; readonly byWorker: boolean }
@@ -13,6 +13,7 @@ export type Isolation =
   | { readonly kind: 'impossible'; readonly why: string };
 
 const WORKER = new URL(`${SERVICE_WORKER.href}?isolated`);
+const INTERRUPT_MS = 250;
 
 export async function isolation(): Promise<Isolation> {
   if (crossOriginIsolated) return { kind: 'isolated', byWorker: (await registered()) !== undefined };
@@ -33,13 +34,23 @@ export async function isolation(): Promise<Isolation> {
 
 /** Rejects if the browser refuses the service worker. The page is isolated after a reload. */
 export async function isolateByWorker(): Promise<void> {
-  const { installing, waiting, active } = await navigator.serviceWorker.register(WORKER);
+  // The browser installs one worker at a time, and the one for reading offline first saves the whole book.
+  // Each open page may have asked for that one, so it can start again.
+  const interrupting = setInterval(interruptSaving, INTERRUPT_MS);
+  const { installing, waiting, active } = await navigator.serviceWorker
+    .register(WORKER)
+    .finally(() => clearInterval(interrupting));
   const worker = installing ?? waiting ?? active;
   await new Promise<void>((resolve) => {
     const look = () => worker?.state === 'activated' && resolve();
     worker?.addEventListener('statechange', look);
     look();
   });
+}
+
+async function interruptSaving(): Promise<void> {
+  const found = await navigator.serviceWorker.getRegistration(WORKER);
+  await stopSaving(found?.installing ?? null);
 }
 
 export async function stopIsolating(): Promise<void> {

@@ -46,8 +46,9 @@ export async function followOffline(
   if (isOff()) return show({ kind: 'off' });
   const { serviceWorker } = navigator;
   const known = await serviceWorker.getRegistration(SERVICE_WORKER);
-  // The Lab has registered the worker to add its headers. We leave it alone until the Lab removes it.
-  if (known?.active?.scriptURL.endsWith('?isolated')) return show({ kind: 'off' });
+  // The reader has asked the worker to add headers. We leave it alone until they remove it.
+  const workers = [known?.installing, known?.active];
+  if (workers.some((worker) => worker?.scriptURL.endsWith('?isolated'))) return show({ kind: 'off' });
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
     // A message can arrive after the reader has removed the book, or after it's saved.
     if (!isOff() && (data.kind !== 'saving' || !known?.waiting)) show(data);
@@ -94,7 +95,7 @@ export async function removeOffline(): Promise<void> {
 const ANSWER_MS_MAX = 1_000;
 
 /** A worker that's still saving would create the cache again. One of an older version doesn't answer. */
-function stopSaving(worker: ServiceWorker | null): Promise<void> {
+export function stopSaving(worker: ServiceWorker | null): Promise<void> {
   return new Promise((resolve) => {
     if (!worker) return resolve();
     const { port1, port2 } = new MessageChannel();
