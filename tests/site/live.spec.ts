@@ -1,7 +1,7 @@
 /** A step's program: readers click in it and type, and the picture follows. */
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, editorOf, outputOf, rewrite, run, statusOf } from './cell-card.ts';
+import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { clockOf, closeUpOf, setControl } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
@@ -118,5 +118,19 @@ test.describe('on a phone', () => {
     await expect(small).toContainText('node-2 beats node-1');
     await expect(small).toBeInViewport({ ratio: 0.99 });
     await expect(card.locator('.setting', { hasText: 'node-2' })).toBeInViewport({ ratio: 1 });
+  });
+
+  test('typing brings the cursor’s line out from under the small picture', async ({ page }) => {
+    const { card } = await open(page);
+    await openEditor(card, 'tap');
+    const line = card.locator('.cm-line').first();
+    const gapBelowPicture = async (): Promise<number> => {
+      const [text, picture] = [await line.boundingBox(), await card.locator('.small-picture').boundingBox()];
+      return (text?.y ?? Number.NaN) - (picture?.y ?? 0) - (picture?.height ?? 0);
+    };
+    await line.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 150));
+    await expect.poll(gapBelowPicture).toBeLessThan(0);
+    await page.keyboard.type(' ');
+    await expect.poll(gapBelowPicture).toBeGreaterThanOrEqual(0);
   });
 });

@@ -66,4 +66,18 @@ const selectionInView = EditorState.transactionFilter.of((transaction) => {
   return [transaction, { selection: EditorSelection.single(within(anchor), within(head)) }];
 });
 
-export const cardView: Extension = [inView.field, settings.field, wrongLines.field, selectionInView];
+/** CodeMirror doesn't know what sticks to the top of the window. The browser does, from the page's scroll margins. */
+const uncoveredCursor = EditorView.scrollHandler.of((view, { head }) => {
+  const { node } = view.domAtPos(head);
+  const element = node instanceof Element ? node : node.parentElement;
+  element?.closest('.cm-line')?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  return false;
+});
+
+export const cardView: Extension = [
+  inView.field,
+  settings.field,
+  wrongLines.field,
+  selectionInView,
+  uncoveredCursor,
+];
