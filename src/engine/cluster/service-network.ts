@@ -14,7 +14,7 @@ import { isAllowed, type PolicyTables } from '../cni/network-policies.ts';
 import { sandboxAt } from '../containerd/node/pod-network.ts';
 import { nodesOf } from '../containerd/node/routing.ts';
 import { portForward } from '../containerd/tasks/exec.ts';
-import { nodeNameOf, podKey, runtimes } from '../containerd/tasks/task.ts';
+import { nodeNameOf, podKey, runtimes, systemd } from '../containerd/tasks/task.ts';
 import { type DnsRecords, lookUp } from '../coredns/names.ts';
 import { iptablesOf } from '../kube-proxy/iptables.ts';
 import { routeTo } from '../kube-proxy/routes.ts';
@@ -139,6 +139,7 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
     },
     nodes: addresses,
     machines: () => [...[...nodesOf(sim).values()].map(nodeNameOf), ...etcdMachines()],
+    setPower: async (machine, isOn) => systemd(sim).change?.(isOn ? { start: machine } : { stop: machine }),
     addressOf: (node) => runtimes(sim).get(`containerd/${node}`)?.cni.nodeAddress,
     async ssh(host, line, client) {
       if (runtimes(sim).has(`containerd/${host}`))

@@ -13,6 +13,8 @@ export interface ClusterNetwork extends ServiceNetwork {
   addressOf(node: string): string | undefined;
   /** The names of the machines that `ssh` reaches. */
   machines(): readonly string[];
+  /** Turns one of those machines off or on, as `cluster.stop` and `cluster.start` do. */
+  setPower(machine: string, isOn: boolean): Promise<void>;
   /** Runs a command line on a node. Resolves to undefined if there's no such node. */
   ssh(
     node: string,

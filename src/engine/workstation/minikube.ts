@@ -1,4 +1,4 @@
-/** The few commands of minikube that tutorials need when there's a cluster already. */
+/** The few commands of minikube that make sense when there's a cluster already. */
 import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { clusterNetworkOf } from './network.ts';
@@ -14,13 +14,15 @@ export async function minikube(
     return 0;
   }
   const service = args.find((word) => !word.startsWith('-'));
-  if (command !== 'ip' && (command !== 'service' || service === undefined)) {
+  const isForNode = command === 'node' && (args[0] === 'stop' || args[0] === 'start');
+  if (!isForNode && command !== 'ip' && (command !== 'service' || service === undefined)) {
     await process.complain(
-      "This page doesn't have minikube, but you can use minikube ip and minikube service NAME --url.",
+      "This page doesn't have minikube, but you can use minikube ip, minikube service NAME --url, and minikube node stop or start.",
     );
     return 1;
   }
   try {
+    if (isForNode) return await setPower(process, args[1] ?? '', args[0] === 'start');
     const [address = ''] = (await clusterNetworkOf(process.sim)).nodes();
     if (service !== undefined)
       return await kubectl([
@@ -36,4 +38,15 @@ export async function minikube(
     await process.complain(`minikube: ${error.message}`);
     return 1;
   }
+}
+
+/** The real `minikube node stop` shuts the machine down. Here, it loses power at once. */
+async function setPower(process: LinuxProcess, node: string, isOn: boolean): Promise<number> {
+  const network = await clusterNetworkOf(process.sim);
+  if (!network.machines().includes(node))
+    return process.fail('minikube: name one of the nodes that kubectl get nodes lists.');
+  await network.setPower(node, isOn);
+  return process.finish(
+    isOn ? `${node} is on.\n` : `${node} has lost power. To turn it on, type minikube node start ${node}.\n`,
+  );
 }

@@ -45,6 +45,16 @@ test('there is no session on a node that is unknown or cut off', async () => {
   }
 });
 
+test('minikube turns a node off and on', async () => {
+  const cluster = new Cluster();
+  await type(cluster, 'minikube node stop node-2');
+  expect((await type(cluster, 'ssh node-2 true')).stderr).toContain('No route to host');
+  await type(cluster, 'minikube node start node-2');
+  expect((await type(cluster, 'ssh node-2 true')).exitCode).toBe(0);
+  for (const line of ['minikube node stop', 'minikube node stop registry'])
+    expect((await type(cluster, line)).stderr).toContain('name one of the nodes');
+});
+
 test('ssh passes its input on, as a script or to a command', async () => {
   const cluster = new Cluster();
   expect((await type(cluster, 'echo hostname | ssh node-2')).stdout).toBe('node-2\n');
