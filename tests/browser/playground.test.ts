@@ -5,7 +5,12 @@ import type { Experiment } from '../../src/browser/pages/playground/experiments.
 import { playgroundRun } from '../../src/browser/pages/playground/first-run.ts';
 import { firstManifest } from '../../src/browser/pages/playground/manifest.ts';
 import { filmOf } from '../../src/browser/pictures/world/run/film.ts';
+import type { PageRun } from '../../src/browser/state/run/run.ts';
 import { Terminal } from '../../src/browser/state/terminal/terminal.ts';
+import { Playback } from '../../src/browser/widgets/player/playback.ts';
+import { fleetsAt } from '../../src/programs/questions/fleet.ts';
+import { typedProgram } from '../../src/programs/typed-program.ts';
+import { runText } from '../content/run-cell.ts';
 import { nodeStore } from './node-sandbox.ts';
 
 let terminal: Terminal;
@@ -47,6 +52,37 @@ test('the experiments work one after the other, starting with an empty cluster',
   await filmed(bench, 'drain');
   expect(await answerTo('get nodes')).not.toContain('NotReady');
   expect(await ready()).toBe('2');
+});
+
+test('a drain plays as one film of all nodes, a lost node is dead, and both become a program', {
+  tags: ['slow'],
+}, async () => {
+  const bench = newBench();
+  const { store } = terminal;
+  const playback = new Playback(store, undefined, {
+    nextFrame: () => () => {},
+    prefersReducedMotion: () => false,
+  });
+  await bench.try('drain');
+  const cordoned = playback.film.value.stops.flatMap(({ changes }) =>
+    changes.flatMap(({ name, node }) => (name === 'Cordoned' ? node : [])),
+  );
+  expect(cordoned).toEqual(['node-1', 'node-2', 'node-3']);
+
+  await bench.try('dead');
+  playback.clock.seek(1);
+  expect(playback.words.value).toMatch(/^node-\d stops$/);
+  playback.close();
+  const run = store.run.value as PageRun;
+  const [fleet] = fleetsAt(run, [run.events.length]);
+  const dead = fleet?.nodes.filter(({ isDown }) => isDown).map(({ name }) => name) ?? [];
+  expect(dead).toHaveLength(1);
+  expect(fleet?.pods.filter(({ node }) => node === dead[0]).length).toBeGreaterThanOrEqual(1);
+
+  const program = typedProgram(run.program, run.typed);
+  const { cluster, error } = await runText(program?.files[program.entry] ?? '');
+  expect(error).toBeUndefined();
+  expect((await cluster?.ssh(dead[0] ?? '', 'true'))?.stderr).toContain('No route to host');
 });
 
 test('an experiment uses the reader’s own Deployment, in its namespace', async () => {

@@ -1,4 +1,4 @@
-/** The commands of a rollout and a drain, and the node that dies. The Playground's buttons use them, too. */
+/** What a rollout, a drain and a node's loss do to a cluster. The rehearsal runs these lines, and the Playground types them. */
 import type { KubeObject } from '#engine';
 import type { Fleet } from '../questions/fleet.ts';
 
@@ -8,8 +8,15 @@ export const targetOf = ({ kind, metadata: { name, namespace = 'default' } }: Ku
 export const rolloutCommand = (workload: KubeObject): string =>
   `kubectl rollout restart ${targetOf(workload)}`;
 
-export const drainCommand = (node: string, seconds: number): string =>
-  `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout ${seconds}s`;
+/** Each of a fleet's nodes gets this turn, without a pause. A node that can't be emptied ends the drain. */
+export const drainTurn = (node: string): { empty(seconds: number): string; reopen: string } => ({
+  empty: (seconds) =>
+    `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout ${seconds}s`,
+  reopen: `kubectl uncordon ${node}`,
+});
+
+/** @param fleet with the Pods of one workload */
+export const nodeLossCommand = (fleet: Fleet): string => `minikube node stop ${busiestNode(fleet)}`;
 
 /** The first of the nodes that have the most Pods. */
 export function busiestNode({ nodes, pods }: Fleet): string {

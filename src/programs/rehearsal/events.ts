@@ -3,7 +3,7 @@ import type { Pod } from '#engine';
 import type { Service } from '../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../engine/api/object.ts';
 import { selectedBy } from '../manifest/service-mismatches.ts';
-import { busiestNode, drainCommand, rolloutCommand } from './commands.ts';
+import { drainTurn, nodeLossCommand, rolloutCommand } from './commands.ts';
 import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
 import type { Subject } from './plan.ts';
 import type { Ending, EventName } from './report.ts';
@@ -105,6 +105,7 @@ export const drain: Play = async (stage, subjects, tell) => {
   const open = new Set(subjects);
   const [first] = subjects;
   for (const { name } of first ? stage.fleetOf(first).nodes : []) {
+    const turn = drainTurn(name);
     // A replacement that tolerates the cordon may come back to this node, so only the first Pods count.
     const here = [...open].flatMap((each) => (each.kind === 'DaemonSet' ? [] : stage.fleetOf(each).pods));
     const toEvict = new Set(here.filter(({ node }) => node === name).map(({ uid }) => uid));
@@ -117,17 +118,17 @@ export const drain: Play = async (stage, subjects, tell) => {
     };
     // kubectl refuses to drain a node with a bare Pod. With `--force`, we learn what happens to the other workloads.
     if ([...open].some((each) => each.kind === 'Pod' && left(each) > 0)) {
-      const { exitCode } = await stage.cluster.kubectl(drainCommand(name, 1));
+      const { exitCode } = await stage.cluster.kubectl(turn.empty(1));
       block(({ kind }) => kind === 'Pod' && exitCode !== 0);
     }
     for (let before = Number.POSITIVE_INFINITY; open.size > 0 && allLeft() < before; ) {
       before = allLeft();
-      const { exitCode } = await stage.cluster.kubectl(`${drainCommand(name, stage.patience)} --force`);
+      const { exitCode } = await stage.cluster.kubectl(`${turn.empty(stage.patience)} --force`);
       if (exitCode === 0 || allLeft() === 0) break;
     }
     block(() => true);
     if (open.size === 0) return;
-    await stage.cluster.kubectl(`uncordon ${name}`);
+    await stage.cluster.kubectl(turn.reopen);
   }
   await stage.until(() => [...open].every((each) => stage.isWhole(each)));
   for (const subject of open) tell(subject, smoothness(stage, subject));
@@ -140,7 +141,8 @@ export const nodeLoss: Play = async (stage, subjects, tell) => {
   const tolerated = subjects.flatMap(
     ({ spec }) => spec.tolerations?.map((each) => each.tolerationSeconds ?? 0) ?? [],
   );
-  await stage.cluster.stop(busiestNode(stage.fleetOf(first)));
+  // The semicolon sends the line to the shell.
+  await stage.cluster.kubectl(`${nodeLossCommand(stage.fleetOf(first))};`);
   await stage.cluster.sleep(`${NOTICED}s`);
   // Pods that only lack a node would come back with a new one. While others serve, that's as good as it gets.
   const hasRecovered = (subject: Subject): boolean => {

@@ -1,7 +1,9 @@
 /** The player's state, on a real store: what plays when, and where commands go. */
+import { signal } from '@preact/signals';
 import { afterEach, expect, test } from 'vitest';
 import type { Display } from '../../../src/browser/pictures/clock/clock.ts';
 import type { PageStore } from '../../../src/browser/state/run/page-store.ts';
+import type { PageRun } from '../../../src/browser/state/run/run.ts';
 import { positionsMatching } from '../../../src/browser/widgets/player/event-list.tsx';
 import { Playback } from '../../../src/browser/widgets/player/playback.ts';
 import { nodeStore } from '../node-sandbox.ts';
@@ -152,4 +154,24 @@ test('the list of events is filtered by component and kind', async () => {
   const found = positionsMatching(events, ' Scheduler  node.selected');
   expect(found.map((position) => events[position - 1]?.kind)).toEqual(['node.selected']);
   expect(positionsMatching(events, 'kubectl node.selected')).toEqual([]);
+});
+
+test('a line with several commands is one film, even if its events arrive while it runs', async () => {
+  const { store } = nodeStore();
+  await run(store);
+  const before = store.run.value as PageRun;
+  await store.command({ kind: 'kubectl', line: 'cordon node-1; kubectl cordon node-2' });
+  const { events } = store.run.value as PageRun;
+  const shown = signal(before);
+  const { moment, side, without } = store;
+  const playback = new Playback(
+    { run: shown, moment, side, without } as unknown as PageStore,
+    undefined,
+    display,
+  );
+  const second = events.findLastIndex(({ kind }) => kind === 'command.started');
+  shown.value = { ...before, events: events.slice(0, second) };
+  shown.value = { ...before, events };
+  const nodes = playback.film.value.stops.flatMap(({ changes }) => changes.map(({ node }) => node));
+  expect(nodes).toEqual(['node-1', 'node-2']);
 });

@@ -2,6 +2,7 @@
 import { effect, type Signal, signal } from '@preact/signals';
 import type { KubeObject } from '#engine';
 import { objectsAt } from '../../../engine/history/history.ts';
+import { type Fleet, fleetsAt } from '../../../programs/questions/fleet.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import { commandsFor, deploymentIn, type Experiment } from './experiments.ts';
 import { firstManifest, MANIFEST_NAME } from './manifest.ts';
@@ -58,12 +59,13 @@ export class Bench {
     this.problem.value = '';
     if (login.value) await this.#terminal.submit('exit');
     await store.open();
-    if (!deploymentIn(this.#objects())) {
+    if (!deploymentIn(this.#shown().objects)) {
       await this.apply();
       if (this.problem.value) return;
       await this.#terminal.submit('sleep 10s');
     }
-    const commands = commandsFor(experiment, this.#objects());
+    const { objects, fleet } = this.#shown();
+    const commands = commandsFor(experiment, objects, fleet);
     if (commands.length === 0) this.problem.value = 'Add a Deployment to your YAML to try that.';
     else await this.#terminal.submit(commands.join('\n'));
   }
@@ -74,11 +76,12 @@ export class Bench {
     await store.start(await store.firstRun());
   }
 
-  /** The objects at the moment on the screen. */
-  #objects(): KubeObject[] {
+  /** The cluster at the moment on the screen. */
+  #shown(): { objects: KubeObject[]; fleet: Fleet } {
     const { run, moment } = this.#terminal.store;
-    return run.value
-      ? [...objectsAt(run.value, moment.value?.position ?? run.value.events.length).values()]
-      : [];
+    const shown = run.value ?? { events: [], untraced: [] };
+    const position = moment.value?.position ?? shown.events.length;
+    const [fleet] = fleetsAt(shown, [position]);
+    return { objects: [...objectsAt(shown, position).values()], fleet: fleet as Fleet };
   }
 }

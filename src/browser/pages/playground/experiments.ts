@@ -1,11 +1,14 @@
-/** The Playground's "Try" buttons. Each one is a few commands that fit the reader's cluster. */
+/** The Playground's "Try" buttons. Each one is a few commands that fit the reader's cluster, mostly the rehearsal's. */
 
 import type { KubeObject } from '#engine';
-import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
-import { FleetWatch, workloadKey } from '../../../programs/questions/fleet.ts';
-import { isReady } from '../../../programs/questions/pod-state.ts';
-import { busiestNode, drainCommand, rolloutCommand, targetOf } from '../../../programs/rehearsal/commands.ts';
+import { type Fleet, workloadKey } from '../../../programs/questions/fleet.ts';
+import {
+  drainTurn,
+  nodeLossCommand,
+  rolloutCommand,
+  targetOf,
+} from '../../../programs/rehearsal/commands.ts';
 
 export const experiments = {
   scale: 'Scale',
@@ -29,7 +32,7 @@ export const deploymentIn = (objects: readonly KubeObject[]): Deployment | undef
     .at(-1);
 
 /** @param objects everything in the cluster */
-export function commandsFor(experiment: Experiment, objects: readonly KubeObject[]): string[] {
+export function commandsFor(experiment: Experiment, objects: readonly KubeObject[], fleet: Fleet): string[] {
   const deployment = deploymentIn(objects);
   if (!deployment) return [];
   const { namespace } = deployment.metadata;
@@ -43,31 +46,36 @@ export function commandsFor(experiment: Experiment, objects: readonly KubeObject
   }
 
   const labels = Object.entries(deployment.spec?.selector?.matchLabels ?? {});
-  const nodes = objects.filter((object): object is Node => object.kind === 'Node');
-  const watch = new FleetWatch();
-  for (const object of objects) watch.store(String(object.metadata.uid), object);
-  const node = busiestNode(watch.fleet(workloadKey(deployment)));
   const selector = labels.map((pair) => pair.join('=')).join(',');
+  const pods = fleet.pods.filter(({ workload }) => workload === workloadKey(deployment));
   const commands = {
-    drain: [drainCommand(node, 60)],
+    drain: [drainLoop(fleet, 60)],
     budget: [
       `kubectl create pdb ${BUDGET}${inNamespace} --selector ${selector} --min-available 100%`,
-      drainCommand(node, 12),
+      drainLoop(fleet, 12),
     ],
-    dead: [`ssh ${node} systemctl stop kubelet`, 'sleep 6m'],
+    dead: [nodeLossCommand({ ...fleet, pods }), 'sleep 6m'],
   };
-  return [...repairs(nodes, objects), ...commands[experiment]];
+  return [...repairs(fleet, objects), ...commands[experiment]];
 }
 
-/** Undoes the last experiment with a node, so that the Pods have somewhere to go. */
-function repairs(nodes: readonly Node[], objects: readonly KubeObject[]): string[] {
+/** It's one line, so that it stops at a node that can't be emptied, and plays as one film. */
+function drainLoop({ nodes }: Fleet, seconds: number): string {
+  const { empty, reopen } = drainTurn('$node');
+  return `for node in ${nodes.map(({ name }) => name).join(' ')}; do ${empty(seconds)} || break; ${reopen}; done`;
+}
+
+/** Undoes what has happened to the nodes, so that the Pods have somewhere to go. */
+function repairs({ nodes }: Fleet, objects: readonly KubeObject[]): string[] {
+  const starts = nodes.flatMap(({ name, isDown, lacksKubelet }) => [
+    ...(isDown ? [`minikube node start ${name}`] : []),
+    ...(lacksKubelet ? [`ssh ${name} systemctl start kubelet`] : []),
+  ]);
   return [
     ...objects
       .filter(({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === BUDGET)
       .map(({ metadata }) => `kubectl delete pdb ${BUDGET} -n ${metadata.namespace}`),
-    ...nodes.flatMap((node) => (node.spec?.unschedulable ? `kubectl uncordon ${node.metadata.name}` : [])),
-    ...nodes.flatMap((node) =>
-      isReady(node) ? [] : [`ssh ${node.metadata.name} systemctl start kubelet`, 'sleep 15s'],
-    ),
+    ...nodes.flatMap(({ name, isCordoned }) => (isCordoned ? drainTurn(name).reopen : [])),
+    ...(starts.length > 0 ? [...starts, 'sleep 15s'] : []),
   ];
 }

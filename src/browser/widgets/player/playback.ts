@@ -8,7 +8,7 @@ import type { Run } from '../../../programs/questions/run.ts';
 import { timeWords } from '../../../programs/time-words.ts';
 import { describe, printed } from '../../base/words/event-words.ts';
 import { type Clock, createClock, type Display } from '../../pictures/clock/clock.ts';
-import { isNoise } from '../../pictures/world/run/changes.ts';
+import { type Change, isNoise, sentenceOf } from '../../pictures/world/run/changes.ts';
 import { type Film, filmOf, positionAt, timeAt } from '../../pictures/world/run/film.ts';
 import { summarizeChange } from '../../state/change/change-summary.ts';
 import type { PageStore, Side } from '../../state/run/page-store.ts';
@@ -33,6 +33,8 @@ export class Playback {
   #setTime: number | undefined;
   /** Tells one run, or side of a comparison, from the next. */
   #identity: unknown;
+  /** What had been typed before the line that the film starts with. A loop's later commands don't start a new film. */
+  #typedBefore: unknown;
   readonly #effects: readonly (() => void)[];
 
   readonly run: ReadonlySignal<Run> = this.#run;
@@ -53,7 +55,11 @@ export class Playback {
     const event = moment !== this.#clockMoment.value && moment && this.run.value.events[moment.position - 1];
     if (event) return printed(describe(event));
     const { stops } = this.film.value;
-    const caption = stops[this.stop.value]?.caption.replace(/\.$/, '');
+    const changes = stops[this.stop.value]?.changes ?? [];
+    const news = changes.filter(isNews);
+    const caption = sentenceOf(news.length > 0 ? news : changes)
+      .join(' ')
+      .trim();
     return caption || (stops[0]?.position ? 'The cluster before your command' : 'Nothing has happened yet');
   });
 
@@ -149,7 +155,7 @@ export class Playback {
       this.#identity = other ?? id;
       if (identity === this.#identity && known === run.events.length) return;
       this.#run.value = run;
-      if (identity === this.#identity) return this.#playAdded(run, known);
+      if (identity === this.#identity) return this.#playAdded(run, known, typed);
       const film = filmOf(run);
       const moment = this.store.moment.value;
       this.#load(film, moment && timeAt(film, moment.position));
@@ -159,14 +165,15 @@ export class Playback {
   }
 
   /** Plays the events after the first `known`. If a new command changed something, the film starts there. */
-  #playAdded(run: Run, known: number): void {
+  #playAdded(run: Run, known: number, typed: unknown): void {
     if (!run.events.slice(known).some(canChangeFilm)) return;
     const before = this.film.value;
     const from = before.stops[0]?.position ?? 0;
     const longer = filmOf(run, from);
     const moment = this.store.moment.value;
     if (moment) return this.#load(longer, timeAt(longer, moment.position));
-    const start = startOfCommand(longer, known);
+    const start = typed === this.#typedBefore ? undefined : startOfCommand(longer, known);
+    if (start !== undefined) this.#typedBefore = typed;
     const time = this.clock.time.value;
     if (start !== undefined && start > from) this.#load(filmOf(run, start), 0);
     else this.#load(longer, sameTimeIn(longer, before, time));
@@ -203,10 +210,13 @@ function canChangeFilm({ kind, data }: TraceEvent): boolean {
   return kind === 'response.sent' ? data.status >= 400 : /^(fault|traffic)\./.test(kind);
 }
 
+/** A node that dies takes its kube-proxy with it, a moment later. */
+const isNews = ({ key }: Change): boolean => !key.startsWith('kube-proxy/');
+
 /** Where the first command that changes something after a position began. Stopping a component counts as a command. */
 function startOfCommand({ stops, commands }: Film, after: number): number | undefined {
   const change = stops
-    .flatMap(({ changes }) => changes)
+    .flatMap(({ changes }) => changes.filter(isNews))
     .find(({ position, by, sends }) => position > after && (by === 'kubectl' || sends === 'nothing'));
   if (!change) return undefined;
   const command = change.by ? commands.findLast(({ position }) => position <= change.position) : undefined;
