@@ -42,7 +42,7 @@ export interface FleetNode {
   readonly isDown: boolean;
   readonly lacksKubelet: boolean;
   /** Only for the whole cluster: what the scheduler made of it for the latest Pod. */
-  readonly lastTime: Refusal | 'fitted' | undefined;
+  readonly lastTime: Refusal | 'unseen' | 'fitted' | 'outscored' | 'tied' | 'picked' | undefined;
 }
 
 /** Plain JSON. */
@@ -58,18 +58,20 @@ export const workloadKey = ({ kind, metadata }: Pick<KubeObject, 'kind' | 'metad
 
 const VOLUME_WARNINGS = ['FailedAttachVolume', 'FailedMount'];
 
+const isReaders = (pod: string): boolean => !pod.startsWith('kube-system/');
+
 export class FleetWatch {
   /** By kind, and then by key in etcd. */
   readonly #stored = new Map<string, Map<string, KubeObject>>();
   readonly #byUid = new Map<string | undefined, KubeObject>();
   readonly #faults = new Set<unknown>();
   readonly #rules = new Map<string, readonly ServiceRule[]>();
-  /** The nodes that the scheduler has named. A run that was stopped early doesn't have their objects. */
-  readonly #namedNodes = new Set<string>();
+  readonly #namedNodes: readonly string[];
   /** By a Pod's key. */
   readonly #ports = new Map<string, Set<number>>();
   readonly #refusals = new Map<string, Record<string, Refusal>>();
-  #lastRefusals: Record<string, Refusal> | undefined;
+  /** By node. */
+  #lastTime = new Map<string, FleetNode['lastTime']>();
   readonly #held = new Set<string>();
   readonly #evictions = new Map<unknown, string>();
   /** By a Pod's uid. */
@@ -77,6 +79,11 @@ export class FleetWatch {
   /** By workload. */
   readonly #templates = new Map<string, unknown[]>();
   readonly #rejections = new Map<string, string | undefined>();
+
+  /** @param namedNodes nodes whose objects it won't get */
+  constructor(namedNodes: readonly string[] = []) {
+    this.#namedNodes = namedNodes;
+  }
 
   list<T = KubeObject>(kind: string): T[] {
     return [...(this.#stored.get(kind)?.values() ?? [])] as T[];
@@ -105,14 +112,20 @@ export class FleetWatch {
       this.#ports.set(data.pod, (this.#ports.get(data.pod) ?? new Set<number>()).add(data.port));
     else if (kind === 'port.closed') this.#ports.get(data.pod)?.delete(data.port);
     else if (kind === 'nodes.filtered') {
-      const refusals = data.refused.map(({ node, plugin, reasons }) => [
-        node,
-        { plugin, reason: reasons[0] ?? '' },
-      ]);
+      const refusals = data.refused.map(
+        ({ node, plugin, reasons }) => [node, { plugin, reason: reasons[0] ?? '' }] as const,
+      );
       this.#refusals.set(data.pod, Object.fromEntries(refusals));
-      if (!data.pod.startsWith('kube-system/')) this.#lastRefusals = this.#refusals.get(data.pod);
-      for (const node of data.feasible) this.#namedNodes.add(node);
-    } else if (kind === 'request.sent' && data.path.includes('/eviction'))
+      if (isReaders(data.pod)) {
+        this.#lastTime = new Map(refusals);
+        for (const node of data.feasible) this.#lastTime.set(node, 'fitted');
+      }
+    } else if (kind === 'nodes.scored' && isReaders(data.pod)) {
+      const best = Math.max(...data.totals);
+      for (const [index, node] of data.nodes.entries())
+        this.#lastTime.set(node, data.totals[index] === best ? 'tied' : 'outscored');
+    } else if (kind === 'node.selected' && isReaders(data.pod)) this.#lastTime.set(data.node, 'picked');
+    else if (kind === 'request.sent' && data.path.includes('/eviction'))
       this.#evictions.set(
         data.request,
         data.path.replace(/.*namespaces\/(.*)\/pods(\/.*)\/eviction.*/, '$1$2'),
@@ -201,7 +214,7 @@ export class FleetWatch {
           isCordoned: cordoned.includes(name),
           isReady: !node || isReady(node),
           isDown: this.#isOff(name),
-          lastTime: workload || !this.#lastRefusals ? undefined : (this.#lastRefusals[name] ?? 'fitted'),
+          lastTime: workload ? undefined : (this.#lastTime.get(name) ?? 'unseen'),
           lacksKubelet: this.#faults.has(`kubelet/${name}`),
         };
       });
@@ -227,9 +240,19 @@ export class FleetWatch {
 const templateHashOf = ({ metadata: { labels = {} } }: Pod): unknown =>
   labels['pod-template-hash'] ?? labels['controller-revision-hash'];
 
+/** The workers that a run's events mention. */
+function nodesNamedIn(events: Run['events']): string[] {
+  const names = events.flatMap(({ kind, actor, data }) => {
+    if (kind === 'nodes.filtered') return [...data.feasible, ...data.refused.map(({ node }) => node)];
+    return (kind === 'extension.called' ? data.node : /^kubelet\/(.+)/.exec(actor)?.[1]) ?? [];
+  });
+  return [...new Set(names)].filter((name) => name !== 'control-plane');
+}
+
 /** The fleet after each of these numbers of events, which have to ascend. */
 export function fleetsAt({ events, untraced }: Run, positions: readonly number[]): Fleet[] {
-  const watch = new FleetWatch();
+  // A program that was stopped early hasn't sent the objects that its cluster began with.
+  const watch = new FleetWatch(untraced.length === 0 ? nodesNamedIn(events) : []);
   let [done, loaded] = [0, 0];
   return positions.map((position) => {
     for (; ; done++) {

@@ -27,9 +27,10 @@ const troubleWords: Readonly<Record<string, string>> = {
 /** What to write above a node. */
 export function nodeReason(
   node: FleetNode,
-  { pods }: Fleet,
+  fleet: Fleet,
   wasDrained: boolean,
 ): readonly [Tone, string] | undefined {
+  const { pods } = fleet;
   const own = pods.filter((pod) => pod.node === node.name);
   const trouble = own.find((pod) => pod.trouble)?.trouble;
   const refusal = pods.find(({ refusals }) => refusals)?.refusals?.[node.name];
@@ -43,14 +44,25 @@ export function nodeReason(
   if (own.some(({ isHeld }) => isHeld)) return ['bad', 'Can’t be drained'];
   if (node.isCordoned) return ['kubectl', own.length > 0 ? 'Cordoned for a drain' : 'Drained and cordoned'];
   if (refusal) return ['bad', wordsOf(refusal)];
-  if (own.length === 0 && pods.length > 0 && node.lastTime)
-    return [
-      'quiet',
-      node.lastTime === 'fitted'
-        ? 'Empty: other nodes scored higher'
-        : `Was ruled out. ${wordsOf(node.lastTime)}`,
-    ];
+  const empty = emptyReason(node, fleet);
+  if (empty) return ['quiet', empty];
   return wasDrained ? ['good', 'Drained, then reopened'] : undefined;
+}
+
+const emptyWords = {
+  outscored: 'Empty: others scored higher',
+  tied: 'Empty: it tied, and lost the draw',
+  fitted: 'Empty: it fits, but wasn’t picked',
+  picked: 'Empty: its Pods are gone',
+  unseen: 'Empty: no Pod asked for it',
+} as const;
+
+/** Why a node has no Pod, while others do. Only a fleet of the whole cluster knows. */
+function emptyReason({ name, lastTime }: FleetNode, { pods }: Fleet): string | undefined {
+  if (!lastTime || !pods.some(({ node }) => node) || pods.some(({ node }) => node === name)) return undefined;
+  // The Pod that it was picked for is still on its way.
+  if (lastTime === 'picked' && pods.some(({ state }) => state === 'pending')) return undefined;
+  return typeof lastTime === 'string' ? emptyWords[lastTime] : `Was ruled out. ${wordsOf(lastTime)}`;
 }
 
 export const rejectionWords = (rejection: string): string =>

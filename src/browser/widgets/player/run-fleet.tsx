@@ -37,13 +37,15 @@ export function RunFleet({ playback }: { readonly playback: Playback }): Compone
   return (
     <div class="world-box" ref={box}>
       {size && (
-        <div class="world" style={{ paddingBlockStart: top }}>
-          <FleetPicture
-            stops={stops}
-            time={Math.min(time, index)}
-            width={size.width}
-            height={Math.max(120, size.height - top)}
-          />
+        <div class="world">
+          <div style={{ paddingBlockStart: `${top}px` }}>
+            <FleetPicture
+              stops={stops}
+              time={Math.min(time, index)}
+              width={size.width}
+              height={Math.max(120, size.height - top)}
+            />
+          </div>
           {rows.length > 0 && <Board rows={rows} letters={[]} most={MOST_ROWS} />}
           <p class="world-time">+{timeWords(stops[index]?.micros ?? 0)}</p>
         </div>
