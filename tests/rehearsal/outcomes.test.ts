@@ -127,6 +127,23 @@ test('the number of nodes and the app are the reader’s', async () => {
   expect(idsOf(late)).toEqual(['early']);
 });
 
+test('with one node, no line of the manifest gets the blame for an outage', async () => {
+  const report = await quick(app(), { ...usualSetup, nodes: 1 });
+  expect([endingsOf(report), idsOf(report)]).toEqual(['ok ok outage never-recovers', ['one node']]);
+});
+
+test('an outage’s last shot keeps the Pods as they were when it began', async () => {
+  const report = await quick(app({ pod: together, spec: { replicas: 2, strategy: { type: 'Recreate' } } }));
+  const kept = report.workloads[0]?.results.map(({ shots }) => shots.at(-1)?.evidence) ?? [];
+  expect(kept.map((evidence) => evidence?.words)).toEqual([
+    undefined,
+    'The old Pods stopped first',
+    'The last ready Pod was evicted',
+    expect.stringMatching(/^All Pods were on node-\d$/),
+  ]);
+  expect(kept[1]?.fleet.pods.map(({ state }) => state)).toEqual(['stopping', 'stopping']);
+});
+
 test('a blocked drain doesn’t count against another workload', async () => {
   const report = await quick(app({ name: 'other' }) + app() + budget({ maxUnavailable: 0 }));
   expect(worstFirst(report).map(({ name }) => name)).toEqual(['web', 'other']);

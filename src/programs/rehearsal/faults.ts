@@ -31,6 +31,9 @@ export function faultOf(played: Played): Fault | undefined {
   if (ending === 'blocked') return blocked(played);
   if (ending === 'loses-requests')
     return stage.wanted(subject) === 1 ? quiet('race', 'A rollout can lose a few requests.') : losing(played);
+  const isDown = ending === 'never-recovers' || (ending === 'outage' && event !== 'rollout');
+  if (isDown && stage.plan.setup.nodes === 1)
+    return quiet('one node', 'With one node, its Pods have nowhere else to go.');
   if (ending === 'never-recovers') return lost(played);
   if (ending !== 'outage') return undefined;
   if (event === 'rollout' && (subject.kind === 'Deployment' || stage.wanted(subject) > 1))

@@ -9,6 +9,7 @@
 import { stringify } from 'yaml';
 import { host } from '#engine';
 import { BadInput } from '../manifest/bad-input.ts';
+import { count } from '../why/words.ts';
 import { type Day, type Entry, playDay } from './day.ts';
 import { edited } from './edit.ts';
 import type { Fault } from './faults.ts';
@@ -121,7 +122,7 @@ function scoped(result: EventResult, other: EventResult | undefined, setup: Setu
   if (!result.ending || !other?.ending) return result;
   const scope =
     other.ending === result.ending
-      ? `It ends the same way for a fast and a slow app, on ${setup.nodes} nodes.`
+      ? `It ends the same way for a fast and a slow app, on ${count(setup.nodes, 'node')}.`
       : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
   return { ...result, scope, dependsOnApp: other.ending !== result.ending };
 }

@@ -61,6 +61,8 @@ export interface Shot {
   /** For how long requests have failed so far, and for how long no Pod has been ready. */
   readonly failedMicros: number;
   readonly outageMicros: number;
+  /** Only in an outage's last shot: the Pods when it began, and why none of them was ready. */
+  readonly evidence?: { readonly fleet: Fleet; readonly words: string };
 }
 
 export interface EventResult {

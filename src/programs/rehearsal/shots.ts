@@ -53,7 +53,23 @@ function beatOfPod(
   return state === 'ready' ? ['Ready', `A new Pod on ${node} is ready.`] : undefined;
 }
 
-export function shotsOf({ event, takes }: Played, sentence: string): Shot[] {
+/** By the end, the Pods are usually back, so the last shot keeps the outage's first moment. */
+function evidenceOf({ event, ending, takes }: Played): Pick<Shot, 'evidence'> {
+  const take = ending === 'outage' && takes.find(({ fleet }) => hasOutage(fleet));
+  if (!take) return {};
+  const { nodes, pods } = take.fleet;
+  const dead = nodes.find(({ isDown }) => isDown)?.name;
+  const isSingle = pods.filter(({ state }) => state === 'stopping' || state === 'ready').length === 1;
+  const words = dead
+    ? `${isSingle ? 'The only Pod was' : 'All Pods were'} on ${dead}`
+    : event === 'drain'
+      ? 'The last ready Pod was evicted'
+      : `The old ${isSingle ? 'Pod' : 'Pods'} stopped first`;
+  return { evidence: { fleet: take.fleet, words } };
+}
+
+export function shotsOf(played: Played, sentence: string): Shot[] {
+  const { event, takes } = played;
   const beats = takes.flatMap(({ fleet }, index) => {
     const before = takes[index - 1];
     const beat = before && beatBetween(before.fleet, fleet);
@@ -67,7 +83,7 @@ export function shotsOf({ event, takes }: Played, sentence: string): Shot[] {
   return [
     { index: 0, name: 'Before', caption: openings[event], seconds: 0 },
     ...kept.map((beat) => ({ ...beat, seconds: firsts.includes(beat) ? SLOW_SECONDS : QUICK_SECONDS })),
-    { index: takes.length - 1, name: 'The end', caption: sentence, seconds: 1 },
+    { index: takes.length - 1, name: 'The end', caption: sentence, seconds: 1, ...evidenceOf(played) },
   ].flatMap(({ index, ...shot }) => {
     const [take, past] = [takes[index], takes.slice(0, index + 1)];
     const failedMicros = hasRequests ? microsWhile(past, losesRequests) : 0;

@@ -106,8 +106,7 @@ export function Assumptions({ store }: StoreProps): ComponentChildren {
       value={String(setup[key])}
       onChange={({ currentTarget: { selectedIndex } }) => {
         leaveLink();
-        store.pickedEvent.value = store.event.value;
-        void store.run(store.manifest.value, { ...setup, [key]: options[selectedIndex]?.[0] });
+        store.assume({ ...setup, [key]: options[selectedIndex]?.[0] });
       }}
     >
       {options.map(([value, words]) => (

@@ -64,6 +64,13 @@ export class RehearsalStore {
     void this.run(manifest, setup);
   }
 
+  /** Stays with the workload and the event on the screen, so that the reader sees what the change does to them. */
+  assume(setup: Setup): void {
+    const workload = this.workload.peek();
+    if (workload) [this.pickedKey.value, this.pickedEvent.value] = [workload.key, this.event.peek()];
+    void this.run(this.manifest.peek(), setup);
+  }
+
   tryFix({ fix }: Finding): void {
     const workload = this.workload.peek();
     if (!fix || !workload) return;

@@ -3,9 +3,11 @@ import '../shapes/tones.css';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Fleet, FleetPod } from '../../../programs/questions/fleet.ts';
+import type { Shot } from '../../../programs/rehearsal/report.ts';
 import { clamp, during, mix } from '../clock/motion.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { Text, unbrokenTime } from '../close-ups/kit/text.tsx';
+import { Box } from '../close-ups/kit/things.tsx';
 import { Line } from '../shapes/block.tsx';
 import { Badge } from '../shapes/process.tsx';
 import { type Area, EDGE, type FleetLayout, fleetLayout, type Spot } from './layout.ts';
@@ -18,6 +20,7 @@ export interface FleetStop {
   readonly seconds?: number | undefined;
   readonly failedMicros?: number;
   readonly outageMicros?: number;
+  readonly evidence?: Shot['evidence'];
 }
 
 interface FleetProps {
@@ -31,6 +34,7 @@ interface FleetProps {
 
 /** A Pod has arrived after this share of a move. The rest shows the new state. */
 const MOVE = 0.35;
+const SNAPSHOT_PODS_MAX = 6;
 
 const bottomOf = ({ x, y, width, height }: Area): Spot => [x + width / 2, y + height];
 
@@ -120,6 +124,7 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
       })}
       {podsOn(undefined)}
       <Waiting stops={stops.slice(0, index + 1)} area={layout.waiting} />
+      <Evidence stop={stop} area={layout.waiting} />
       <Losses stop={stop} area={layout.budget} hasService={Boolean(service)} />
     </svg>
   );
@@ -185,7 +190,11 @@ function Requests({
         <Router tone={hasRoute ? 'good' : 'bad'} />
       </At>
       <Text x={x} y={bottom - 8} tone={hasRoute ? 'good' : 'bad'} isBold>
-        {hasRoute ? 'Service' : isLast ? 'The Service reaches no Pod' : 'Service: no Pod'}
+        {hasRoute
+          ? 'Service'
+          : isLast && service.width > 190
+            ? 'The Service reaches no Pod'
+            : 'Service: no Pod'}
       </Text>
     </g>
   );
@@ -225,6 +234,44 @@ function Waiting({ stops, area }: { stops: readonly FleetStop[]; area: Area }): 
       )}
       <Note tone="bad" width={Math.min(area.width, 190)}>
         {first ? `${who}: no node fits${long}` : rejectionWords(rejection ?? '')}
+      </Note>
+    </At>
+  );
+}
+
+/** A snapshot of the Pods when an outage began. Pods that wait for a node have the same place, and come first. */
+function Evidence({ stop: { evidence, fleet }, area }: { stop: FleetStop; area: Area }): ComponentChildren {
+  if (!evidence || fleet.rejection || fleet.pods.some(({ node }) => !node)) return null;
+  const { pods, nodes } = evidence.fleet;
+  const width = Math.min(area.width, 190);
+  const pitch = Math.min(46, (width - 8) / Math.min(pods.length, SNAPSHOT_PODS_MAX));
+  const [x, y] = bottomOf(area);
+  return (
+    <At spot={[x, y - (area.width < 200 ? 0 : 14)]}>
+      <At spot={[0, -90]}>
+        <Box
+          tone="bad"
+          width={width}
+          height={64}
+          radius={7}
+          fill="var(--paper-raised)"
+          stroke="var(--solid)"
+        />
+        <Text y={-20}>When it began</Text>
+        {pods.slice(0, SNAPSHOT_PODS_MAX).map(({ uid, version, state, node }, place, { length }) => (
+          <At key={uid} spot={[(place - (length - 1) / 2) * pitch, 8]}>
+            <PodInTray
+              version={version}
+              state={state}
+              isLost={nodes.some(({ name, isDown }) => isDown && name === node)}
+              isStuck={state === 'stopping'}
+              radius={pitch * 0.33}
+            />
+          </At>
+        ))}
+      </At>
+      <Note tone="bad" width={width}>
+        {evidence.words}
       </Note>
     </At>
   );
