@@ -2,12 +2,10 @@
 import { isFullyBound } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { claimNameOf, classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
-import type { Note } from './answer.ts';
 import { cause, type Evidence } from './causes/cause.ts';
+import type { ClaimProblem, Remark } from './causes/unscheduled.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
 import type { Requirement } from './obstacle.ts';
-import type { Resource } from './read/fields.ts';
-import { code, kubectl, requirementText, series } from './words.ts';
 
 export interface PodClaim {
   readonly name: string;
@@ -49,7 +47,7 @@ export function placeOf({ volume, storageClass }: PodClaim): Requirement[] {
 }
 
 /** Two volumes that no node can reach at once. */
-export function distantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Note | undefined {
+export function distantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Remark | undefined {
   const places = claimsOf(pod, cluster)
     .flatMap((claim) =>
       claim.volume ? placeOf(claim).map((place) => ({ ...place, claim: claim.name })) : [],
@@ -59,30 +57,26 @@ export function distantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Note |
     const b = places.find(
       ({ key, values = [] }) => key === a.key && !values.some((value) => a.values?.includes(value)),
     );
-    if (!b) continue;
-    const needs = [a, b].map((place) => `${code(place.claim)} needs ${code(requirementText(place))}`);
-    return {
-      text: `Its volumes are in different places: ${needs.join(', but ')}. No node can reach both, so one of them has to move.`,
-    };
+    if (b) return { kind: 'distant volumes', places: [a, b] };
   }
   return undefined;
 }
 
 /** Why claims keep the Pod off every node. */
-export const claimNotes = (pod: ReadonlyPod, cluster: ClusterExport): Note[] =>
+export const claimRemarks = (pod: ReadonlyPod, cluster: ClusterExport): Remark[] =>
   claimsOf(pod, cluster).flatMap((podClaim) => {
     const { name, claim } = podClaim;
     const problem = problemOf(podClaim, cluster);
     if (!problem) return [];
     const quote = claim && cluster.eventsOf(claim).at(-1)?.message;
-    return [
-      {
-        text: `Its PersistentVolumeClaim ${code(name)} ${problem}.`,
-        quote,
-        cause: cause('unusable claim', lackingPart(podClaim)),
-        command: claim && !quote ? kubectl('describe pvc', claim) : undefined,
-      },
-    ];
+    return {
+      kind: 'claim',
+      name,
+      claim,
+      problem,
+      quote,
+      cause: cause('unusable claim', lackingPart(podClaim)),
+    };
   });
 
 function lackingPart({ name, claim, storageClass }: PodClaim): Evidence {
@@ -91,21 +85,24 @@ function lackingPart({ name, claim, storageClass }: PodClaim): Evidence {
   return className ? { object: 'StorageClass', name: className } : { value: name };
 }
 
-function problemOf(podClaim: PodClaim, cluster: ClusterExport): string | undefined {
+function problemOf(podClaim: PodClaim, cluster: ClusterExport): ClaimProblem | undefined {
   const { claim, volume, storageClass } = podClaim;
-  const isMissing = (resource: Resource): string =>
-    cluster.lacks(resource) ? "isn't in the export" : "doesn't exist";
-  if (!claim) return isMissing('persistentvolumeclaims');
-  if (claim.metadata.deletionTimestamp) return 'is being deleted';
+  if (!claim) return { kind: 'missing', isLeftOut: cluster.lacks('persistentvolumeclaims') };
+  if (claim.metadata.deletionTimestamp) return { kind: 'being deleted' };
   const [volumeName, className] = [claim.spec?.volumeName, classOfClaim(claim)];
   if (volumeName && !volume)
-    return `uses the volume ${code(volumeName)}, which ${isMissing('persistentvolumes')}`;
+    return { kind: 'missing volume', volume: volumeName, isLeftOut: cluster.lacks('persistentvolumes') };
   if (isFullyBound(claim) || waitsForPod(podClaim)) return undefined;
-  if (volumeName) return `isn't bound to the volume ${code(volumeName)} yet`;
-  if (className === '') return "doesn't have a StorageClass, so nothing creates a volume for it";
+  if (volumeName) return { kind: 'not bound', volume: volumeName };
+  if (className === '') return { kind: 'no class' };
   if (storageClass?.provisioner === 'kubernetes.io/no-provisioner')
-    return `has the StorageClass ${code(className)}, which doesn't create volumes`;
-  if (storageClass) return `is waiting for ${code(storageClass.provisioner)} to create a volume`;
-  const others = series(cluster.list('storageclasses').map(({ metadata }) => code(metadata.name)));
-  return `asks for the StorageClass ${code(className)}, which ${isMissing('storageclasses')}${others && `. The cluster has ${others}`}`;
+    return { kind: 'no provisioner', storageClass: className };
+  if (storageClass) return { kind: 'not provisioned', provisioner: storageClass.provisioner };
+  const others = cluster.list('storageclasses').map(({ metadata: { name = '' } }) => name);
+  return {
+    kind: 'missing class',
+    storageClass: className,
+    isLeftOut: cluster.lacks('storageclasses'),
+    others,
+  };
 }

@@ -1,11 +1,9 @@
 /** What the reader's own scheduler said about a Pod. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { Row } from './answer.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { groupBy } from './group-by.ts';
 import { conditionOf } from './pods.ts';
-import { progressOf, reasonText, refusalOf } from './reasons.ts';
-import { agreeing } from './words.ts';
+import { progressOf, refusalOf } from './reasons.ts';
 
 interface Reported {
   readonly message?: string | undefined;
@@ -27,7 +25,12 @@ export const reportedMessage = (pod: ReadonlyPod, cluster: ClusterExport): strin
 interface Counts {
   /** Old versions don't say how many nodes there are. */
   readonly nodeCount: number | undefined;
-  readonly rows: Row[];
+  readonly rows: CountedReason[];
+}
+
+export interface CountedReason {
+  readonly count: number;
+  readonly reasons: readonly string[];
 }
 
 /** The counts in a message such as `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
@@ -53,12 +56,7 @@ export function parseMessage(message: string): Counts | undefined {
   };
 }
 
-const rowOf = (count: number, reason: string): Row => ({
-  count,
-  text: agreeing(count, reasonText([reason])),
-  reasons: [reason],
-  nodes: [],
-});
+const rowOf = (count: number, reason: string): CountedReason => ({ count, reasons: [reason] });
 
 /** Whether two messages have the same counts and reasons, even if they're from different versions of Kubernetes. */
 export const agree = (ours: string, theirs: string): boolean => gist(ours) === gist(theirs);

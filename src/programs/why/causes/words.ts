@@ -131,7 +131,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'not stopped': "Its grace period is over, but the kubelet hasn't finished stopping it.",
     unconfirmed: `Only the kubelet can confirm that its containers have stopped, and the node ${name} ${raw ? 'has stopped responding' : "isn't in the export"}.`,
     finalizers: `It's held by ${named('finalizer', raw?.split(',') ?? [])}. A Pod stays until it has none.`,
-    // An answer's rows, notes and suggestions describe these.
+    // scheduler-words.ts and node-words.ts describe these.
     'no fit': '',
     'no fit anywhere': '',
     'scheduling gate': '',

@@ -1,8 +1,9 @@
 /** Fixes for cordons, taints, node selectors and node affinity. */
 import { matchesNodeSelectorTerm } from '../../../engine/plugin-api/scheduling/node-affinity.ts';
+import { objectionWords } from '../causes/node-words.ts';
 import { type Obstacle, selectorRequirements, unmet, unmetAffinity, untoleratedTaints } from '../obstacle.ts';
 import { isTiedToNode, nodeAffinityTerms, REQUIRED } from '../pods.ts';
-import { CORDON_TAINT, isControlPlaneTaint, problemTaints } from '../reasons.ts';
+import { CORDON_TAINT, isControlPlaneTaint, isProblemTaint } from '../reasons.ts';
 import { agreeing, code, named, requirementText, series, taintText } from '../words.ts';
 import { type Fix, LARGE, withSpec } from './fix.ts';
 
@@ -21,11 +22,12 @@ export function fixTaints(obstacle: Obstacle): Fix[] {
   const { pod, node } = obstacle;
   const taints = untoleratedTaints(obstacle);
   if (taints.some(({ key }) => removalTaints.includes(key))) return [];
-  const problem = taints.map(({ key }) => problemTaints.get(key)).find(Boolean);
-  if (problem) {
+  const taint = taints.map(({ key }) => key).find(isProblemTaint);
+  if (taint) {
+    const problem = objectionWords({ kind: 'node problem', taint });
     const healthy = {
       ...node.node,
-      spec: { ...node.node.spec, taints: node.taints.filter(({ key }) => !problemTaints.has(key)) },
+      spec: { ...node.node.spec, taints: node.taints.filter(({ key }) => !isProblemTaint(key)) },
     };
     return [
       { kind: 'repair', text: `fix ${code(node.name)}, which ${agreeing(1, problem)}`, put: [healthy] },

@@ -1,0 +1,72 @@
+/** Why a Pod has no node, as data. scheduler-words.ts and node-words.ts describe it. */
+import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { Stored } from '../cluster-export.ts';
+import type { Requirement } from '../obstacle.ts';
+import type { ProblemTaint, Refusal } from '../reasons.ts';
+import type { Shortage } from '../resources.ts';
+import type { Cause } from './cause.ts';
+
+/** What the Pod is waiting for. `reasons` are the scheduler's, for the nodes that came closest. */
+export type Wait =
+  | { kind: 'unseen' | 'no nodes exported' | 'no message' | 'unexplained' | 'new volume' }
+  | { kind: 'gated' | 'other scheduler' }
+  | { kind: 'no fit'; nodeCount: number | undefined; reasons: readonly string[] }
+  | { kind: 'no nodes' }
+  | { kind: 'refused'; reasons: readonly string[] }
+  | { kind: 'fits' | 'fits now'; nodes: readonly string[] };
+
+export type Scaling = 'scaling up' | 'node picked' | 'no scale-up' | 'scale-up failed' | 'karpenter failed';
+
+/** Something that an answer points out, with the cluster's message if there is one. */
+export type Remark = { quote?: string | undefined; cause?: Cause } & (
+  | { kind: Scaling }
+  | { kind: 'no condition' | 'scheduler name' | 'scheduler down' | 'unknown scheduler' | 'gates' }
+  | { kind: 'tied to a node' | 'needs its volume' | 'no usual fix' | 'disagreement' }
+  // `surplus` is how many more nodes the message gives a reason for than there are.
+  | { kind: 'from message'; surplus: number }
+  | { kind: 'would fit'; nodes: readonly string[] }
+  | { kind: 'can evict' | 'making room'; node: string; pods: readonly ReadonlyPod[] }
+  | { kind: 'claim'; name: string; claim: Claim | undefined; problem: ClaimProblem }
+  | { kind: 'provisioning'; claim: Claim; node: string | undefined; provisioner: string | undefined }
+  | { kind: 'distant volumes'; places: readonly (Requirement & { claim: string })[] }
+);
+
+type Claim = Stored<'persistentvolumeclaims'>;
+
+/** With `isLeftOut`, the export has no objects of that kind, so the missing one may exist. */
+export type ClaimProblem =
+  | { kind: 'being deleted' | 'no class' }
+  | { kind: 'missing'; isLeftOut: boolean }
+  | { kind: 'missing volume'; volume: string; isLeftOut: boolean }
+  | { kind: 'not bound'; volume: string }
+  | { kind: 'no provisioner'; storageClass: string }
+  | { kind: 'not provisioned'; provisioner: string | undefined }
+  | { kind: 'missing class'; storageClass: string; isLeftOut: boolean; others: readonly string[] };
+
+/** What rules out a node. */
+export type Objection =
+  | { kind: 'general'; refusal: Refusal }
+  | { kind: 'unknown'; reasons: readonly string[] }
+  | { kind: 'resources' | 'pods and resources'; resources: readonly string[] }
+  | { kind: 'control plane' }
+  | { kind: 'node problem'; taint: ProblemTaint }
+  | { kind: 'taints'; taints: readonly string[] }
+  | { kind: 'labels' | 'label rules'; selectors: readonly string[] }
+  | { kind: 'ports'; ports: readonly number[] }
+  | { kind: 'far volume'; claim: string; needs: readonly Requirement[] }
+  | { kind: 'no volume'; claims: readonly string[] }
+  | { kind: 'spread label'; label: string }
+  | { kind: 'spread'; group: PodGroup; maxSkew: number }
+  | { kind: 'affinity' | 'anti-affinity'; groups: readonly PodGroup[] };
+
+/** The Pods that a spread constraint or an affinity term is about. */
+export interface PodGroup {
+  readonly selector: string;
+  readonly topologyKey: string;
+}
+
+/** One node's share of an objection. */
+export type NodeDetail =
+  | { kind: 'shortages'; shortages: readonly Shortage[]; nominated: readonly ReadonlyPod[] }
+  | { kind: 'pod count'; pods: number; most: number }
+  | { kind: 'runs'; pods: readonly ReadonlyPod[] };
