@@ -46,7 +46,7 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   ['send', ['stop kube-apiserver'], 'send', 'stays on the laptop', /172.18.0.2:6443 was refused/],
   ['check', ['as jane'], 'check', 'Nothing is stored', /User "jane" cannot create resource "pods"/],
   ['store', ['stop etcd-3'], undefined, 'still a majority', /Running/],
-  ['store', ['stop etcd-3', 'stop etcd-2'], 'store', 'waits for 34 seconds', /Timeout/],
+  ['store', ['stop etcd-3', 'stop etcd-2'], 'store', 'waits for 34 s,', /Timeout/],
   ['watch', ['stop kube-scheduler'], 'watch', 'just waits, as `Pending`', /Pending/],
   ['watch', ['pause kube-scheduler'], undefined, 'runs on node-1', /Running/],
   ['watch', ['stop kube-controller-manager'], undefined, 'runs on node-1', /Running/],

@@ -2,9 +2,11 @@
  * One command while it runs. The engine calls `pace` after each second on the cluster's clock, and whenever the command
  * needs an editor or a line of input. The cluster waits for the answer, so this sets how fast its time passes.
  */
+
 import { type Signal, signal } from '@preact/signals';
 import type { CommandProgress } from '#engine';
 import { type CommandResult, exitCodes, type PaceAnswer } from '../../../programs/protocol.ts';
+import { timeWords } from '../../../programs/time-words.ts';
 import { ContainerInput, signAtEnd } from './container-input.ts';
 import type { CommandEntry } from './log.ts';
 import { lastFrame } from './watch-frames.ts';
@@ -84,12 +86,12 @@ export class RunningCommand {
 
   async #wait({ now, streams }: CommandProgress): Promise<PaceAnswer> {
     this.#startedAt ??= now;
-    this.status.value = `${streams ? 'Watching' : 'Running'}… the cluster is at ${timeInWords(now)}`;
+    this.status.value = `${streams ? 'Watching' : 'Running'}… the cluster is at ${timeWords(now, { isPrecise: true })}`;
     if (!streams) return 'go on';
     const watched = now - this.#startedAt;
     if (watched >= STREAMED_SECONDS_MAX * 1_000_000) {
       this.#surroundings.note(
-        `The watch stopped after ${timeInWords(watched)} of the cluster's time. Run the command again to keep watching.`,
+        `The watch stopped after ${timeWords(watched)} of the cluster's time. Run the command again to keep watching.`,
       );
       return 'interrupt';
     }
@@ -129,14 +131,6 @@ export class RunningCommand {
 function silence({ exitCode, login }: CommandResult): string {
   if (exitCode !== exitCodes.ok) return `(no output, exit code ${exitCode})`;
   return login ? '' : '(no output)';
-}
-
-/** `12.5 s` or `3 min 20 s`. */
-function timeInWords(micros: number): string {
-  const seconds = micros / 1_000_000;
-  return seconds < 60
-    ? `${Math.round(seconds * 10) / 10} s`
-    : `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`;
 }
 
 /** The cluster's clock stands still while the tab is in the background. */

@@ -6,7 +6,8 @@ import {
   type StoryNode,
   type StoryScene,
 } from '../../../../programs/story/story.ts';
-import { code, count, followedKind, list, number, sentences, time } from './phrases.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
+import { code, count, followedKind, list, number, sentences } from './phrases.ts';
 
 export function send(story: Story): string {
   const { documents, followed, passage } = story;
@@ -64,7 +65,7 @@ export function owners(story: Story, scene: StoryScene): string {
     );
     return byHand
       ? `The CronJob wasn't due within a minute, so we skipped ahead, and created the Job ${code(made.name)} with kubectl.`
-      : `The controller wrote the ${makes} ${code(made.name)}${kind === 'CronJob' ? ` when it was due, after ${time(madeAt)}` : ''}.`;
+      : `The controller wrote the ${makes} ${code(made.name)}${kind === 'CronJob' ? ` when it was due, after ${timeWords(madeAt ?? 0)}` : ''}.`;
   }
   const [pod, ...others] = story.pods;
   const isFirst = others.every(({ storedAt }) => storedAt >= (pod?.storedAt ?? 0));

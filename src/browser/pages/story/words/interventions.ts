@@ -1,7 +1,8 @@
 /** The invitation in each scene, and what happened in the run with the reader's intervention. */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../programs/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../programs/story/story.ts';
-import { code, followedKind, list, sentences, time } from './phrases.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
+import { code, followedKind, list, sentences } from './phrases.ts';
 
 export function invitationIn(story: Story, { kind }: StoryScene): string {
   const [pod] = story.pods;
@@ -62,7 +63,7 @@ const results: Partial<Record<SceneKind, (story: Story) => string>> = {
       : 'A rule lets Jane do this, so she passes too.',
   store: ({ verdict, printed }) =>
     verdict?.obstacle === 'storage'
-      ? `Without a majority, etcd stores nothing. kubectl waits for ${time(printed.at)}, and gives up.`
+      ? `Without a majority, etcd stores nothing. kubectl waits for ${timeWords(printed.at)}, and gives up.`
       : 'Two of three are still a majority, so it’s stored as before.',
   watch,
   schedule: (story) => {
@@ -94,12 +95,12 @@ const results: Partial<Record<SceneKind, (story: Story) => string>> = {
     const { at, noticedAt, restarts, ip, status } = aftermath;
     return noticedAt === undefined
       ? `The kubelet doesn't start it again in the next 30 seconds. STATUS is ${code(status)}.`
-      : `The kubelet notices, and starts it again within ${time(noticedAt - at)}. RESTARTS is ${restarts}. It's the same Pod${ip === pod?.ip ? `, still at ${ip}` : ''}.`;
+      : `The kubelet notices, and starts it again within ${timeWords(noticedAt - at)}. RESTARTS is ${restarts}. It's the same Pod${ip === pod?.ip ? `, still at ${ip}` : ''}.`;
   },
   report: (story) => {
     const { at = 0, noticedAt, evictedAt, replacedOn, status } = story.aftermath ?? {};
     return sentences(
-      noticedAt !== undefined && `After ${time(noticedAt - at)}, the node is marked NotReady.`,
+      noticedAt !== undefined && `After ${timeWords(noticedAt - at)}, the node is marked NotReady.`,
       evictedAt === undefined
         ? `Seven minutes later, the stored Pod still says ${code(status)}.`
         : `But the stored Pod says ${statusOf(story)} for ${Math.round((evictedAt - at) / 60e6)} minutes, and only then ${code(status)}.`,

@@ -1,6 +1,7 @@
 /** What happened in this run, in the scenes on the node. */
 import type { Story, StoryContainer } from '../../../../programs/story/story.ts';
-import { code, list, sentences, time } from './phrases.ts';
+import { timeWords } from '../../../../programs/time-words.ts';
+import { code, list, sentences } from './phrases.ts';
 
 export function sandbox({ pods: [pod] }: Story): string {
   return pod?.usesHostNetwork
@@ -72,7 +73,7 @@ export function request({ request: sent, pods }: Story): string {
     sent.policy &&
       `The NetworkPolicy ${code(sent.policy)} restricts who may connect, but it doesn't apply to the Pod's own node.`,
     sent.refusedFor !== undefined &&
-      `Our first request, ${time(sent.refusedFor)} earlier, was refused, because the Pod counted as ready before it listened. A readiness probe would prevent that.`,
+      `Our first request, ${timeWords(sent.refusedFor)} earlier, was refused, because the Pod counted as ready before it listened. A readiness probe would prevent that.`,
     isStandIn && 'That was a stand-in, so check that your app listens there.',
   );
 }

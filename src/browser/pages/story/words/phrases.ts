@@ -1,12 +1,7 @@
-/** Times, numbers and names, as the story's sentences write them. Sentences have `code` in backticks. */
+/** Numbers and names, as the story's sentences write them. Sentences have `code` in backticks. */
 import type { Story } from '../../../../programs/story/story.ts';
 
 export const code = (text: string | number = ''): string => `\`${text}\``;
-
-export function time(micros = 0): string {
-  if (micros < 999_500) return `${Math.round(micros / 1000)} ms`;
-  return `${(micros / 1e6).toFixed(micros < 9_950_000 ? 1 : 0)} seconds`;
-}
 
 const numberWords = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
