@@ -13,13 +13,20 @@ const MOST_NAMES = 8;
 export function ClockBar({ clock }: { readonly clock: Clock }): ComponentChildren {
   return (
     <div class="clock">
-      <PlayButton clock={clock} />
+      <PlayButton clock={clock} isMain />
       <StopBar clock={clock} />
     </div>
   );
 }
 
-export function PlayButton({ clock }: { readonly clock: Clock }): ComponentChildren {
+/** With `isMain`, it's a main button while it says Play. */
+export function PlayButton({
+  clock,
+  isMain,
+}: {
+  readonly clock: Clock;
+  readonly isMain?: boolean;
+}): ComponentChildren {
   const isPlaying = clock.isPlaying.value;
   const isAtEnd = !isPlaying && clock.time.value >= clock.end.value;
   const [name, icon] = isPlaying
@@ -33,8 +40,7 @@ export function PlayButton({ clock }: { readonly clock: Clock }): ComponentChild
   return (
     <button
       type="button"
-      class="clock-play"
-      data-rested={isAtEnd || isPlaying ? '' : undefined}
+      class={`clock-play${isMain && !isAtEnd && !isPlaying ? ' main-button' : ''}`}
       onClick={() => toggle(clock)}
     >
       <svg viewBox="0 0 14 14" width="14" height="14" aria-hidden="true">

@@ -67,7 +67,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
           {isAsking.value ? 'Discard your changes?' : terminal.message.value || hints[mode.value]}
         </span>
         {!isAsking.value && (
-          <button type="button" class="main" ref={saveButton} onClick={() => file.saveAndClose()}>
+          <button type="button" class="main-button" ref={saveButton} onClick={() => file.saveAndClose()}>
             Save
           </button>
         )}
