@@ -1,6 +1,11 @@
 /** Long code wraps between its words, and its text doesn't change. */
 import { expect, test } from 'vitest';
-import { withBlockBreaks, withBreaks, withBreaksInCode } from '../../src/build/book/code-breaks.ts';
+import {
+  withBlockBreaks,
+  withBreaks,
+  withBreaksInCode,
+  withWholeFlagsInCode,
+} from '../../src/build/book/code-breaks.ts';
 
 test.each([
   ['/^(execve|clone|setns|unshare)/;', '/·^(·execve|·clone|·setns|·unshare)/;'],
@@ -27,4 +32,26 @@ test('in a text, only code is marked, and only once', () => {
   expect(withBreaksInCode(`<p>${path} <code>${path}</code></p><pre><code>${marked}</code></pre>`)).toBe(
     `<p>${path} <code>${marked}</code></p><pre><code>${marked}</code></pre>`,
   );
+});
+
+test.each([
+  ['--image nginx', '[--image] nginx'],
+  ['run --dry-run=client', 'run [--dry-run]=client'],
+  ['--default-not-ready-toleration-seconds', '[--default-not-ready]-toleration-seconds'],
+  ['<span class="unbroken">--image</span> --port', '[--image] [--port]'],
+])('on any page, the flags in %s stay whole', (code, expected) => {
+  const marked = withWholeFlagsInCode(`<p><code>${code}</code></p>`);
+  expect(marked.replace(/<span class="unbroken">(.*?)<\/span>/g, '[$1]')).toBe(
+    `<p><code>${expected}</code></p>`,
+  );
+});
+
+test.each([
+  '<p>--image</p>',
+  '<pre><code>--image</code></pre>',
+  '<one-pod-story><code>--image</code></one-pod-story>',
+  '<script>"<code>--image</code>"</script>',
+  '<p title="<code>--image</code>"></p>',
+])('%s stays as it is', (html) => {
+  expect(withWholeFlagsInCode(html)).toBe(html);
 });

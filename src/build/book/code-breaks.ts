@@ -5,7 +5,8 @@ const tags = /<(?:"[^"]*"|[^>"])*>/g;
 const entities = /&#?\w+;/g;
 /** A tag, an escaped character, or the text between those. */
 const pieces = new RegExp(`${tags.source}|${entities.source}|[^<&]+|[^]`, 'g');
-const texts = /(?<=^|>)[^<>]+(?=<|$)/g;
+/** The text between tags, unless it's marked already. */
+const texts = /(?<=^|(?<!class="unbroken")>)[^<>]+(?=<|$)/g;
 const codeElements = /(<pre\b[^>]*>)?(<code\b[^>]*>)([\s\S]*?)(?=<\/code>)/g;
 
 /** Of the escaped characters, only these two decide where code wraps. */
@@ -28,9 +29,23 @@ export function withBreaks(code: string): string {
   });
 }
 
+const withWholeFlags = (code: string): string =>
+  code.replace(texts, (text) => text.replace(hyphenated, '<span class="unbroken">$&</span>'));
+
 /** For what's inside a `<pre>`. Flags and the names of nodes stay on one line, too. */
-export const withBlockBreaks = (code: string): string =>
-  withBreaks(code.replace(texts, (text) => text.replace(hyphenated, '<span class="unbroken">$&</span>')));
+export const withBlockBreaks = (code: string): string => withBreaks(withWholeFlags(code));
+
+/** Elements to skip, a `<code>` element, or any other tag. Scripts draw the custom elements again. */
+const inlineCode = new RegExp(
+  `<(script|pre|textarea|one-pod-[\\w-]+)[\\s>][^]*?</\\1>|(<code[\\s>][^]*?</code>)|${tags.source}`,
+  'g',
+);
+
+/** For a built page: flags in its inline code stay on one line. */
+export const withWholeFlagsInCode = (html: string): string =>
+  html.replace(inlineCode, (whole, _skipped?: string, code?: string) =>
+    code ? withWholeFlags(code) : whole,
+  );
 
 /** For a whole text. Blocks that are marked already stay as they are. */
 export const withBreaksInCode = (html: string): string =>

@@ -11,6 +11,7 @@ import { surroundings } from '../../cli/surroundings.ts';
 import type { BuildMessage } from '../../cli/workshop/build-message.ts';
 import { FIRST_RUN } from '../../programs/assets.ts';
 import { buildRuntimeAssets } from '../bundles/build-engine.ts';
+import { withWholeFlagsInCode } from './code-breaks.ts';
 import { withPolicy } from './content-security-policy.ts';
 import { plainText } from './read-text.ts';
 import { baseOf, makeStylesRelative, withRelativeLinks } from './relative-links.ts';
@@ -121,7 +122,7 @@ function finished(
   { file, base, frame, version }: { file: string; base: string; frame: string; version: string },
 ): string {
   // A browser changes line endings before it checks a script's hash. src/programs/assets.ts reads the version.
-  const html = withUntranslatedNames(plainText(rendered)).replace(
+  const html = withUntranslatedNames(withWholeFlagsInCode(plainText(rendered))).replace(
     '</head>',
     `<meta name="runtime" content="${version}"></head>`,
   );

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PickedCause, Variant } from '../../../programs/mystery/variant.ts';
+import { CodeText } from '../../base/code/code-text.tsx';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { FailedStep } from './failed-step.tsx';
 import { Words } from './words.tsx';
@@ -78,7 +79,9 @@ const ShortestWay = ({ cause: { find, fix } }: { readonly cause: PickedCause }):
         <ol class="way">
           {find.map(({ run, shows }, index) => (
             <li key={index}>
-              <code>{run}</code>
+              <code>
+                <CodeText line={run} />
+              </code>
               {shows && (
                 <samp>
                   <span class="visually-hidden">Look for: </span>
