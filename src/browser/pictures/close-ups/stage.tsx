@@ -5,6 +5,7 @@ import { nameOf } from '../../../programs/questions/run.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
+import { withMarkedNames } from './caption-names.tsx';
 import { type CloseUp, HEIGHT, NARROW, WIDE } from './close-up.ts';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
@@ -90,7 +91,8 @@ export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildre
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';
   if (scene.facts === undefined) return 'This run never got to this step.';
-  return stops.slice(0, stopAt(clock.time.value) + 1).findLast(({ isMissed }) => !isMissed)?.caption;
+  const stop = stops.slice(0, stopAt(clock.time.value) + 1).findLast(({ isMissed }) => !isMissed);
+  return withMarkedNames(stop?.caption);
 }
 
 /** The drawing and its caption, without controls. */

@@ -1,6 +1,7 @@
 /** Tells the cards what the picture shows: the call that's playing, its last caption, and the picture itself on a phone. */
 import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import { WIDE } from '../../pictures/close-ups/close-up.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
@@ -29,7 +30,7 @@ export function shareWithCards(own: Cell, state: CloseUpState, playback: Playbac
   effect(() => {
     const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;
     // A space keeps the line's place while the picture plays.
-    own.ending.value = state.label.value ? undefined : hasEnded.value ? last : '\u00a0';
+    own.ending.value = state.label.value ? undefined : hasEnded.value ? withMarkedNames(last) : '\u00a0';
   });
 
   const SmallPicture = (): VNode => {
