@@ -1,6 +1,7 @@
 /** What a card lists next to a reader's function. */
 import { expect, test } from 'vitest';
 import { callsOf } from '../../src/programs/questions/calls.ts';
+import { ofKind } from '../../src/programs/questions/run.ts';
 import { runWith } from '../close-ups/play.ts';
 import { runCell } from '../content/run-cell.ts';
 
@@ -34,6 +35,18 @@ test.each([
   const [call, ...others] = callsOf(await runWith(hook(review)));
   expect([call?.input, call?.result, others]).toEqual(['nginx', result, []]);
   expect(call?.detail).toEqual(detail && expect.stringMatching(detail));
+});
+
+test('a webhook’s patch is listed as it was returned, without the defaults that follow', async () => {
+  const value = "{ name: 'log', image: 'busybox', args: undefined }";
+  const patch = `[{ op: 'add', path: '/spec/containers/-', value: ${value} }, { op: 'copy', from: '/metadata/name', path: '/spec/hostname' }]`;
+  const run = await runWith(hook(`() => ({ allowed: true, patch: ${patch} })`));
+  expect(callsOf(run)[0]?.detail).toBe(
+    'add /spec/containers/-\n  name: log\n  image: busybox\ncopy /spec/hostname from /metadata/name',
+  );
+  const changes = ofKind(run.events, 'admission.mutated').find(({ data }) => data.hook)?.data.patch;
+  expect(JSON.stringify(changes)).toContain('busybox');
+  expect(JSON.stringify(changes)).not.toContain('imagePullPolicy');
 });
 
 test('a policy answers for each Pod', async () => {

@@ -79,6 +79,8 @@ export interface ApiServerEvents {
     readonly before: unknown;
     readonly object: unknown;
     readonly patch: readonly PatchOperation[];
+    /** A webhook's own patch, as it was sent. `patch` is its effect on the object. */
+    readonly returned?: readonly PatchOperation[];
   };
   /** A mutating plugin was disabled, or a reader's plugin left the object unchanged. */
   'admission.passed': { readonly request: RequestId; readonly plugin: string; readonly isDisabled: boolean };

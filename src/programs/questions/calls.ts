@@ -115,9 +115,10 @@ function answerIn({
   if (kind === 'admission.failed') return refusal('error', data.message);
   if (kind === 'admission.validated')
     return data.allowed ? { result: 'allowed' } : refusal('rejected', data.message);
-  const operations = data.patch.map((operation) => {
+  const operations = (data.returned ?? data.patch).map((operation) => {
     const value = 'value' in operation ? toYaml(operation.value).trimEnd() : '';
-    const start = `${operation.op} ${operation.path}`;
+    const from = 'from' in operation ? ` from ${operation.from}` : '';
+    const start = `${operation.op} ${operation.path}${from}`;
     return value === '' ? start : `${start}\n${value.replace(/^/gm, '  ')}`;
   });
   return { result: 'patch', detail: operations.join('\n') };

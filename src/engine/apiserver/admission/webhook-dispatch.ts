@@ -241,7 +241,8 @@ async function applyPatch(
     const result = patch.reduce<unknown>(applyOperation, base);
     checkKind(result as KubeObject, before, kind);
     const patched = goCodec.draft(result, kind);
-    return { draft: patched, changes: patchBetween(goCodec.draft(base, kind), patched) };
+    // The changes are copied, because defaults are added to the draft later.
+    return { draft: patched, changes: deepCopy(patchBetween(goCodec.draft(base, kind), patched)) };
   });
   if (changes.length === 0) return before;
   if (draft.metadata.namespace !== before.metadata.namespace) throw namespaceMismatch();
@@ -252,6 +253,7 @@ async function applyPatch(
     before,
     object: changed,
     patch: changes,
+    returned: JSON.parse(JSON.stringify(patch)),
   });
   resource.defaults?.(draft);
   if (deepEqual(draft, changed)) return changed;
