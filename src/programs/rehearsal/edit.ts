@@ -90,7 +90,7 @@ function written(text: string, map: YAMLMap, pair: Pair | undefined, key: string
   }
   const brace = (map.range?.[0] ?? 0) + 1;
   if (map.flow) return `${text.slice(0, brace)}${field}${first ? ', ' : ''}${text.slice(brace)}`;
-  // After the fields with one line that a map starts with, such as `name` and `image`.
+  // The new field goes below the map's opening one-line fields, such as `name` and `image`.
   const long = map.items.findIndex((each) => text.slice(...spanOf(text, each)).includes('\n'));
   const before = long < 0 ? map.items.at(-1) : map.items[Math.max(0, long - 1)];
   const at = lineEnd(text, before ? spanOf(text, before)[1] : start);
