@@ -40,9 +40,9 @@ test.each([
   ['--default-not-ready-toleration-seconds', '[--default-not-ready]-toleration-seconds'],
   ['<span class="unbroken">--image</span> --port', '[--image] [--port]'],
 ])('on any page, the flags in %s stay whole', (code, expected) => {
-  const marked = withWholeFlagsInCode(`<p><code>${code}</code></p>`);
+  const marked = withWholeFlagsInCode(`<one-pod-cell><code>${code}</code></one-pod-cell>`);
   expect(marked.replace(/<span class="unbroken">(.*?)<\/span>/g, '[$1]')).toBe(
-    `<p><code>${expected}</code></p>`,
+    `<one-pod-cell><code>${expected}</code></one-pod-cell>`,
   );
 });
 

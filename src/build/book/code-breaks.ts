@@ -35,9 +35,9 @@ const withWholeFlags = (code: string): string =>
 /** For what's inside a `<pre>`. Flags and the names of nodes stay on one line, too. */
 export const withBlockBreaks = (code: string): string => withBreaks(withWholeFlags(code));
 
-/** Elements to skip, a `<code>` element, or any other tag. Scripts draw the custom elements again. */
+/** Elements to skip, a `<code>` element, or any other tag. Scripts redraw custom elements, except for a cell's prose. */
 const inlineCode = new RegExp(
-  `<(script|pre|textarea|one-pod-[\\w-]+)[\\s>][^]*?</\\1>|(<code[\\s>][^]*?</code>)|${tags.source}`,
+  `<(script|pre|textarea|one-pod-(?!cell)[\\w-]+)[\\s>][^]*?</\\1>|(<code[\\s>][^]*?</code>)|${tags.source}`,
   'g',
 );
 
