@@ -104,11 +104,11 @@ test.describe('on a host that can’t send the headers', () => {
     const standIn = await serveStandIn();
     await containersAt(page, standIn.origin);
     // As on a slow network, the book is never saved completely.
-    const stalled = Promise.withResolvers<void>();
-    await context.route(`${host.url}1-client/`, () => stalled.resolve());
+    await context.route(`${host.url}1-client/`, () => {});
+    const stalled = context.waitForEvent('request', (request) => request.url() === `${host.url}1-client/`);
     const card = await open(page, host.url);
     await menuOf(card).click();
-    await stalled.promise;
+    await stalled;
     await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
     await card.getByRole('button', { name: 'Add the headers with a service worker' }).click();
     await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
