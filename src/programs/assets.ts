@@ -21,6 +21,12 @@ export const STORY = 'story.js';
 /** The part that rehearses a manifest's bad day. */
 export const REHEARSAL = 'rehearsal.js';
 
+/**
+ * A run asks for its parts one after the other, and a rollout needs about 150. After this many, the page also asks for the
+ * file with all parts, and takes each part from whichever arrives first. The headline run and a few commands need fewer.
+ */
+const SINGLE_PARTS_MAX = 32;
+
 export const partsIn = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
 
 /**
@@ -55,10 +61,17 @@ export function fetchAssets(folder: URL): LoadAsset {
     await load(ON_DEMAND).catch(() => {});
     return onDemand[name];
   };
+  let singleParts = 0;
   /** A book that's saved for offline only has the file with all parts. The server may be gone, or have a newer book. */
-  const fetchPart = async (name: string): Promise<string> =>
-    (navigator.serviceWorker?.controller && (await fromAllParts(name))) ||
-    fetchText(name).catch(async (error: unknown) => (await fromAllParts(name)) ?? Promise.reject(error));
+  const fetchPart = async (name: string): Promise<string> => {
+    const saved = navigator.serviceWorker?.controller && (await fromAllParts(name));
+    if (saved) return saved;
+    const single = fetchText(name).catch(
+      async (error: unknown) => (await fromAllParts(name)) ?? Promise.reject(error),
+    );
+    if (++singleParts <= SINGLE_PARTS_MAX) return single;
+    return Promise.race([single, fromAllParts(name).then((text) => text ?? single)]);
+  };
   return load;
 }
 

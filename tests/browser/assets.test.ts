@@ -1,4 +1,5 @@
 /** The files of the runtime, when only some of them can be had. */
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { fetchAssets } from '../../src/programs/assets.ts';
 
@@ -29,6 +30,35 @@ test('a saved book uses its own parts, even if the server has newer ones', async
   });
   expect(await load('parser.js')).toBe('saved()');
   expect(await load('runner.js')).toBe('run()');
+});
+
+test.each([
+  { parts: 20, asksForAll: false },
+  { parts: 150, asksForAll: true },
+])('a run that needs $parts parts takes fewer than 40 requests', async ({ parts, asksForAll }) => {
+  const texts = Object.fromEntries(
+    Array.from({ length: parts }, (_, index) => [`${index}.js`, `part(${index})`]),
+  );
+  const load = loadFrom({
+    ...texts,
+    'first-run.json': '{}',
+    'on-demand.js': `onePodParts=${JSON.stringify(texts)}`,
+  });
+  const requests = vi.spyOn(globalThis, 'fetch');
+  for (const [name, text] of Object.entries(texts)) {
+    expect(await load(name)).toBe(text);
+    await setImmediate();
+  }
+  expect(requests.mock.calls.length).toBeLessThan(40);
+  expect(requests.mock.calls.some(([url]) => String(url).endsWith('on-demand.js'))).toBe(asksForAll);
+});
+
+test('without the file with all parts, any number of them come one by one', async () => {
+  const texts = Object.fromEntries(
+    Array.from({ length: 50 }, (_, index) => [`${index}.js`, `part(${index})`]),
+  );
+  const load = loadFrom({ ...texts, 'first-run.json': '{}' });
+  for (const [name, text] of Object.entries(texts)) expect(await load(name)).toBe(text);
 });
 
 test('without a network, the error names the part', async () => {
