@@ -1,4 +1,4 @@
-/** What a rollout, a drain and a node's loss do to a cluster. The rehearsal runs these lines, and the Playground types them. */
+/** What a rollout, a drain and a node's loss do to a cluster. The rehearsal and the Playground share these. */
 import type { KubeObject } from '#engine';
 import type { Fleet } from '../questions/fleet.ts';
 
@@ -15,7 +15,7 @@ export const drainTurn = (node: string): { empty(seconds: number): string; reope
   reopen: `kubectl uncordon ${node}`,
 });
 
-/** @param fleet with the Pods of one workload */
+/** Does what the rehearsal's `cluster.stop` does. `fleet` has the Pods of one workload. */
 export const nodeLossCommand = (fleet: Fleet): string => `minikube node stop ${busiestNode(fleet)}`;
 
 /** The first of the nodes that have the most Pods. */

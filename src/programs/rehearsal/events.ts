@@ -3,7 +3,7 @@ import type { Pod } from '#engine';
 import type { Service } from '../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../engine/api/object.ts';
 import { selectedBy } from '../manifest/service-mismatches.ts';
-import { drainTurn, nodeLossCommand, rolloutCommand } from './commands.ts';
+import { busiestNode, drainTurn, rolloutCommand } from './commands.ts';
 import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
 import type { Subject } from './plan.ts';
 import type { Ending, EventName } from './report.ts';
@@ -141,8 +141,7 @@ export const nodeLoss: Play = async (stage, subjects, tell) => {
   const tolerated = subjects.flatMap(
     ({ spec }) => spec.tolerations?.map((each) => each.tolerationSeconds ?? 0) ?? [],
   );
-  // The semicolon sends the line to the shell.
-  await stage.cluster.kubectl(`${nodeLossCommand(stage.fleetOf(first))};`);
+  await stage.cluster.stop(busiestNode(stage.fleetOf(first)));
   await stage.cluster.sleep(`${NOTICED}s`);
   // Pods that only lack a node would come back with a new one. While others serve, that's as good as it gets.
   const hasRecovered = (subject: Subject): boolean => {
