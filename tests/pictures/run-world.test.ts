@@ -133,3 +133,14 @@ describe.each([1, 4, 5, 50])('with %i nodes', (count) => {
     expect(sides).toEqual([[-1], [-1], [-1], ...layout.plots.map(() => [1])]);
   });
 });
+
+test('a caption about several components has a plural verb', async () => {
+  const { stops } = await filmAfter(async (cluster) => {
+    await cluster.setFaults([{ component: 'kube-scheduler' }, { component: 'kube-controller-manager' }]);
+    await cluster.sleep('10s');
+    await cluster.setFaults([]);
+  });
+  const captions = stops.map(({ caption }) => caption);
+  expect(captions).toContain('2 components stop.');
+  expect(captions).toContain('2 components are back.');
+});

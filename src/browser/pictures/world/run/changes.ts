@@ -220,7 +220,8 @@ export function sentenceOf(changes: readonly Change[]): readonly [subject: strin
   if (!last) return ['', ''];
   const alike = changes.filter(({ does, kind }) => does === last.does && kind === last.kind);
   const count = new Set(alike.map(({ key }) => key)).size;
-  const rest = last.does.replace('#', () => (count > 1 ? `${count} ${last.kind}s` : last.object));
+  const does = count > 1 ? last.does.replace(/^# is /, '# are ').replace(/^(# \w+)s$/, '$1') : last.does;
+  const rest = does.replace('#', () => (count > 1 ? `${count} ${last.kind}s` : last.object));
   const areMany = last.by.startsWith('kubelet/') && alike.some(({ by }) => by !== last.by);
   return areMany ? ['The kubelets', rest.replace(/^(\w+)s /, '$1 ')] : [subjectOf(last.by), rest];
 }
