@@ -6,9 +6,11 @@ import { fetchAssets } from '../../src/programs/assets.ts';
 afterEach(() => void vi.unstubAllGlobals());
 
 /** A site that has only these files. */
-function loadFrom(files: Readonly<Record<string, string>>) {
+function loadFrom(files: Readonly<Record<string, string>>, asked: string[] = []) {
   vi.stubGlobal('fetch', async (url: URL) => {
-    const text = files[url.pathname.slice('/runtime/'.length)];
+    const name = url.pathname.slice('/runtime/'.length);
+    asked.push(name);
+    const text = files[name];
     if (text === undefined) throw new TypeError('Failed to fetch');
     return new Response(text);
   });
@@ -39,18 +41,15 @@ test.each([
   const texts = Object.fromEntries(
     Array.from({ length: parts }, (_, index) => [`${index}.js`, `part(${index})`]),
   );
-  const load = loadFrom({
-    ...texts,
-    'first-run.json': '{}',
-    'on-demand.js': `onePodParts=${JSON.stringify(texts)}`,
-  });
-  const requests = vi.spyOn(globalThis, 'fetch');
+  const asked: string[] = [];
+  const all = `onePodParts=${JSON.stringify(texts)}`;
+  const load = loadFrom({ ...texts, 'first-run.json': '{}', 'on-demand.js': all }, asked);
   for (const [name, text] of Object.entries(texts)) {
     expect(await load(name)).toBe(text);
     await setImmediate();
   }
-  expect(requests.mock.calls.length).toBeLessThan(40);
-  expect(requests.mock.calls.some(([url]) => String(url).endsWith('on-demand.js'))).toBe(asksForAll);
+  expect(asked.length).toBeLessThan(40);
+  expect(asked.includes('on-demand.js')).toBe(asksForAll);
 });
 
 test('without the file with all parts, any number of them come one by one', async () => {
