@@ -4,7 +4,7 @@ import { fitCluster } from '../../src/programs/manifest/fit.ts';
 import { lineOf, pathOf } from '../../src/programs/manifest/lines.ts';
 import { mismatchesOf } from '../../src/programs/manifest/mismatches.ts';
 import { readManifest } from '../../src/programs/manifest/read.ts';
-import { NGINX, pasted, pod, service } from '../story/manifests.ts';
+import { NGINX, pasted, pod, rightsOnPods, service } from '../story/manifests.ts';
 
 const POD =
   'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx';
@@ -85,6 +85,25 @@ test.for<[string, string[], string]>([
   const objects = objectsIn(...documents);
   expect(mismatchesOf(objects)).toMatchObject([{ fix: expect.stringContaining(fix) }]);
   expect(fitCluster(objects).assumptions).toEqual([]);
+});
+
+test.for<[string, string, string, RegExp]>([
+  ['adds a label', 'app: web, role: leader', 'patch', /^That's fine if your app adds `role=leader`/],
+  ['may only read Pods', 'app: web, role: leader', 'get', /select `app=web`/],
+  ['has no label of the selector', 'role: leader', 'patch', /select `app=web`/],
+  ['has nearly that label', 'app: web, apps: web', 'patch', /select `app=web`/],
+])('a Service that selects nothing, for an app that %s', ([, selector, verb, fix]) => {
+  const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...rightsOnPods(verb));
+  expect(mismatchesOf(objects)).toMatchObject([{ fix: expect.stringMatching(fix) }]);
+});
+
+test('a headless Service can list a port that no container declares', () => {
+  const headless = object(
+    'Service',
+    'name: web',
+    'spec: {clusterIP: None, selector: {app: web}, ports: [{port: 7000}]}',
+  );
+  expect(mismatchesOf(objectsIn(nginxWith('ports: [{containerPort: 80}]'), headless))).toEqual([]);
 });
 
 test('a stand-in has the keys that are used, even next to a sibling', () => {

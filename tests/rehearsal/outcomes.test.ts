@@ -5,6 +5,7 @@ import { rehearsalExamples } from '../../src/browser/pages/rehearsal/examples.ts
 import { rehearse } from '../../src/programs/rehearsal/rehearse.ts';
 import { type Report, usualSetup, worstFirst } from '../../src/programs/rehearsal/report.ts';
 import { reportText } from '../../src/programs/rehearsal/report-text.ts';
+import { pasted, rightsOnPods } from '../story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
 
 const quick = (text: string, setup = usualSetup): Promise<Report> => rehearse(text, setup, { isQuick: true });
@@ -26,6 +27,8 @@ const spread = { topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisf
 const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
 const server = { name: 'web', image: 'nginx' };
 const one = budget({ maxUnavailable: 1 });
+const leader = { ...labels, role: 'leader' };
+const mayLabel = pasted(...rightsOnPods('patch')).manifest;
 
 const cases: readonly (readonly [name: string, manifest: string, endings: string, ids: string[]])[] = [
   ['nothing wrong', app() + one, 'ok ok ok ok', []],
@@ -79,6 +82,24 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     ['port `web` 0'],
   ],
   [
+    'a label that no Pod has',
+    app({ service: { selector: leader } }) + one,
+    'unreachable ok ok ok',
+    ['selector `web`'],
+  ],
+  [
+    'a Service for a label that the app may add',
+    app({ service: { selector: leader } }) + one + mayLabel,
+    'null ok ok ok',
+    [],
+  ],
+  [
+    'a budget for a label that the app may add',
+    app() + budget({ minAvailable: 1, selector: { matchLabels: leader } }) + mayLabel,
+    'ok ok null ok',
+    [],
+  ],
+  [
     'no hook',
     app({ container: { lifecycle: undefined, readinessProbe: undefined }, spec: { replicas: 2 } }) + one,
     'ok loses-requests loses-requests ok',
@@ -130,6 +151,23 @@ test('the number of nodes and the app are the reader’s', async () => {
 test('with one node, no line of the manifest gets the blame for an outage', async () => {
   const report = await quick(app(), { ...usualSetup, nodes: 1 });
   expect([endingsOf(report), idsOf(report)]).toEqual(['ok ok outage never-recovers', ['one node']]);
+});
+
+test.for<[object, string]>([
+  [{ volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] }, "can't leave its zone"],
+  [
+    {
+      nodeSelector: { 'node-role.kubernetes.io/control-plane': '' },
+      tolerations: [{ operator: 'Exists', effect: 'NoSchedule' }],
+    },
+    'one control-plane node',
+  ],
+])('if our cluster is why Pod %# stays down, an assumption says so', async ([pod, assumption]) => {
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const spec = { replicas: 1, strategy: { type: 'Recreate' } };
+  const report = await quick(app({ pod, spec }) + object('v1', 'PersistentVolumeClaim', claim));
+  expect(endingsOf(report)).toMatch(/never-recovers$/);
+  expect(report.assumptions).toContainEqual(expect.stringContaining(assumption));
 });
 
 test('an outage’s last shot keeps the Pods as they were when it began', async () => {

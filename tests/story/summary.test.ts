@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { moral, runWords } from '../../src/browser/pages/story/words/run-words.ts';
 import type { Story } from '../../src/programs/story/story.ts';
 import { tellStory } from '../../src/programs/story/tell.ts';
-import { NGINX, pasted, pod, service, workload } from './manifests.ts';
+import { NGINX, pasted, pod, rightsOnPods, service, workload } from './manifests.ts';
 
 const app = (fields = ''): string => `{name: app, image: example.com/shop, ${fields}}`;
 const named = (name: string, document: string): string => document.replaceAll('web', name);
@@ -118,6 +118,15 @@ test('a stand-in only listens on the declared ports', async () => {
   const declared = pod(`containers: [${app('ports: [{containerPort: 8080}]')}]`);
   const { verdict } = await tellStory(pasted(declared, service('app: web', 'port: 80')));
   expect(verdict?.fix).toContain('Set `targetPort` to `8080`');
+});
+
+test('a Service gets no request if the app may still add the label that it selects', async () => {
+  const leader = service('app: web, role: leader', 'port: 80');
+  const { verdict, summary } = await tellStory(
+    pasted(pod(`containers: [${app()}]`), leader, ...rightsOnPods('patch')),
+  );
+  expect(verdict).toBeUndefined();
+  expect(summary).toMatchObject({ results: [{ isWell: true }], mismatches: [{ line: 4 }] });
 });
 
 test('a policy that denies everything stops the request, and one that admits some Pods is named', async () => {

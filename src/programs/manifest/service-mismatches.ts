@@ -4,6 +4,7 @@ import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, series } from '../why/words.ts';
+import { lateLabels } from './late-labels.ts';
 import type { Place } from './lines.ts';
 import { isNear } from './near-names.ts';
 import { namespaceOf, type Template, wellFormed } from './templates.ts';
@@ -31,7 +32,7 @@ const unmet = (selector: Labels, { labels }: Template): [string, string][] =>
 export const selectedBy = (owner: KubeObject, selector: Labels, templates: readonly Template[]): Template[] =>
   templates.filter((each) => each.namespace === namespaceOf(owner) && unmet(selector, each).length === 0);
 
-const labelText = (labels: readonly (readonly [string, unknown])[]): string =>
+export const labelText = (labels: readonly (readonly [string, unknown])[]): string =>
   code(labels.map((label) => label.join('=')).join());
 
 /** The workload that a selector is probably meant for: one with nearly those labels, with its owner's name, or the only one. */
@@ -56,9 +57,19 @@ function selectsNothing(
   selector: Labels,
   place: Place,
   templates: readonly Template[],
+  objects: readonly KubeObject[],
 ): Mismatch {
   const meant = meantWorkload(owner, selector, templates);
   const text = `The ${owner.kind} ${code(owner.metadata.name)} selects ${labelText(Object.entries(selector))}, which matches no Pod in ${meant && meant.namespace !== namespaceOf(owner) ? 'its namespace' : 'this manifest'}.`;
+  const late = templates
+    .map((each) => lateLabels(owner, selector, each, objects))
+    .find(({ length }) => length > 0);
+  if (late)
+    return {
+      text,
+      fix: `That's fine if your app adds ${labelText(late)} while it runs, which its ServiceAccount allows.`,
+      place,
+    };
   if (!meant) return { text, fix: "That's fine if those Pods come from somewhere else.", place };
   const wrong = unmet(selector, meant);
   const has = Object.entries(meant.labels).filter(([key]) => wrong.some(([other]) => key === other));
@@ -71,11 +82,13 @@ function selectsNothing(
 export function ofServices(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
   if (templates.length === 0) return [];
   return wellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
-    const { selector = {}, ports = [], type } = service.spec ?? {};
+    const { selector = {}, ports = [], type, clusterIP } = service.spec ?? {};
     if (Object.keys(selector).length === 0 || type === 'ExternalName') return [];
     const selected = selectedBy(service, selector, templates);
     if (selected.length === 0)
-      return selectsNothing(service, selector, { document, path: ['spec', 'selector'] }, templates);
+      return selectsNothing(service, selector, { document, path: ['spec', 'selector'] }, templates, objects);
+    // A headless Service forwards nothing. Its clients connect to the Pods, on any port.
+    if (clusterIP === 'None') return [];
     const containers = selected.flatMap((template) => template.containers.map(({ container }) => container));
     const own = containers.flatMap((container) => container.ports ?? []);
     const numbers = containers.flatMap(declaredPorts);
@@ -102,13 +115,14 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
   });
 }
 
+export type Budget = KubeObject & { spec?: { selector?: { matchLabels?: Labels } } };
+
 export function ofSelectors(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
-  type Budget = KubeObject & { spec?: { selector?: { matchLabels?: Labels } } };
   return wellFormed<Budget>(objects, 'PodDisruptionBudget').flatMap(([budget, document]) => {
     const selector = budget.spec?.selector?.matchLabels;
     if (!selector || templates.length === 0 || selectedBy(budget, selector, templates).length > 0) return [];
     return {
-      ...selectsNothing(budget, selector, { document, path: ['spec', 'selector'] }, templates),
+      ...selectsNothing(budget, selector, { document, path: ['spec', 'selector'] }, templates, objects),
       workload: undefined,
     };
   });

@@ -61,7 +61,7 @@ export function wellFormed<T = KubeObject>(
 
 const fieldsLike = (names: string): Set<string> => new Set(names.split(' '));
 const listsOfObjects = fieldsLike(
-  'containers initContainers volumes volumeMounts env envFrom ports items sources imagePullSecrets topologySpreadConstraints nodeSelectorTerms matchExpressions volumeClaimTemplates rules paths webhooks',
+  'containers initContainers volumes volumeMounts env envFrom ports items sources imagePullSecrets topologySpreadConstraints nodeSelectorTerms matchExpressions volumeClaimTemplates rules paths webhooks subjects',
 );
 const listsOfText = fieldsLike('command args values accessModes');
 const texts = fieldsLike(

@@ -4,7 +4,7 @@ import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './
 import { type Fault, faultOf, sideFaultOf } from './faults.ts';
 import { obstacleOf } from './obstacles.ts';
 import type { Plan, Subject } from './plan.ts';
-import { type EventName, type EventResult, eventNames } from './report.ts';
+import { type EventName, type EventResult, eventNames, isFatal } from './report.ts';
 import { sentenceOf } from './sentences.ts';
 import { shotsOf } from './shots.ts';
 import { Stage } from './stage.ts';
@@ -82,6 +82,8 @@ function entryOf(played: Played): Entry {
 function doubtAbout(played: Played): string | undefined {
   const obstacle = played.ending === 'stuck' ? obstacleOf(played) : undefined;
   if (obstacle?.isOurs) return obstacle.text || obstacle.title;
+  const unknown = played.subject.unknowns[played.event];
+  if (unknown && !isFatal(played.ending)) return unknown;
   const hasUnknownHook = played.subject.containers.some(({ container: { lifecycle } }) => {
     const hook = lifecycle?.preStop;
     return hook && !/\bsleep\b/.test(JSON.stringify(hook));

@@ -4,13 +4,15 @@ import type { KubeObject } from '../../engine/api/object.ts';
 import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
 import { type Fit, fitCluster } from '../manifest/fit.ts';
+import { lateLabels } from '../manifest/late-labels.ts';
 import { isWorker } from '../manifest/node-labels.ts';
 import { type Manifest, readManifest } from '../manifest/read.ts';
-import { meantWorkload, selectedBy } from '../manifest/service-mismatches.ts';
+import { type Budget, labelText, meantWorkload, selectedBy } from '../manifest/service-mismatches.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from '../manifest/templates.ts';
 import { isHelmHook } from '../manifest/workloads.ts';
 import { workloadKey } from '../questions/fleet.ts';
-import { type Setup, sigterms } from './report.ts';
+import { code } from '../why/words.ts';
+import { type EventName, type Setup, sigterms } from './report.ts';
 
 export interface Autoscaler extends KubeObject {
   readonly spec?: {
@@ -28,6 +30,8 @@ export interface Subject extends Template {
   /** The Services that select it, or that are meant to. Each has its document's index. */
   readonly services: readonly (readonly [Service, number])[];
   readonly autoscaler: readonly [Autoscaler, number] | undefined;
+  /** For the events that depend on a label that the app may add while it runs, a sentence that says so. */
+  readonly unknowns: Readonly<Partial<Record<EventName, string | undefined>>>;
 }
 
 export interface Plan {
@@ -37,6 +41,8 @@ export interface Plan {
   readonly fit: Fit;
   readonly assumptions: readonly string[];
 }
+
+const ZONAL_DISKS = 'ebs.csi.aws.com';
 
 const keepsRunning = ({ workload, spec, containers, replicas }: Template): boolean =>
   !/Job$/.test(workload.kind) &&
@@ -65,7 +71,7 @@ export function planOf(text: string, setup: Setup): Plan {
       `That asks for more than ${REPLICAS_MAX} Pods, which is the limit. Try fewer replicas.`,
     );
 
-  const fit = fitCluster(objects, { workers: setup.nodes, zones: 3, provisioner: 'ebs.csi.aws.com' });
+  const fit = fitCluster(objects, { workers: setup.nodes, zones: 3, provisioner: ZONAL_DISKS });
   // As on a managed cluster, there are only workers. A control-plane node would count as a domain for spreading.
   const needsControlPlane = templates.some(({ spec: { nodeSelector, affinity } }) =>
     /node-role\.kubernetes\.io\/(?:control-plane|master)"(?!,"operator":"DoesNot)/.test(
@@ -85,6 +91,10 @@ export function planOf(text: string, setup: Setup): Plan {
     "A stand-in replaces each container's program. It listens on the declared ports and passes its probes. Commands don't run, except for a hook's `sleep`.",
     'A drain empties one node after the other, with no pause. A dead node stays in the cluster.',
     ...fit.assumptions.filter(({ id }) => id !== 'healthy' && id !== 'replaced').map((each) => each.text),
+    ...(fit.objects.some(({ provisioner }) => provisioner === ZONAL_DISKS)
+      ? ["A new volume for one node is a cloud's disk, which can't leave its zone."]
+      : []),
+    ...(needsControlPlane ? ["Besides the workers, there's one control-plane node."] : []),
   ];
   return { manifest, setup, subjects, assumptions, fit: { ...fit, options: { nodes, standIns } } };
 }
@@ -96,9 +106,23 @@ function subjectOf(
 ): Subject {
   const { workload, namespace } = template;
   const { kind, metadata } = workload;
-  const services = wellFormed<Service>(objects, 'Service').filter(([service]) => {
+  const unknownIn = (owner: KubeObject, selector: Record<string, string> = {}): string | undefined => {
+    const late = lateLabels(owner, selector, template, objects);
+    return late.length > 0 && selectedBy(owner, selector, templates).length === 0
+      ? `The ${owner.kind} ${code(owner.metadata.name)} only selects Pods if your app adds ${labelText(late)} while it runs.`
+      : undefined;
+  };
+  const all = wellFormed<Service>(objects, 'Service');
+  const unknowns = {
+    start: all.map(([each]) => unknownIn(each, each.spec?.selector)).find(Boolean),
+    drain: wellFormed<Budget>(objects, 'PodDisruptionBudget')
+      .map(([each]) => unknownIn(each, each.spec?.selector?.matchLabels))
+      .find(Boolean),
+  };
+  const services = all.filter(([service]) => {
     const { selector = {}, type } = service.spec ?? {};
-    if (Object.keys(selector).length === 0 || type === 'ExternalName') return false;
+    if (Object.keys(selector).length === 0 || type === 'ExternalName' || unknownIn(service, selector))
+      return false;
     const selected = selectedBy(service, selector, templates);
     return selected.length > 0
       ? selected.includes(template)
@@ -108,5 +132,13 @@ function subjectOf(
     const target = each.spec?.scaleTargetRef;
     return namespaceOf(each) === namespace && target?.kind === kind && target.name === metadata.name;
   });
-  return { ...template, key: workloadKey(workload), kind, name: String(metadata.name), services, autoscaler };
+  return {
+    ...template,
+    key: workloadKey(workload),
+    kind,
+    name: String(metadata.name),
+    services,
+    autoscaler,
+    unknowns,
+  };
 }

@@ -11,7 +11,9 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
   const failing = microsWhile(takes, hasDeadRoute);
   switch (ending) {
     case 'unreachable':
-      return "The Pods run, but the Service doesn't reach them.";
+      return wanted === 1
+        ? "The Pod runs, but the Service doesn't reach it."
+        : "The Pods run, but the Service doesn't reach them.";
     case 'stuck':
       if (event === 'rollout') return 'The rollout never finishes.';
       return ready > 0 ? `Only ${ready} of ${wanted} Pods ever get ready.` : 'No Pod ever gets ready.';

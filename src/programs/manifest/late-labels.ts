@@ -1,0 +1,46 @@
+/** Some apps label their own Pods while they run, such as a database that marks its primary. */
+import type { KubeObject } from '../../engine/api/object.ts';
+import type { Role, RoleBinding } from '../../engine/api/types/rbac-v1.ts';
+import { isNear } from './near-names.ts';
+import { namespaceOf, type Template, wellFormed } from './templates.ts';
+
+/**
+ * The labels in `owner`'s selector that a workload's Pods could still add themselves. There are none unless the
+ * rest of the selector matches, and the manifest lets those Pods change Pods.
+ */
+export function lateLabels(
+  owner: KubeObject,
+  selector: Readonly<Record<string, string>>,
+  template: Template,
+  objects: readonly KubeObject[],
+): [string, string][] {
+  const keys = Object.keys(template.labels);
+  const late = Object.entries(selector).filter(([key, value]) => template.labels[key] !== value);
+  const isPlausible =
+    template.namespace === namespaceOf(owner) &&
+    late.length < Object.keys(selector).length &&
+    late.every(([key]) => !keys.some((own) => own === key || isNear(own, key)));
+  return isPlausible && mayChangePods(template, objects) ? late : [];
+}
+
+const hasAny = (list: unknown, ...words: string[]): boolean =>
+  Array.isArray(list) && [...words, '*'].some((word) => list.includes(word));
+
+function mayChangePods({ spec, namespace }: Template, objects: readonly KubeObject[]): boolean {
+  const account = spec.serviceAccountName || spec.serviceAccount || 'default';
+  const bindings = wellFormed<RoleBinding>(objects, ({ kind }) => /^(?:Cluster)?RoleBinding$/.test(kind));
+  return bindings.some(([binding]) => {
+    const { subjects = [], roleRef } = binding;
+    const isOwn = subjects.some(
+      (each) => each.name === account && (each.namespace ?? namespaceOf(binding)) === namespace,
+    );
+    if (!isOwn || !roleRef) return false;
+    const [role] =
+      wellFormed<Role>(objects, String(roleRef.kind)).find(([each]) => each.metadata.name === roleRef.name) ??
+      [];
+    if (!role) return ['edit', 'admin', 'cluster-admin'].includes(roleRef.name);
+    return role.rules?.some(
+      ({ resources, verbs }) => hasAny(resources, 'pods') && hasAny(verbs, 'patch', 'update'),
+    );
+  });
+}
