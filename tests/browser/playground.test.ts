@@ -47,7 +47,7 @@ test('the experiments work one after the other, starting with an empty cluster',
   expect(await filmed(bench, 'rollout')).toMatch(/creates a ReplicaSet.*scales the ReplicaSet down to 0/s);
   expect(await filmed(bench, 'budget')).toMatch(/cordons node-\d.*the budget says no/s);
   expect(await filmed(bench, 'drain')).toMatch(/cordons node-\d.*to stop.*as ready/s);
-  expect(await filmed(bench, 'dead')).toMatch(/stops.*NotReady.*to stop.*as ready/s);
+  expect(await filmed(bench, 'dead')).toMatch(/components stop.*NotReady.*to stop.*as ready/s);
   expect(await ready()).toBe('2');
   await filmed(bench, 'drain');
   expect(await answerTo('get nodes')).not.toContain('NotReady');
