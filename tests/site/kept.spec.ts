@@ -65,9 +65,19 @@ test('a reset is undone after a reload too', async ({ page }) => {
   await expect.poll(() => codeOf(card)).toBe(original);
   await saved(page, 2);
   await page.reload();
+  // The program reruns after a short pause, which replaces the status. A poll could miss the first one.
+  const said = await card.evaluateHandle((element) => {
+    const statuses: unknown[] = [];
+    new MutationObserver(() =>
+      statuses.push(element.querySelector('[data-part="status"]')?.textContent),
+    ).observe(element, { subtree: true, childList: true, characterData: true });
+    return statuses;
+  });
   await card.getByRole('button', { name: 'Undo reset' }).click();
   await expect.poll(() => codeOf(card)).toBe(mine);
-  await expect(statusOf(card)).toHaveText('Your program is back');
+  await expect(statusOf(card)).toHaveText('Ran with your change');
+  await expect(outputOf(card)).toContainText('mine');
+  expect(await said.jsonValue()).toContain('Your program is back');
 });
 
 test('the history has every text with its time: compare, bring back', async ({ page }) => {
