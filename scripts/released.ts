@@ -11,7 +11,7 @@ import { movedSources } from '../src/build/book/moved-sources.ts';
 import { publicSurface } from '../src/build/book/public-surface.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
-import { formerPrograms } from '../src/programs/mystery-progress.ts';
+import { formerPrograms } from '../src/explain/mystery/mystery-progress.ts';
 
 export const LISTS = 'tests/released';
 

@@ -124,9 +124,9 @@ describe('the rules', () => {
   test('the parts of src import only what the table allows, in every kind of file', () => {
     const findings = (path: string, text: string) => partsImportWhatTheyMay([file(path, text)]);
     expect(
-      findings('src/programs/a.ts', "import '#engine';\nimport type { B } from '../browser/b.ts';"),
+      findings('src/runtime/a.ts', "import '#engine';\nimport type { B } from '../browser/b.ts';"),
     ).toEqual([
-      'src/programs/a.ts:2: imports src/browser/b.ts, but src/programs may import src/engine (scripts/lint/source-structure.ts)',
+      'src/runtime/a.ts:2: imports src/browser/b.ts, but src/runtime may import src/engine (scripts/lint/source-structure.ts)',
     ]);
     expect(
       findings('src/browser/pictures/world/a.tsx', "import '../../../build/b.ts';\nconst a = <p>It's</p>;"),
@@ -189,7 +189,7 @@ describe('the rules', () => {
       file('package.json', '"golden": "node tests/golden/run.ts"'),
       file('src/engine/index.ts', "export { a } from './a.ts';"),
       file('src/engine/a.ts', 'const worker = "sandbox/worker.ts";'),
-      file('src/programs/sandbox/worker.ts'),
+      file('src/runtime/sandbox/worker.ts'),
       file('src/engine/lonely.ts'),
       file('tests/engine/lonely.test.ts', "import '../../src/engine/lonely.ts';"),
       file('tests/golden/run.ts', "import './difference.ts'; import '../../src/engine/index.ts';"),

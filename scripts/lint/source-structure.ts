@@ -5,14 +5,23 @@ import type { Rule } from './tidy.ts';
 /** What each part may import besides itself. No part imports from `scripts` or `tests`. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   'src/engine': [],
-  'src/programs': ['src/engine'],
-  'src/cli': ['src/engine', 'src/programs', 'package.json'],
+  'src/runtime': ['src/engine'],
+  'src/explain': ['src/engine', 'src/runtime'],
+  'src/cli': ['src/engine', 'src/runtime', 'src/explain', 'package.json'],
   // The class view shows what the workshop's server stores, and the Lab starts with programs from the book.
-  'src/browser': ['src/engine', 'src/programs', 'src/cli/workshop/class', 'content/cells', 'package.json'],
+  'src/browser': [
+    'src/engine',
+    'src/runtime',
+    'src/explain',
+    'src/cli/workshop/class',
+    'content/cells',
+    'package.json',
+  ],
   // The build renders pages with the same code that updates them in the browser.
   'src/build': [
     'src/engine',
-    'src/programs',
+    'src/runtime',
+    'src/explain',
     'src/cli',
     'src/browser',
     'components',

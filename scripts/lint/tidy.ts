@@ -41,7 +41,7 @@ const homes: Readonly<Record<string, string>> = {
   Scene: 'src/browser/pictures/close-ups/scene.ts',
   Moment: 'src/browser/state/run/run.ts',
   Verdict: 'src/engine/plugin-api/scheduling/framework.ts',
-  nameOf: 'src/programs/questions/run.ts',
+  nameOf: 'src/explain/questions/run.ts',
 };
 const declaration = new RegExp(
   `^(?:export )?(?:type|interface|class|function|const) (${Object.keys(homes).join('|')})\\b`,

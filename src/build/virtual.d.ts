@@ -1,13 +1,13 @@
 declare module 'virtual:emit-calls' {
   /** Where the engine emits events (src/build/bundles/emit-calls.ts). */
-  const calls: import('../programs/emit-call.ts').EmitCall[];
+  const calls: import('../explain/emit-call.ts').EmitCall[];
   export default calls;
 }
 
 declare module 'virtual:headline' {
   /** The program of the headline command. */
   export const text: string;
-  /** Where its types are (src/programs/types-in-text.ts). */
+  /** Where its types are (src/runtime/link/types-in-text.ts). */
   export const types: string | undefined;
 }
 

@@ -8,10 +8,10 @@ import { registerHooks } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Cluster, type ClusterOptions, host } from '#engine';
-import { plainText } from '../programs/bridge/decoded-text.ts';
-import { cellErrorFrom } from '../programs/errors.ts';
-import { readSource } from '../programs/link.ts';
-import { type LinkedModule, originalPosition } from '../programs/linked-module.ts';
+import { plainText } from '../runtime/bridge/decoded-text.ts';
+import { cellErrorFrom } from '../runtime/errors/errors.ts';
+import { readSource } from '../runtime/link/link.ts';
+import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';
 import { UserError } from './user-error.ts';
 
 export interface ProgramRun {

@@ -1,6 +1,6 @@
 /** All four events of a Deployment with three replicas. The goal is two seconds. */
-import { rehearse } from '../../src/programs/rehearsal/rehearse.ts';
-import { usualSetup } from '../../src/programs/rehearsal/report.ts';
+import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
+import { usualSetup } from '../../src/explain/rehearsal/report.ts';
 import { app, budget } from '../rehearsal/manifests.ts';
 import { type Bench, median } from './bench.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import { bookSteps, stepNumbered } from '../../src/build/book/steps.ts';
-import { stepTitles } from '../../src/programs/step-titles.ts';
+import { stepTitles } from '../../src/explain/step-titles.ts';
 import { solutions } from '../close-ups/solutions.ts';
 
 const NOTES = 'content/workshop/steps.mdx';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { placedThings } from '../../src/build/book/placed-things.ts';
 import { mistakesInWorkshop } from '../../src/build/book/workshop-text.ts';
-import { stepTitles } from '../../src/programs/step-titles.ts';
+import { stepTitles } from '../../src/explain/step-titles.ts';
 
 const things = placedThings();
 

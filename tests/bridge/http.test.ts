@@ -2,7 +2,7 @@
 import { request } from 'node:http';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type ClusterOptions } from '#engine';
-import { type ListeningServer, type ListenOptions, listen } from '../../src/programs/bridge/http.ts';
+import { type ListeningServer, type ListenOptions, listen } from '../../src/runtime/bridge/http.ts';
 
 const started: ListeningServer[] = [];
 

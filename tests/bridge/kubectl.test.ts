@@ -9,10 +9,10 @@ import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { freePort } from '../../scripts/free-port.ts';
-import { type ListeningServer, listen } from '../../src/programs/bridge/http.ts';
+import { type ListeningServer, listen } from '../../src/runtime/bridge/http.ts';
 import { serveListener } from '../standin/servers.ts';
 
-const command = resolve(import.meta.dirname, '../../src/programs/bridge/kubectl.ts');
+const command = resolve(import.meta.dirname, '../../src/runtime/bridge/kubectl.ts');
 let server: ListeningServer;
 
 beforeAll(async () => {

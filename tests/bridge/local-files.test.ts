@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Flags } from '../../src/engine/kubectl/command-line/flags.ts';
-import { inputOf } from '../../src/programs/bridge/local-files.ts';
+import { inputOf } from '../../src/runtime/bridge/local-files.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { buildRuntimeAssets } from '../../src/build/bundles/build-engine.ts';
-import { projectFiles } from '../../src/programs/webcontainer/project.ts';
+import { projectFiles } from '../../src/runtime/webcontainer/project.ts';
 
 let folder: string;
 const running: ChildProcess[] = [];

@@ -4,8 +4,8 @@ import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import type { WebSocket } from 'ws';
 import { Simulation } from '../../src/engine/sim/simulation.ts';
-import { channels, messageOn } from '../../src/programs/bridge/streams/channels.ts';
-import { remotePort, remoteProcess } from '../../src/programs/bridge/streams/client.ts';
+import { channels, messageOn } from '../../src/runtime/bridge/streams/channels.ts';
+import { remotePort, remoteProcess } from '../../src/runtime/bridge/streams/client.ts';
 
 const fakeSocket = () => Object.assign(new EventEmitter(), { resume() {}, terminate() {} }) as WebSocket;
 

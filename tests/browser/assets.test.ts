@@ -1,7 +1,7 @@
 /** The files of the runtime, when only some of them can be had. */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { fetchAssets } from '../../src/programs/assets.ts';
+import { fetchAssets } from '../../src/runtime/assets.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 

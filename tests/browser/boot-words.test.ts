@@ -5,7 +5,7 @@ import {
   likelyCause,
   whyImpossible,
   wordsOfError,
-} from '../../src/programs/webcontainer/boot-words.ts';
+} from '../../src/runtime/webcontainer/boot-words.ts';
 
 const facts: BootFacts = {
   connected: false,

@@ -1,7 +1,7 @@
 /** StackBlitz's client for unit tests: it boots a container when the test says so. tests/standin has one that runs programs. */
 import { vi } from 'vitest';
-import { type FromNode, lineFromNode, readToNode } from '../../src/programs/webcontainer/lines.ts';
-import { SELF_TEST_PRINTS } from '../../src/programs/webcontainer/self-test.ts';
+import { type FromNode, lineFromNode, readToNode } from '../../src/runtime/webcontainer/lines.ts';
+import { SELF_TEST_PRINTS } from '../../src/runtime/webcontainer/self-test.ts';
 
 /** One container at a time, as with the real client, and an event for internal errors. */
 export class FakeClient {

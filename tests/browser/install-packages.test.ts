@@ -1,6 +1,6 @@
 import { builtinModules } from 'node:module';
 import { expect, test } from 'vitest';
-import { packagesOf } from '../../src/programs/webcontainer/install-packages.ts';
+import { packagesOf } from '../../src/runtime/webcontainer/install-packages.ts';
 
 test('a package is named once, without the file in it', () => {
   const imports = [

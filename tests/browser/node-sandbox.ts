@@ -3,8 +3,8 @@
 import type { ClusterShelf } from '../../src/browser/state/run/left-cluster.ts';
 import { PageStore } from '../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../src/browser/state/run/runtimes.ts';
-import type { CellRuntime, RunOptions } from '../../src/programs/protocol.ts';
-import { createRunState } from '../../src/programs/run-state.ts';
+import type { CellRuntime, RunOptions } from '../../src/runtime/protocol.ts';
+import { createRunState } from '../../src/runtime/run/run-state.ts';
 import { type CellRun, runText } from '../content/run-cell.ts';
 
 /** @returns the store, and the options of each run that it has started */

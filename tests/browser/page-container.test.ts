@@ -1,16 +1,16 @@
 /** The page's one WebContainer, with a client that's told when to boot. tests/site/page-container.spec.ts has it in a browser. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { ContainerState } from '../../src/programs/webcontainer/page-container.ts';
+import type { ContainerState } from '../../src/runtime/webcontainer/page-container.ts';
 import { FakeClient, leavePage, pageWith } from './fake-client.ts';
 
 let client: FakeClient;
 let states: ContainerState[];
-let page: typeof import('../../src/programs/webcontainer/page-container.ts');
+let page: typeof import('../../src/runtime/webcontainer/page-container.ts');
 
 beforeEach(async () => {
   client = new FakeClient();
   await pageWith(client);
-  page = await import('../../src/programs/webcontainer/page-container.ts');
+  page = await import('../../src/runtime/webcontainer/page-container.ts');
   states = [];
   page.followContainer((state) => states.push(state));
 });

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { type LeftCluster, sessionShelf } from '../../src/browser/state/run/left-cluster.ts';
 import type { PageStore } from '../../src/browser/state/run/page-store.ts';
 import type { RunRequest } from '../../src/browser/state/run/run.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../src/programs/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { nodeStore } from './node-sandbox.ts';
 
 const programOf = (text: string) => ({ files: { 'a.ts': text }, entry: 'a.ts' });

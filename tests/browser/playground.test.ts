@@ -8,8 +8,8 @@ import { filmOf } from '../../src/browser/pictures/world/run/film.ts';
 import type { PageRun } from '../../src/browser/state/run/run.ts';
 import { Terminal } from '../../src/browser/state/terminal/terminal.ts';
 import { Playback } from '../../src/browser/widgets/player/playback.ts';
-import { fleetsAt } from '../../src/programs/questions/fleet.ts';
-import { typedProgram } from '../../src/programs/typed-program.ts';
+import { fleetsAt } from '../../src/explain/questions/fleet.ts';
+import { typedProgram } from '../../src/runtime/replay/typed-program.ts';
 import { runText } from '../content/run-cell.ts';
 import { nodeStore } from './node-sandbox.ts';
 

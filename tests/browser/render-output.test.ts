@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { outputHtml } from '../../src/build/book/output-html.ts';
 import { Cluster, type MutatingHook, patched, type ScorePlugin, type View } from '../../src/engine/index.ts';
-import type { Output } from '../../src/programs/protocol.ts';
+import type { Output } from '../../src/runtime/protocol.ts';
 
 const log = (text: string): Output => ({ kind: 'log', level: 'log', text });
 const renderView = (view: View): string => outputHtml([{ kind: 'view', view, text: '' }]);

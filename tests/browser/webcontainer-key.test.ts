@@ -12,7 +12,7 @@ test.each([
 ])('PUBLIC_WEBCONTAINER_KEY: %s', async (_case, value, expected) => {
   vi.stubEnv('PUBLIC_WEBCONTAINER_KEY', value);
   const { offersWebContainer, webContainerKey } = await import(
-    '../../src/programs/webcontainer/webcontainer-key.ts'
+    '../../src/runtime/webcontainer/webcontainer-key.ts'
   );
   expect({ offered: offersWebContainer, key: webContainerKey }).toEqual(expected);
 });

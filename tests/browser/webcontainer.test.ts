@@ -5,7 +5,7 @@ import {
   exitCodes,
   type RunMessage,
   type RunningProgram,
-} from '../../src/programs/protocol.ts';
+} from '../../src/runtime/protocol.ts';
 import { FakeClient, type FakeContainer, leavePage, pageWith } from './fake-client.ts';
 
 let client: FakeClient;
@@ -13,7 +13,7 @@ let runtime: CellRuntime;
 beforeEach(async () => {
   client = new FakeClient();
   await pageWith(client);
-  const { createWebContainer } = await import('../../src/programs/webcontainer/webcontainer.ts');
+  const { createWebContainer } = await import('../../src/runtime/webcontainer/webcontainer.ts');
   runtime = createWebContainer({ load: async () => '{ "engine": [] }' });
 });
 afterEach(leavePage);

@@ -9,7 +9,7 @@ import {
   type MutatingHook,
   type ScorePlugin,
 } from '../../src/engine/index.ts';
-import type { Output } from '../../src/programs/protocol.ts';
+import type { Output } from '../../src/runtime/protocol.ts';
 
 interface Program {
   readonly options?: ClusterOptions;

@@ -9,7 +9,7 @@ import { Kubelet } from '../../src/engine/kubelet/kubelet.ts';
 import { Scheduler } from '../../src/engine/scheduler/scheduler.ts';
 import { Simulation } from '../../src/engine/sim/simulation.ts';
 import { Trace } from '../../src/engine/trace/trace.ts';
-import { clockThatReads } from '../../src/programs/bridge/wall-clock.ts';
+import { clockThatReads } from '../../src/runtime/bridge/wall-clock.ts';
 
 export function startScheduler(sim: Simulation, transport: Transport, config?: string): Promise<void> {
   const client = new ApiClient(transport, 'kube-scheduler');

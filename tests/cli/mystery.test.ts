@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { play as playInThread, startThread } from '../../src/cli/mystery/play.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { example, parsed } from '../mysteries/book-mysteries.ts';
 
 const main = join(import.meta.dirname, '../../src/cli/main.ts');

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import * as engine from '#engine';
 import { version } from '../../package.json';
 import { installCommand } from '../../src/build/book/site.ts';
-import { listen } from '../../src/programs/bridge/http.ts';
-import { HttpTransport } from '../../src/programs/bridge/http-transport.ts';
+import { listen } from '../../src/runtime/bridge/http.ts';
+import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { runToEnd } from '../interop/real-programs.ts';
 import { followStep, installPackage, nodes, otherPods, promised, type StepName } from './book-commands.ts';
 import { realTimeSimulation, startScheduler } from './components.ts';

@@ -5,7 +5,7 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { type Setting, settingsIn } from '../../src/browser/pictures/close-ups/settings.ts';
 import { cellsIn, withEdits } from '../../src/build/book/placed-cells.ts';
 import { partOneSteps } from '../../src/build/book/steps.ts';
-import type { Run } from '../../src/programs/questions/run.ts';
+import type { Run } from '../../src/explain/questions/run.ts';
 import { cells, runCell } from '../content/run-cell.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };

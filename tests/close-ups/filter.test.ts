@@ -5,7 +5,7 @@ import { type Facts, read as readFilter } from '../../src/browser/pictures/close
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { read as readScore } from '../../src/browser/pictures/close-ups/steps/score/facts.ts';
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
-import { ofKind } from '../../src/programs/questions/run.ts';
+import { ofKind } from '../../src/explain/questions/run.ts';
 import { draw, play, programOf, runText, runWith } from './play.ts';
 
 const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);

@@ -9,7 +9,7 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../src/browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
 import { type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
-import type { Run } from '../../src/programs/questions/run.ts';
+import type { Run } from '../../src/explain/questions/run.ts';
 import { cells, runText as runProgram } from '../content/run-cell.ts';
 
 export const programOf = ({ program }: Pick<CloseUp, 'program'>): string =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { linesOf } from '../../src/programs/questions/lines.ts';
-import { podVersions } from '../../src/programs/questions/versions.ts';
+import { linesOf } from '../../src/explain/questions/lines.ts';
+import { podVersions } from '../../src/explain/questions/versions.ts';
 import { runWith } from './play.ts';
 
 const lines = linesOf(podVersions(await runWith(''), 'default/nginx'));

@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { host, type TraceEvent } from '#engine';
 import { answerFile } from '../../src/build/book/yaml-in-program.ts';
-import type { Check, CheckResult } from '../../src/programs/checks.ts';
+import type { Check, CheckResult } from '../../src/explain/exercise/checks.ts';
 import { slowUnless } from '../soak.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { cells, programOf, runCell } from './run-cell.ts';

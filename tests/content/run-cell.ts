@@ -5,8 +5,8 @@ import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine
 import { programWith } from '../../src/browser/widgets/cell/source.ts';
 import { yamlIn } from '../../src/build/book/yaml-in-program.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
-import { needsNode } from '../../src/programs/needs-node.ts';
-import { receivedMessage } from '../../src/programs/received-message.ts';
+import { needsNode } from '../../src/runtime/needs-node.ts';
+import { receivedMessage } from '../../src/runtime/run/received-message.ts';
 
 export const cells = resolve(import.meta.dirname, '../../content/cells');
 

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
 import { yamlIn } from '../../src/build/book/yaml-in-program.ts';
-import type { Check } from '../../src/programs/checks.ts';
+import type { Check } from '../../src/explain/exercise/checks.ts';
 import { cells, programFor, runText } from './run-cell.ts';
 
 const read = (file: string): string => readFileSync(join(cells, file), 'utf8');

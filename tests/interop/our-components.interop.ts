@@ -2,7 +2,7 @@
 import { Agent } from 'node:https';
 import { expect, test } from 'vitest';
 import { authorityIn, clientCertificate } from '../../src/cli/server/certificates.ts';
-import { HttpTransport } from '../../src/programs/bridge/http-transport.ts';
+import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { realTimeSimulation, startKubelet, startScheduler } from '../cli/components.ts';
 import { record } from '../cli/recorded.ts';
 import { type Entry, recording } from '../cli/recorded-transport.ts';

@@ -1,9 +1,9 @@
 /** Reading pasted text, fitting a cluster to it, and finding its mismatches. None of this runs a cluster. */
 import { expect, test } from 'vitest';
-import { fitCluster } from '../../src/programs/manifest/fit.ts';
-import { lineOf, pathOf } from '../../src/programs/manifest/lines.ts';
-import { mismatchesOf } from '../../src/programs/manifest/mismatches.ts';
-import { readManifest } from '../../src/programs/manifest/read.ts';
+import { fitCluster } from '../../src/explain/manifest/fit.ts';
+import { lineOf, pathOf } from '../../src/explain/manifest/lines.ts';
+import { mismatchesOf } from '../../src/explain/manifest/mismatches.ts';
+import { readManifest } from '../../src/explain/manifest/read.ts';
 import { NGINX, pasted, pod, rightsOnPods, service } from '../story/manifests.ts';
 
 const POD =

@@ -1,7 +1,7 @@
 /** The book's mysteries, read from their files. */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Mystery } from '../../src/programs/mystery/format.ts';
-import { parseMystery } from '../../src/programs/mystery/parse.ts';
+import type { Mystery } from '../../src/explain/mystery/format.ts';
+import { parseMystery } from '../../src/explain/mystery/parse.ts';
 
 const folder = new URL('../../content/mysteries/', import.meta.url);
 

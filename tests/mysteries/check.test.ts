@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import * as engine from '#engine';
-import { link } from '../../src/programs/link.ts';
-import { checkMystery } from '../../src/programs/mystery/check.ts';
-import { objectsIn, unmetCondition } from '../../src/programs/mystery/conditions.ts';
-import { checkProgram, mysteryProgram } from '../../src/programs/mystery/program.ts';
-import { runLine, startMystery } from '../../src/programs/mystery/run.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
-import type { TypedCommand } from '../../src/programs/typed-commands.ts';
+import { checkMystery } from '../../src/explain/mystery/check.ts';
+import { objectsIn, unmetCondition } from '../../src/explain/mystery/conditions.ts';
+import { checkProgram, mysteryProgram } from '../../src/explain/mystery/program.ts';
+import { runLine, startMystery } from '../../src/explain/mystery/run.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { link } from '../../src/runtime/link/link.ts';
+import type { TypedCommand } from '../../src/runtime/replay/typed-commands.ts';
 import { bookMystery, example, parsed } from './book-mysteries.ts';
 
 test('the check repeats what was typed at the prompt, with the same Pod names', async () => {

@@ -1,6 +1,6 @@
 /** How a goal compares a field with the value that it wants. */
 import { expect, test } from 'vitest';
-import { mismatch } from '../../src/programs/mystery/conditions.ts';
+import { mismatch } from '../../src/explain/mystery/conditions.ts';
 
 test.each([
   [80, '80', undefined],

@@ -1,6 +1,6 @@
 /** The part of the rule in docs/mysteries.md that can be counted. */
 import { expect, test } from 'vitest';
-import { seedsToCover, variantOf } from '../../src/programs/mystery/variant.ts';
+import { seedsToCover, variantOf } from '../../src/explain/mystery/variant.ts';
 import { bookMystery, ids } from './book-mysteries.ts';
 
 test.each(ids)('%s takes as many commands as its rating says', (id) => {

@@ -1,9 +1,9 @@
 /** What a goal does and doesn't notice, and what its author is told about it. */
 import { describe, expect, test } from 'vitest';
-import { verdictOn } from '../../src/programs/mystery/check.ts';
-import { rehearse } from '../../src/programs/mystery/rehearse.ts';
-import { runLine, startMystery } from '../../src/programs/mystery/run.ts';
-import { type Variant, variantOf } from '../../src/programs/mystery/variant.ts';
+import { verdictOn } from '../../src/explain/mystery/check.ts';
+import { rehearse } from '../../src/explain/mystery/rehearse.ts';
+import { runLine, startMystery } from '../../src/explain/mystery/run.ts';
+import { type Variant, variantOf } from '../../src/explain/mystery/variant.ts';
 import { bookMystery, parsed } from './book-mysteries.ts';
 
 const FIX = 'kubectl create configmap wanted';

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { readAttempt, saveAttempt, variantFor } from '../../src/browser/state/saved-work/mystery-attempts.ts';
-import { verdictOn } from '../../src/programs/mystery/check.ts';
-import { startMystery } from '../../src/programs/mystery/run.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
-import { retype } from '../../src/programs/rewind.ts';
+import { verdictOn } from '../../src/explain/mystery/check.ts';
+import { startMystery } from '../../src/explain/mystery/run.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { retype } from '../../src/runtime/replay/rewind.ts';
 import { bookMystery } from './book-mysteries.ts';
 
 const { name, saved, printed } = JSON.parse(

@@ -1,9 +1,9 @@
 /** Fixes that no file mentions. The goals are about outcomes, so honest ones count and lazy ones don't. */
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { verdictOn } from '../../src/programs/mystery/check.ts';
-import { runLine, startMystery } from '../../src/programs/mystery/run.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
+import { verdictOn } from '../../src/explain/mystery/check.ts';
+import { runLine, startMystery } from '../../src/explain/mystery/run.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { bookMystery } from './book-mysteries.ts';
 
 /** The commands take the place of the file's fix, so that its names are filled in. */

@@ -6,10 +6,10 @@ import { type Facts, wrongFor } from '../../src/browser/pictures/close-ups/steps
 import { bookMystery } from '../../src/build/book/mysteries.ts';
 import { places } from '../../src/build/book/symptoms.ts';
 import { Cluster } from '../../src/engine/index.ts';
-import { MYSTERY_BYTES_MAX } from '../../src/programs/mystery/limits.ts';
-import { parseMystery } from '../../src/programs/mystery/parse.ts';
-import { rehearse } from '../../src/programs/mystery/rehearse.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
+import { MYSTERY_BYTES_MAX } from '../../src/explain/mystery/limits.ts';
+import { parseMystery } from '../../src/explain/mystery/parse.ts';
+import { rehearse } from '../../src/explain/mystery/rehearse.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { pictureOf } from './picture.ts';
 
 describe('an address', () => {

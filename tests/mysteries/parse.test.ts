@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { mysteryJsonSchema } from '../../src/programs/mystery/format.ts';
-import { parseMystery } from '../../src/programs/mystery/parse.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
-import { stepTitles } from '../../src/programs/step-titles.ts';
+import { mysteryJsonSchema } from '../../src/explain/mystery/format.ts';
+import { parseMystery } from '../../src/explain/mystery/parse.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { stepTitles } from '../../src/explain/step-titles.ts';
 import { example, parsed } from './book-mysteries.ts';
 
 function problemsOf(input: Uint8Array | string): string[] {

@@ -3,9 +3,9 @@
 import { failedScene, showingFault } from '../../src/browser/pages/mysteries/failed-scene.ts';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import { stepNumbered } from '../../src/build/book/steps.ts';
-import { startMystery } from '../../src/programs/mystery/run.ts';
-import type { Variant } from '../../src/programs/mystery/variant.ts';
-import type { Run } from '../../src/programs/questions/run.ts';
+import { startMystery } from '../../src/explain/mystery/run.ts';
+import type { Variant } from '../../src/explain/mystery/variant.ts';
+import type { Run } from '../../src/explain/questions/run.ts';
 import { type Drawn, draw } from '../close-ups/play.ts';
 
 /** @param known the run that shows this cause, if the test has it already */

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { host } from '#engine';
-import { rehearse } from '../../src/programs/mystery/rehearse.ts';
-import { difficulties, topics } from '../../src/programs/mystery/topics.ts';
-import { seedsToCover, variantOf } from '../../src/programs/mystery/variant.ts';
+import { rehearse } from '../../src/explain/mystery/rehearse.ts';
+import { difficulties, topics } from '../../src/explain/mystery/topics.ts';
+import { seedsToCover, variantOf } from '../../src/explain/mystery/variant.ts';
 import { slowUnless } from '../soak.ts';
 import { bookMystery, ids } from './book-mysteries.ts';
 import { pictureOf } from './picture.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { probesOf } from '../../src/browser/pictures/world/story/beats.ts';
-import type { StoryContainer } from '../../src/programs/story/story.ts';
+import type { StoryContainer } from '../../src/explain/story/story.ts';
 
 test.each([
   [[], []],

@@ -10,8 +10,8 @@ import { posterSvg } from '../../src/browser/pictures/world/story/poster-file.ts
 import { stillsOf } from '../../src/browser/pictures/world/story/stills.tsx';
 import { stopsOf } from '../../src/browser/pictures/world/story/timeline.ts';
 import { framingOf, labelsIn, World } from '../../src/browser/pictures/world/story/world.tsx';
-import type { Story } from '../../src/programs/story/story.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
+import type { Story } from '../../src/explain/story/story.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
 
 const manifest = (...objects: object[]) => ({
   command: '',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { rehearsalFragment, rehearsalIn } from '../../src/browser/pages/rehearsal/link.ts';
-import { pathOf } from '../../src/programs/manifest/lines.ts';
-import { edited } from '../../src/programs/rehearsal/edit.ts';
-import { usualSetup } from '../../src/programs/rehearsal/report.ts';
+import { pathOf } from '../../src/explain/manifest/lines.ts';
+import { edited } from '../../src/explain/rehearsal/edit.ts';
+import { usualSetup } from '../../src/explain/rehearsal/report.ts';
 
 const edit = (text: string, field: string, value?: unknown) =>
   edited(`kind: A\n---\nkind: B\n${text}`, [{ document: 1, path: pathOf(field), value }]);

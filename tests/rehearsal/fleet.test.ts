@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { nodeReason } from '../../src/browser/pictures/fleet/reasons.ts';
-import { fleetsAt } from '../../src/programs/questions/fleet.ts';
+import { fleetsAt } from '../../src/explain/questions/fleet.ts';
 
 const tainted = { name: 'c', taints: [{ key: 'gpu', effect: 'NoSchedule' as const }] };
 

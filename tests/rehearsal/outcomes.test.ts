@@ -2,9 +2,9 @@
 /** One manifest for each class of fault, and healthy ones that look like them. */
 import { expect, test } from 'vitest';
 import { rehearsalExamples } from '../../src/browser/pages/rehearsal/examples.ts';
-import { rehearse } from '../../src/programs/rehearsal/rehearse.ts';
-import { type Report, usualSetup, worstFirst } from '../../src/programs/rehearsal/report.ts';
-import { reportText } from '../../src/programs/rehearsal/report-text.ts';
+import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
+import { type Report, usualSetup, worstFirst } from '../../src/explain/rehearsal/report.ts';
+import { reportText } from '../../src/explain/rehearsal/report-text.ts';
 import { pasted, rightsOnPods } from '../story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
 

@@ -7,18 +7,23 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { bundled } from '../../src/build/bundles/build-engine.ts';
-import * as whole from '../../src/programs/link.ts';
-import { relink } from '../../src/programs/linked-module.ts';
+import * as whole from '../../src/runtime/link/link.ts';
+import { relink } from '../../src/runtime/link/linked-module.ts';
 import { isSoak } from '../soak.ts';
 
 const root = resolve(import.meta.dirname, '../..');
-const sources = globSync('{src/engine,src/programs,src/browser,content/cells}/**/*.ts', { cwd: root }).sort();
+const sources = globSync('{src/engine,src/runtime,src/explain,src/browser,content/cells}/**/*.ts', {
+  cwd: root,
+}).sort();
 
 test('the bundled stripper gives what the package gives', { tags: ['slow'] }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'one-pod-stripper-'));
   try {
     const file = join(folder, 'link.mjs');
-    await writeFile(file, await bundled(join(root, 'src/programs/link.ts'), { format: 'esm', minify: true }));
+    await writeFile(
+      file,
+      await bundled(join(root, 'src/runtime/link/link.ts'), { format: 'esm', minify: true }),
+    );
     const small = (await import(pathToFileURL(file).href)) as typeof whole;
     const linked = ({ link, exportsOf }: typeof whole, source: string) => {
       try {

@@ -4,7 +4,7 @@ import { nodeOptions } from '../../src/engine/cluster/initial-objects.ts';
 import { firstState } from '../../src/engine/cluster/standalone/saved-state.ts';
 import { startStandalone } from '../../src/engine/cluster/standalone/standalone.ts';
 import { micros } from '../../src/engine/sim/time.ts';
-import { clockThatReads } from '../../src/programs/bridge/wall-clock.ts';
+import { clockThatReads } from '../../src/runtime/bridge/wall-clock.ts';
 
 const certificate = { commonName: 'admin', organizations: ['system:masters'] };
 

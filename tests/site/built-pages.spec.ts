@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { builtPack, PACK_BYTES_MAX } from '../../src/build/workshop-pack/pack.ts';
-import { stepTitles } from '../../src/programs/step-titles.ts';
+import { stepTitles } from '../../src/explain/step-titles.ts';
 import { lookups, pages, readersWay, stepPages } from './fixtures.ts';
 import { oldPlaces } from './old-places.ts';
 

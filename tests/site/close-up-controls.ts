@@ -1,7 +1,7 @@
 /** Works a close-up's controls as a reader does, with the mouse or with the keyboard. */
 import type { Locator, Page } from '@playwright/test';
 import type { Setting } from '../../src/browser/pictures/close-ups/settings.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../src/programs/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { expect } from './fixtures.ts';
 
 export type Hand = 'mouse' | 'keyboard';

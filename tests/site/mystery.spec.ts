@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
 import { desktop, everythingFetched, expect, overflow, phone, test, violations } from './fixtures.ts';

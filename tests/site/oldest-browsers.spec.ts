@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { type TooNew, tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
-import { FIRST_RUN } from '../../src/programs/assets.ts';
+import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { cell, run } from './cell-card.ts';
 
 const files = (): string[] =>

@@ -1,6 +1,6 @@
 /** The page's one WebContainer: how it boots, and what the page says about it. */
 import { expect, type Page, test } from '@playwright/test';
-import type { ContainerOptions } from '../../src/programs/webcontainer/page-container.ts';
+import type { ContainerOptions } from '../../src/runtime/webcontainer/page-container.ts';
 import { serveSilence, serveStandIn } from '../standin/servers.ts';
 import { logs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';

@@ -7,7 +7,7 @@ import { readdir } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { importedFiles, runAtBuild } from '../../src/build/prerender/prerender.ts';
-import { needsNode } from '../../src/programs/needs-node.ts';
+import { needsNode } from '../../src/runtime/needs-node.ts';
 import { soakUnless } from '../soak.ts';
 import { outputs } from './runtime-contract.ts';
 import type { RunRequest } from './runtime-page.ts';

@@ -3,7 +3,7 @@
  * small engine of tests/browser/fake-engine.ts. Texts are compared in full, so that their wording is reviewed.
  */
 import { expect } from '@playwright/test';
-import type { CellError, RunMessage } from '../../src/programs/protocol.ts';
+import type { CellError, RunMessage } from '../../src/runtime/protocol.ts';
 import type { RunRequest, RunResult } from './runtime-page.ts';
 
 export interface ContractCase {

@@ -4,19 +4,16 @@ import { h, render } from 'preact';
 import { describe } from '../../src/browser/base/words/event-words.ts';
 import { Output } from '../../src/browser/pictures/output/output.tsx';
 import { EventWords } from '../../src/browser/pictures/output/trace-list.tsx';
-import { fetchAssets } from '../../src/programs/assets.ts';
-import type { CellRuntime, CommandResult, RunMessage, RunningProgram } from '../../src/programs/protocol.ts';
-import { createSandbox } from '../../src/programs/sandbox/sandbox.ts';
+import { fetchAssets } from '../../src/runtime/assets.ts';
+import type { CellRuntime, CommandResult, RunMessage, RunningProgram } from '../../src/runtime/protocol.ts';
+import { createSandbox } from '../../src/runtime/sandbox/sandbox.ts';
 import {
   type ContainerOptions,
   type ContainerState,
   followContainer,
   restartContainer,
-} from '../../src/programs/webcontainer/page-container.ts';
-import {
-  createWebContainer,
-  type WebContainerRuntime,
-} from '../../src/programs/webcontainer/webcontainer.ts';
+} from '../../src/runtime/webcontainer/page-container.ts';
+import { createWebContainer, type WebContainerRuntime } from '../../src/runtime/webcontainer/webcontainer.ts';
 
 export interface RunRequest {
   files: Record<string, string>;

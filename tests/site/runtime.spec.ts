@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { freePort } from '../../scripts/free-port.ts';
-import { typesInText } from '../../src/programs/types-in-text.ts';
+import { typesInText } from '../../src/runtime/link/types-in-text.ts';
 import { type StandIn, serveStandIn } from '../standin/servers.ts';
 import { contract, errors, logs } from './runtime-contract.ts';
 import type { RunRequest } from './runtime-page.ts';

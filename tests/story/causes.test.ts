@@ -1,8 +1,8 @@
 /** A verdict depends on causes, and on no sentence. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { StoryInput } from '../../src/programs/story/input.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
-import * as words from '../../src/programs/why/causes/words.ts';
+import type { StoryInput } from '../../src/explain/story/input.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
+import * as words from '../../src/explain/why/causes/words.ts';
 import { NGINX, pasted, pod } from './manifests.ts';
 
 const box = (script: string): string => `{name: box, image: busybox, command: [sh, -c, "${script}"]}`;

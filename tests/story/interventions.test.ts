@@ -8,10 +8,10 @@ import { resultIn } from '../../src/browser/pages/story/words/interventions.ts';
 import { frameOf, scriptOf } from '../../src/browser/pictures/world/story/frame.ts';
 import { handlesOf } from '../../src/browser/pictures/world/story/handles.ts';
 import { World } from '../../src/browser/pictures/world/story/world.tsx';
-import type { StoryInput } from '../../src/programs/story/input.ts';
-import type { Intervention } from '../../src/programs/story/interventions/intervention.ts';
-import type { Story, StoryScene } from '../../src/programs/story/story.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
+import type { StoryInput } from '../../src/explain/story/input.ts';
+import type { Intervention } from '../../src/explain/story/interventions/intervention.ts';
+import type { Story, StoryScene } from '../../src/explain/story/story.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
 import { pasted, service, workload } from './manifests.ts';
 
 const nginx = { command: 'kubectl run nginx --image nginx' };

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { fragmentOf, linkIn, type StoryLink } from '../../src/browser/pages/story/link.ts';
 import { pack } from '../../src/browser/widgets/permalink/packing.ts';
-import { textOfFiles } from '../../src/programs/manifest/file-text.ts';
-import { readManifest } from '../../src/programs/manifest/read.ts';
-import type { StoryInput } from '../../src/programs/story/input.ts';
+import { textOfFiles } from '../../src/explain/manifest/file-text.ts';
+import { readManifest } from '../../src/explain/manifest/read.ts';
+import type { StoryInput } from '../../src/explain/story/input.ts';
 
 const originals = { webhook: 'the webhook', plugin: 'the plugin' };
 const shared = async (link: StoryLink): Promise<StoryLink> =>

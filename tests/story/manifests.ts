@@ -1,5 +1,5 @@
 /** Short manifests for the story's tests, in YAML's flow style. */
-import type { StoryInput } from '../../src/programs/story/input.ts';
+import type { StoryInput } from '../../src/explain/story/input.ts';
 
 export const NGINX = '{name: web, image: nginx}';
 

@@ -2,8 +2,8 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { moral, runWords } from '../../src/browser/pages/story/words/run-words.ts';
-import type { Story } from '../../src/programs/story/story.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
+import type { Story } from '../../src/explain/story/story.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
 import { NGINX, pasted, pod, rightsOnPods, service, workload } from './manifests.ts';
 
 const app = (fields = ''): string => `{name: app, image: example.com/shop, ${fields}}`;

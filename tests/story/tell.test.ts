@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { plugin } from '../../content/story/plugin.ts';
 import { webhook } from '../../content/story/webhook.ts';
 import { runWords } from '../../src/browser/pages/story/words/run-words.ts';
-import { MANIFEST_CHARS_MAX } from '../../src/programs/manifest/bad-input.ts';
-import { documentAt, type Story } from '../../src/programs/story/story.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
+import { MANIFEST_CHARS_MAX } from '../../src/explain/manifest/bad-input.ts';
+import { documentAt, type Story } from '../../src/explain/story/story.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
 import { NGINX, pasted, pod, service, workload } from './manifests.ts';
 
 const run = { command: 'kubectl run nginx --image nginx' };

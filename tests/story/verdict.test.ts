@@ -2,9 +2,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { webhook } from '../../content/story/webhook.ts';
-import type { AssumptionId } from '../../src/programs/manifest/assumption.ts';
-import type { StoryInput } from '../../src/programs/story/input.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
+import type { AssumptionId } from '../../src/explain/manifest/assumption.ts';
+import type { StoryInput } from '../../src/explain/story/input.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
 import { NGINX, pasted, pod, service, workload } from './manifests.ts';
 
 const nginxWith = (container: string, spec = ''): string =>

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { descriptionOf } from '../../src/browser/pages/story/words/descriptions.ts';
 import { moral } from '../../src/browser/pages/story/words/run-words.ts';
 import { posterLinesOf } from '../../src/browser/pictures/world/story/poster-lines.ts';
-import type { StoryInput } from '../../src/programs/story/input.ts';
-import { tellStory } from '../../src/programs/story/tell.ts';
+import type { StoryInput } from '../../src/explain/story/input.ts';
+import { tellStory } from '../../src/explain/story/tell.ts';
 import { NGINX, pasted, pod, service, workload } from './manifests.ts';
 
 const plain = pod(`containers: [${NGINX}]`);

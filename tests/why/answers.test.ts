@@ -3,8 +3,8 @@ import { AnswerView } from '../../src/browser/pages/why/answer-view.tsx';
 import { exampleCluster } from '../../src/browser/pages/why/example.ts';
 import { Session } from '../../src/browser/pages/why/session.ts';
 import { drawn } from '../../src/build/book/drawn.ts';
-import { Analysis } from '../../src/programs/why/analysis.ts';
-import { answerText, plain } from '../../src/programs/why/answer-text.ts';
+import { Analysis } from '../../src/explain/why/analysis.ts';
+import { answerText, plain } from '../../src/explain/why/answer-text.ts';
 import { explain, node, pod, read, reported, yamlOf } from './objects.ts';
 import { configurationOf } from './recorded-cases.ts';
 

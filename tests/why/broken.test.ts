@@ -1,9 +1,9 @@
 /** Pasted descriptions that show a cause, or that hide the rule behind it. */
 import { expect, test } from 'vitest';
-import { Analysis } from '../../src/programs/why/analysis.ts';
-import { answerText } from '../../src/programs/why/answer-text.ts';
-import { ClusterExport } from '../../src/programs/why/cluster-export.ts';
-import { DescribedObjects } from '../../src/programs/why/read/described-objects.ts';
+import { Analysis } from '../../src/explain/why/analysis.ts';
+import { answerText } from '../../src/explain/why/answer-text.ts';
+import { ClusterExport } from '../../src/explain/why/cluster-export.ts';
+import { DescribedObjects } from '../../src/explain/why/read/described-objects.ts';
 
 interface Parts {
   readonly head: string;

@@ -1,7 +1,7 @@
 /** Text as people paste it. The messages are worded as the scheduler, the kubelet and Karpenter word them. */
 import { describe, expect, test } from 'vitest';
-import { Analysis } from '../../src/programs/why/analysis.ts';
-import { answerText } from '../../src/programs/why/answer-text.ts';
+import { Analysis } from '../../src/explain/why/analysis.ts';
+import { answerText } from '../../src/explain/why/answer-text.ts';
 import { read, yamlOf } from './objects.ts';
 
 async function answerFor(text: string) {

@@ -1,6 +1,6 @@
 /** The answers, compared with recordings of the real scheduler and the real kubelet. */
 import { expect, test } from 'vitest';
-import { answerText } from '../../src/programs/why/answer-text.ts';
+import { answerText } from '../../src/explain/why/answer-text.ts';
 import { explain, reported } from './objects.ts';
 import { exportOf, unfitCases } from './recorded-cases.ts';
 import { recordedPod } from './recorded-pod.ts';

@@ -7,9 +7,9 @@ import { filesIn } from '../../src/cli/workshop/book-files.ts';
 import { FILES_MAX, MysteryFolder } from '../../src/cli/workshop/class/mystery-folder.ts';
 import { openClassOf } from '../../src/cli/workshop/class/open-class.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
-import { parseMystery } from '../../src/programs/mystery/parse.ts';
-import { rehearse } from '../../src/programs/mystery/rehearse.ts';
-import { variantOf } from '../../src/programs/mystery/variant.ts';
+import { parseMystery } from '../../src/explain/mystery/parse.ts';
+import { rehearse } from '../../src/explain/mystery/rehearse.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { type Files, folderWith, removeFolder } from '../cli/running-service.ts';
 import { exampleIn, smallBook } from './small-book.ts';
 

@@ -11,8 +11,8 @@ import { formatRgb } from 'culori';
 import { POSTER_WIDTH } from '../../browser/pictures/world/story/poster.tsx';
 import { posterSvg } from '../../browser/pictures/world/story/poster-file.tsx';
 import { surroundings } from '../../cli/surroundings.ts';
-import { stepTitles } from '../../programs/step-titles.ts';
-import type { Story } from '../../programs/story/story.ts';
+import { stepTitles } from '../../explain/step-titles.ts';
+import type { Story } from '../../explain/story/story.ts';
 import { BuildCache } from './build-cache.ts';
 import { escapeHtml } from './escape-html.ts';
 

@@ -3,8 +3,8 @@
  * hashes, nothing from anywhere else. The sandbox's frame inherits it, so it holds for cells too.
  */
 import { createHash } from 'node:crypto';
-import { inlineScript } from '../../programs/sandbox/frame-document.ts';
-import { PROBE } from '../../programs/sandbox/policy-in-the-way.ts';
+import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
+import { PROBE } from '../../runtime/sandbox/policy-in-the-way.ts';
 
 /** Where the frames of WebContainers come from; nothing is asked of them before a reader chooses one. */
 const WEBCONTAINERS = 'https://stackblitz.com https://*.webcontainer-api.io';

@@ -1,9 +1,9 @@
 /** The book's mysteries: content/mysteries/ID.yaml. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { Mystery } from '../../programs/mystery/format.ts';
-import { parseMystery } from '../../programs/mystery/parse.ts';
-import { difficulties } from '../../programs/mystery/topics.ts';
+import type { Mystery } from '../../explain/mystery/format.ts';
+import { parseMystery } from '../../explain/mystery/parse.ts';
+import { difficulties } from '../../explain/mystery/topics.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
 export interface BookMystery {

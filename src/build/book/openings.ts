@@ -1,6 +1,6 @@
 /** A chapter's opening shows a scene of the title page's story, and says what the Pod is like before and after. */
 import { z } from 'astro/zod';
-import { sceneKinds } from '../../programs/story/story.ts';
+import { sceneKinds } from '../../explain/story/story.ts';
 
 /** Code in these lines is in backquotes. */
 export const openingFrontmatter = z.strictObject({

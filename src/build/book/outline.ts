@@ -3,7 +3,7 @@
 import { getCollection } from 'astro:content';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { stepTitles } from '../../programs/step-titles.ts';
+import { stepTitles } from '../../explain/step-titles.ts';
 import { mistakesIn } from './chapter-text.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';

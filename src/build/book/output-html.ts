@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string';
 import { describe } from '../../browser/base/words/event-words.ts';
 import { Output } from '../../browser/pictures/output/output.tsx';
 import { EventWords } from '../../browser/pictures/output/trace-list.tsx';
-import type { Output as ProgramOutput } from '../../programs/protocol.ts';
+import type { Output as ProgramOutput } from '../../runtime/protocol.ts';
 
 /** A program's output as HTML, for the pages that the build writes. */
 export const outputHtml = (outputs: readonly ProgramOutput[]): string =>

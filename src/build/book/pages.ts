@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
 import { surroundings } from '../../cli/surroundings.ts';
 import type { BuildMessage } from '../../cli/workshop/build-message.ts';
-import { FIRST_RUN } from '../../programs/assets.ts';
+import { FIRST_RUN } from '../../runtime/assets.ts';
 import { buildRuntimeAssets } from '../bundles/build-engine.ts';
 import { withWholeFlagsInCode } from './code-breaks.ts';
 import { withPolicy } from './content-security-policy.ts';
@@ -121,7 +121,7 @@ function finished(
   rendered: string,
   { file, base, frame, version }: { file: string; base: string; frame: string; version: string },
 ): string {
-  // A browser changes line endings before it checks a script's hash. src/programs/assets.ts reads the version.
+  // A browser changes line endings before it checks a script's hash. src/runtime/assets.ts reads the version.
   const html = withUntranslatedNames(withWholeFlagsInCode(plainText(rendered))).replace(
     '</head>',
     `<meta name="runtime" content="${version}"></head>`,

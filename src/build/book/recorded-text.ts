@@ -1,5 +1,5 @@
 /** What a recording says at a place, short enough to be read beside a claim. */
-import { toYaml } from '../../programs/object-text.ts';
+import { toYaml } from '../../explain/object-text.ts';
 
 /** Lines of one place, and how many stand around one that proves the claim. */
 const LINES_MAX = 14;

@@ -3,13 +3,13 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
-import { type StepTitle, stepTitles } from '../../programs/step-titles.ts';
+import { type StepTitle, stepTitles } from '../../explain/step-titles.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
 /** What stands above a step's text. Code in these lines is in backquotes. */
 export const stepFrontmatter = z.strictObject({
-  number: z.int().min(1).max(stepTitles.length, 'Add the step to src/programs/step-titles.ts first'),
+  number: z.int().min(1).max(stepTitles.length, 'Add the step to src/explain/step-titles.ts first'),
   /** The heading of the page: a few words that end in a question mark. */
   question: z.string().regex(/\?$/).max(60),
   /** The answer in one line, for the epilogue. */

@@ -2,8 +2,8 @@
 import { plugin } from '../../../content/story/plugin.ts';
 import { webhook } from '../../../content/story/webhook.ts';
 import { builtName, examples, type SwitchName } from '../../browser/pages/story/examples.ts';
-import type { Story } from '../../programs/story/story.ts';
-import { tellStory } from '../../programs/story/tell.ts';
+import type { Story } from '../../explain/story/story.ts';
+import { tellStory } from '../../explain/story/tell.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 

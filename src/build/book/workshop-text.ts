@@ -1,6 +1,6 @@
 /** What an author of content/workshop can get wrong: timings that don't add up, and names of things that are not there. */
 
-import { stepTitles } from '../../programs/step-titles.ts';
+import { stepTitles } from '../../explain/step-titles.ts';
 import type { PlacedThings } from './placed-things.ts';
 
 const agendaTag = /<Agenda minutes=\{(\d+)\}>/;

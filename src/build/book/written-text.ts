@@ -11,7 +11,8 @@ const CODE = [
   'src/build/layouts',
   'src/build/pages',
   'src/cli/workshop',
-  'src/programs',
+  'src/runtime',
+  'src/explain',
 ];
 
 const below = (places: readonly string[], ending: RegExp): string[] =>

@@ -8,8 +8,8 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { type OutputChunk, type Plugin, rolldown, VERSION } from 'rolldown';
-import { FIRST_RUN, ON_DEMAND, REHEARSAL, STORY } from '../../programs/assets.ts';
-import type { EngineNames } from '../../programs/link.ts';
+import { FIRST_RUN, ON_DEMAND, REHEARSAL, STORY } from '../../runtime/assets.ts';
+import type { EngineNames } from '../../runtime/link/link.ts';
 import { engineTypes } from '../prerender/engine-types.ts';
 import { nameEmitCalls } from './emit-calls.ts';
 import { inlineDescriptions } from './inline-descriptions.ts';
@@ -40,17 +40,17 @@ export const bundledModules = new Set<string>();
 
 /** What a sandbox loads on demand beside the engine. */
 const sandboxScripts = {
-  'past.js': 'programs/sandbox/past-run.ts',
-  'parser.js': 'programs/sandbox/parser.ts',
+  'past.js': 'runtime/sandbox/past-run.ts',
+  'parser.js': 'runtime/sandbox/parser.ts',
 };
 
 /** What runs in WebContainer's Node beside the engine. */
 const nodeScripts = {
-  'runner.js': 'programs/webcontainer/runner.ts',
-  'thread.js': 'programs/webcontainer/thread.ts',
-  'one-program.js': 'programs/webcontainer/one-program.ts',
-  'one-pod.js': 'programs/bridge/serve.ts',
-  'kubectl.js': 'programs/bridge/kubectl.ts',
+  'runner.js': 'runtime/webcontainer/runner.ts',
+  'thread.js': 'runtime/webcontainer/thread.ts',
+  'one-program.js': 'runtime/webcontainer/one-program.ts',
+  'one-pod.js': 'runtime/bridge/serve.ts',
+  'kubectl.js': 'runtime/bridge/kubectl.ts',
 };
 
 /** The bundles that run in one thread. */
@@ -79,8 +79,8 @@ export async function buildRuntimeAssets(
   const ENGINE_NAMES = JSON.stringify(names);
   const script = (input: string, options: BundleOptions) =>
     chunkOf(join(src, input), { minify: !readable, ...options });
-  const worker = await script('programs/sandbox/worker.ts', { format: 'iife' });
-  const frame = await script('programs/sandbox/frame.ts', {
+  const worker = await script('runtime/sandbox/worker.ts', { format: 'iife' });
+  const frame = await script('runtime/sandbox/frame.ts', {
     format: 'iife',
     define: { WORKER_SCRIPT: JSON.stringify(worker.code) },
   });
@@ -127,8 +127,8 @@ async function engineChunks(
   const input = {
     engine: entry,
     ...(entry === ENGINE && {
-      story: join(src, 'programs/story/show.ts'),
-      rehearsal: join(src, 'programs/rehearsal/show.ts'),
+      story: join(src, 'explain/story/show.ts'),
+      rehearsal: join(src, 'explain/rehearsal/show.ts'),
     }),
   };
   const options = { input, logLevel: 'warn' as const };

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import type { Plugin } from 'rolldown';
 import { parseSync, Visitor } from 'rolldown/utils';
-import type { EmitCall } from '../../programs/emit-call.ts';
+import type { EmitCall } from '../../explain/emit-call.ts';
 
 /** A part of a file's text. */
 interface Span {

@@ -16,7 +16,7 @@ const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.j
  */
 const leftOut = [
   /^runtime\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
-  // on-demand.js has them, too (src/programs/assets.ts).
+  // on-demand.js has them, too (src/runtime/assets.ts).
   /^runtime\/(?:engine-.*|parser|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.zip$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^embed\/|^\./,

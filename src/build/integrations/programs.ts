@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { isolationHeaders } from '../../cli/workshop/isolation-headers.ts';
-import { typesInText } from '../../programs/types-in-text.ts';
+import { typesInText } from '../../runtime/link/types-in-text.ts';
 import { importedText, readText } from '../book/read-text.ts';
 import { buildRuntimeAssets, bundledModules } from '../bundles/build-engine.ts';
 import { addMonaco } from '../bundles/build-monaco.ts';
@@ -19,7 +19,7 @@ import { countFileChange } from '../prerender/file-changes.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 /** What the files of `runtime/` are made from. */
-const runtimeSources = ['engine', 'bridge', 'programs', 'playground'].map((name) => join(root, 'src', name));
+const runtimeSources = ['engine', 'runtime', 'explain'].map((name) => join(root, 'src', name));
 /** Cells are read from their folder, not imported: Vite does not know that pages hang on them. */
 const cells = join(root, 'content/cells');
 const developmentAssets = join(root, '.cache/runtime');

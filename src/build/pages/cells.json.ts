@@ -1,5 +1,5 @@
 /** Which page has which program: read where a link names a program that the open page doesn't have. */
-import { formerPrograms } from '../../programs/mystery-progress.ts';
+import { formerPrograms } from '../../explain/mystery/mystery-progress.ts';
 import { MYSTERY_PROGRAMS, placedThings } from '../book/placed-things.ts';
 
 export const GET = (): Response =>

@@ -1,7 +1,7 @@
 /** Runs a program that needs Node.js when the book is built: in a process of its own, with all of Node. */
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import type { Program, RunMessage } from '../../programs/protocol.ts';
+import type { Program, RunMessage } from '../../runtime/protocol.ts';
 import type { ThreadRun } from './prerender-threads.ts';
 
 /** What the process gets. */

@@ -3,15 +3,15 @@
  * fresh copy of it, with globals of its own.
  */
 import * as engine from '#engine';
+import { CellException } from '../../runtime/errors/errors.ts';
 import {
   type CellHost,
   type CellHostOptions,
   outputLimits,
   startCellHost,
-} from '../../programs/cell-host.ts';
-import { CellException } from '../../programs/errors.ts';
-import { forbidGlobals } from '../../programs/forbidden-globals.ts';
-import type { CellError } from '../../programs/protocol.ts';
+} from '../../runtime/host/cell-host.ts';
+import { forbidGlobals } from '../../runtime/host/forbidden-globals.ts';
+import type { CellError } from '../../runtime/protocol.ts';
 
 export { engine };
 

@@ -5,12 +5,12 @@
 import { posix } from 'node:path';
 import { type Context, constants, createContext, Script, SourceTextModule, SyntheticModule } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
-import { CellException } from '../../programs/errors.ts';
-import { type EngineNames, link } from '../../programs/link.ts';
-import { type LinkedModule, withOriginalPosition } from '../../programs/linked-module.ts';
-import type { Program, RunMessage } from '../../programs/protocol.ts';
-import { withReaderCodePlace } from '../../programs/reader-code-place.ts';
-import { withSyntaxErrorPlace } from '../../programs/syntax-error-in-node.ts';
+import { CellException } from '../../runtime/errors/errors.ts';
+import { withReaderCodePlace } from '../../runtime/errors/reader-code-place.ts';
+import { type EngineNames, link } from '../../runtime/link/link.ts';
+import { type LinkedModule, withOriginalPosition } from '../../runtime/link/linked-module.ts';
+import { withSyntaxErrorPlace } from '../../runtime/link/syntax-error-in-node.ts';
+import type { Program, RunMessage } from '../../runtime/protocol.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
 import type { ProgramRealm, startProgram } from './prerender-program.ts';
 

@@ -1,7 +1,7 @@
 /** The threads that run programs for prerender.ts. They're reused, because each one has to compile the engine. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Program, RunMessage } from '../../programs/protocol.ts';
+import type { Program, RunMessage } from '../../runtime/protocol.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
 import type { ThreadMessage } from './prerender-thread.ts';
 

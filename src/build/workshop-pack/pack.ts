@@ -10,7 +10,7 @@ import { join, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { rolldown } from 'rolldown';
-import { ON_DEMAND, partsIn } from '../../programs/assets.ts';
+import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
 import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';

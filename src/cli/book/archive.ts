@@ -3,7 +3,7 @@
  * lists their paths and sizes as JSON. The server keeps them in memory, so it never writes to node_modules.
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
-import { ON_DEMAND, partsIn } from '../../programs/assets.ts';
+import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
 import type { BookFiles } from '../workshop/book-files.ts';
 
 /** Next to the command's code. */

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { decodedText } from '../../programs/bridge/decoded-text.ts';
+import { decodedText } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
 export interface ClusterEntry {

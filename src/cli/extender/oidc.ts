@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { parseDocument } from 'yaml';
-import { decodedText } from '../../programs/bridge/decoded-text.ts';
+import { decodedText } from '../../runtime/bridge/decoded-text.ts';
 import type { Credential } from './credential-plugin.ts';
 import { readKubeconfig } from './kubeconfig.ts';
 import { proxiedAgent } from './proxy.ts';

@@ -2,9 +2,9 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
-import { mysteryJsonSchema } from '../../programs/mystery/format.ts';
-import { type Problem, parseMystery, READ_BYTES_MAX } from '../../programs/mystery/parse.ts';
-import { seedsToCover, variantOf } from '../../programs/mystery/variant.ts';
+import { mysteryJsonSchema } from '../../explain/mystery/format.ts';
+import { type Problem, parseMystery, READ_BYTES_MAX } from '../../explain/mystery/parse.ts';
+import { seedsToCover, variantOf } from '../../explain/mystery/variant.ts';
 import { oneFile, wholeNumber } from '../arguments.ts';
 import { UsageError, UserError } from '../user-error.ts';
 import { play, startThread } from './play.ts';

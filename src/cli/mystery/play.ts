@@ -1,7 +1,7 @@
 /** Plays a mystery's seeds in a thread, with the time limit that the page has. */
 import { Worker } from 'node:worker_threads';
-import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../../programs/mystery/limits.ts';
-import type { Variant } from '../../programs/mystery/variant.ts';
+import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../../explain/mystery/limits.ts';
+import type { Variant } from '../../explain/mystery/variant.ts';
 import { UserError } from '../user-error.ts';
 import type { Played, Report } from './thread.ts';
 

@@ -1,7 +1,7 @@
 /** Plays one seed of a mystery in a worker thread, which can be stopped even while the simulation is busy. */
 import { parentPort } from 'node:worker_threads';
-import { type Rehearsal, rehearse } from '../../programs/mystery/rehearse.ts';
-import type { Variant } from '../../programs/mystery/variant.ts';
+import { type Rehearsal, rehearse } from '../../explain/mystery/rehearse.ts';
+import type { Variant } from '../../explain/mystery/variant.ts';
 
 export type Played = Omit<Rehearsal, 'untilSymptom'>;
 export type Report = { readonly stage: string } | { readonly played: Played };

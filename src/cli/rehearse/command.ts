@@ -1,7 +1,7 @@
 /** `one-pod rehearse`: plays a manifest's bad day, and prints the findings. */
 import { parseArgs } from 'node:util';
-import { BadInput } from '../../programs/manifest/bad-input.ts';
-import { rehearse } from '../../programs/rehearsal/rehearse.ts';
+import { BadInput } from '../../explain/manifest/bad-input.ts';
+import { rehearse } from '../../explain/rehearsal/rehearse.ts';
 import {
   isFatal,
   NODES_MAX,
@@ -11,8 +11,8 @@ import {
   sigterms,
   usualSetup,
   worstFirst,
-} from '../../programs/rehearsal/report.ts';
-import { reportText } from '../../programs/rehearsal/report-text.ts';
+} from '../../explain/rehearsal/report.ts';
+import { reportText } from '../../explain/rehearsal/report-text.ts';
 import { wholeNumber } from '../arguments.ts';
 import { surroundings } from '../surroundings.ts';
 import { UsageError } from '../user-error.ts';

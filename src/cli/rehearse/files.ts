@@ -1,9 +1,9 @@
 /** Reads files, folders and standard input as one manifest. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BadInput, checkSize } from '../../programs/manifest/bad-input.ts';
-import { textOfFiles } from '../../programs/manifest/file-text.ts';
-import { partsOf } from '../../programs/manifest/read.ts';
+import { BadInput, checkSize } from '../../explain/manifest/bad-input.ts';
+import { textOfFiles } from '../../explain/manifest/file-text.ts';
+import { partsOf } from '../../explain/manifest/read.ts';
 
 export interface Sources {
   readonly text: string;

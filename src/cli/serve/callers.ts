@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { TLSSocket } from 'node:tls';
-import type { ClientCertificate, IdentifyCaller } from '../../programs/bridge/caller.ts';
-import { decodedText } from '../../programs/bridge/decoded-text.ts';
+import type { ClientCertificate, IdentifyCaller } from '../../runtime/bridge/caller.ts';
+import { decodedText } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
 /** Users by the hash of their token, so the time of a lookup says nothing about a token. */

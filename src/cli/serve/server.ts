@@ -5,9 +5,9 @@ import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { firstState } from '../../engine/cluster/standalone/saved-state.ts';
 import { startStandalone } from '../../engine/cluster/standalone/standalone.ts';
 import { type Micros, micros, seconds } from '../../engine/sim/time.ts';
-import { answer, type Backend } from '../../programs/bridge/answer.ts';
-import { upgrade } from '../../programs/bridge/streams/upgrade.ts';
-import { clockThatReads } from '../../programs/bridge/wall-clock.ts';
+import { answer, type Backend } from '../../runtime/bridge/answer.ts';
+import { upgrade } from '../../runtime/bridge/streams/upgrade.ts';
+import { clockThatReads } from '../../runtime/bridge/wall-clock.ts';
 import {
   authorityIn,
   clientCertificate,

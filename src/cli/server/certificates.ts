@@ -5,7 +5,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
-import { plainText } from '../../programs/bridge/decoded-text.ts';
+import { plainText } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
 /** A certificate and its private key, as PEM. Node's TLS options use the same names. */

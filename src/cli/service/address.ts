@@ -1,6 +1,6 @@
 /** Where a webhook or an extender listens, how the cluster reaches it, and which certificate it shows. */
 import { readFile } from 'node:fs/promises';
-import { plainText } from '../../programs/bridge/decoded-text.ts';
+import { plainText } from '../../runtime/bridge/decoded-text.ts';
 import { parsePort } from '../arguments.ts';
 import {
   authorityIn,

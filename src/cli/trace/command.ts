@@ -4,7 +4,7 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
 import { host } from '#engine';
-import { useProgramDate } from '../../programs/program-date.ts';
+import { useProgramDate } from '../../runtime/host/program-date.ts';
 import { oneFile, wholeNumber } from '../arguments.ts';
 import { describeError, runProgram } from '../program.ts';
 import { UsageError, UserError } from '../user-error.ts';

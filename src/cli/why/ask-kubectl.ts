@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { printable } from '../../programs/why/answer-text.ts';
-import type { ClusterExport } from '../../programs/why/cluster-export.ts';
-import type { Resource } from '../../programs/why/read/fields.ts';
-import { readExport } from '../../programs/why/read/read-export.ts';
+import { printable } from '../../explain/why/answer-text.ts';
+import type { ClusterExport } from '../../explain/why/cluster-export.ts';
+import type { Resource } from '../../explain/why/read/fields.ts';
+import { readExport } from '../../explain/why/read/read-export.ts';
 import { UserError } from '../user-error.ts';
 
 const namespaced: readonly Resource[] = ['pods', 'events', 'persistentvolumeclaims', 'poddisruptionbudgets'];

@@ -1,13 +1,13 @@
 /** `one-pod why`: explains why a Pod in the user's own cluster is pending. */
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { Analysis, type ListedPod } from '../../programs/why/analysis.ts';
-import { answerText, plain, wrapped } from '../../programs/why/answer-text.ts';
-import { ClusterExport } from '../../programs/why/cluster-export.ts';
-import { limits } from '../../programs/why/limits.ts';
-import { readFile } from '../../programs/why/read/read-export.ts';
-import { InputError } from '../../programs/why/read/shape.ts';
-import { count, series } from '../../programs/why/words.ts';
+import { Analysis, type ListedPod } from '../../explain/why/analysis.ts';
+import { answerText, plain, wrapped } from '../../explain/why/answer-text.ts';
+import { ClusterExport } from '../../explain/why/cluster-export.ts';
+import { limits } from '../../explain/why/limits.ts';
+import { readFile } from '../../explain/why/read/read-export.ts';
+import { InputError } from '../../explain/why/read/shape.ts';
+import { count, series } from '../../explain/why/words.ts';
 import { surroundings } from '../surroundings.ts';
 import { UsageError, UserError } from '../user-error.ts';
 import { askKubectl, type Question } from './ask-kubectl.ts';

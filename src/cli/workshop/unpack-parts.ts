@@ -4,7 +4,7 @@
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ON_DEMAND, partsIn } from '../../programs/assets.ts';
+import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
 
 export function unpackParts(folder: string): void {
   try {

@@ -230,7 +230,7 @@ export class Cluster implements Displayable {
   }
 
   /**
-   * Lets clients outside the simulation use the API server (see src/programs/bridge).
+   * Lets clients outside the simulation use the API server (see src/runtime/bridge).
    * The cluster then runs in real time, on the clock that `options.wallClock` creates.
    *
    * The result's `injections` field lists the clients' requests. To repeat the run exactly, pass that list

@@ -4,7 +4,7 @@ import { Cluster } from '#engine';
 import type { HorizontalPodAutoscaler } from '../../../src/engine/api/generated/autoscaling-v2.ts';
 import { needsMetricsServer } from '../../../src/engine/cluster/metrics-on-demand.ts';
 import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
-import { retype } from '../../../src/programs/rewind.ts';
+import { retype } from '../../../src/runtime/replay/rewind.ts';
 import { apply, eventsAbout, get } from './deployed.ts';
 
 /** Each Pod keeps so many cores busy. */

@@ -1,7 +1,7 @@
 /** `kubectl edit`, with an editor that's a command and with one that a terminal has. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer, type Terminal } from '#engine';
-import { retype } from '../../../src/programs/rewind.ts';
+import { retype } from '../../../src/runtime/replay/rewind.ts';
 
 const created = async (): Promise<Cluster> => {
   const cluster = new Cluster({ nodes: 1 });

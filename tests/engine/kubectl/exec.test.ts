@@ -1,8 +1,8 @@
 /** `kubectl exec -it`, `attach -it` and `run -it`, with a terminal that someone types into. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer, type Terminal } from '#engine';
-import { retype } from '../../../src/programs/rewind.ts';
-import type { TypedCommand } from '../../../src/programs/typed-commands.ts';
+import { retype } from '../../../src/runtime/replay/rewind.ts';
+import type { TypedCommand } from '../../../src/runtime/replay/typed-commands.ts';
 
 async function running(...lines: readonly string[]): Promise<Cluster> {
   const cluster = new Cluster({ nodes: 1 });

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
 import { etcdAt, objectsAt } from '../../../src/engine/history/history.ts';
-import { needsNode } from '../../../src/programs/needs-node.ts';
+import { needsNode } from '../../../src/runtime/needs-node.ts';
 import { cells, runCell } from '../../content/run-cell.ts';
 import { play } from '../../golden/adapters/story/playback.ts';
 import { isRecording, withoutReadBackLimits } from '../../golden/adapters/story/recording.ts';

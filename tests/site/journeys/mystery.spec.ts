@@ -1,5 +1,5 @@
 import { bookMystery } from '../../../src/build/book/mysteries.ts';
-import { variantOf } from '../../../src/programs/mystery/variant.ts';
+import { variantOf } from '../../../src/explain/mystery/variant.ts';
 import { expect, test } from '../fixtures.ts';
 import { kubectl } from '../terminal.ts';
 

@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The program has been given its flag and no other, and has run once. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

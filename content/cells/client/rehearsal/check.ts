@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The Pod with a typo is refused, the good one would be created, and neither is stored. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

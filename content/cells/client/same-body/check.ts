@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The program's body has every field of kubectl's, with its value, and no other. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

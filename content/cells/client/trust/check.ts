@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** kubectl talks to the real API server, and hangs up on the impostor. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** How often each program was started, by the Pod's name. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { AuditEvent, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** Who used a Secret, without what's in it; what people sent for Pods; nothing from components, and no reads of Pods. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** etcd-3 was back and had the writes that it had missed when etcd-2 stopped. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

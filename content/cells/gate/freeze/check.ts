@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** Jane is refused with a reason, and only in the frozen namespace. Bob still has no rights. The robot's Pod gets a node. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The Pod is stored, with everything it was meant to have. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,6 +1,6 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
-import { rejectedFile } from '../../../../src/programs/rejected-file.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
+import { rejectedFile } from '../../../../src/explain/exercise/rejected-file.ts';
 
 /** No Pod is ever stored without a team, and a Pod that has one can still be created and changed. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The API server gets three requests and creates one Pod. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

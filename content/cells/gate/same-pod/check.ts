@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The original Pod has the new image and the new memory. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

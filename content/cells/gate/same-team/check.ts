@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** A Pod keeps its team. Everything else can change. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** nginx has its own container and a logger, plain is unchanged, and the built-in plugins ran again. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The last read is a linearizable one that comes after the writes, while the network is still split. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
-import { rejectedFile } from '../../../../src/programs/rejected-file.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
+import { rejectedFile } from '../../../../src/explain/exercise/rejected-file.ts';
 
 /** Only Pods whose images all name a version are stored. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** All four Pods end on one node, and Score put them there: more than one node was feasible each time. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

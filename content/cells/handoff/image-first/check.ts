@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** Which node holds each Pod's image, by its place among the nodes in the order of their names. */
 const wanted = { job: 2, web: 1 } as const;

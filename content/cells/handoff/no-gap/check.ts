@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The watch starts where the list ended: it misses nothing and repeats nothing. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The program's watch gets the Pods of team web that have a node, and no others. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** OwnUnit scores in MiB, and after normalizing the biggest node has 100 and the others their share of it. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** There are two seats. unlucky gives one back when its binding fails, ann and bea get both, and cat gets none. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

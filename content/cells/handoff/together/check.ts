@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The first Pod waits until the second has a node, too. Then both are bound. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The first Pod finds an empty queue. Then come the urgent Pods and then the calm ones, each group in order of arrival. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

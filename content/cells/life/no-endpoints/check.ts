@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
-import { rejectedFile } from '../../../../src/programs/rejected-file.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
+import { rejectedFile } from '../../../../src/explain/exercise/rejected-file.ts';
 
 const SERVICE = 'default/shop';
 const STOREFRONT = 'default/storefront';

@@ -1,6 +1,6 @@
 import type { OciSpec, Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
-import { rejectedFile } from '../../../../src/programs/rejected-file.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
+import { rejectedFile } from '../../../../src/explain/exercise/rejected-file.ts';
 
 /** What the spec that runc got for the container `web` says about its rights. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

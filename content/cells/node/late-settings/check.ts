@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The Pod starts soon after its settings exist, and not before. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

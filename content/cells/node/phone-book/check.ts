@@ -1,5 +1,5 @@
 import type { Pod, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
 
 /** The phone book gets the Pod's address within a second of the API server. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -1,6 +1,6 @@
 import type { OciSpec, TraceEvent } from '#engine';
-import type { CheckResult } from '../../../../src/programs/checks.ts';
-import { rejectedFile } from '../../../../src/programs/rejected-file.ts';
+import type { CheckResult } from '../../../../src/explain/exercise/checks.ts';
+import { rejectedFile } from '../../../../src/explain/exercise/rejected-file.ts';
 
 /** nginx-debug is running in web, and its page is the one that the image's setup script prepares. */
 export function check(events: readonly TraceEvent[]): readonly CheckResult[] {

@@ -3,7 +3,7 @@
  * ordinary scripts. So the build wraps each file in a script, below `from-file/files`.
  */
 import { scripts } from 'virtual:book-scripts';
-import { ON_DEMAND } from '../../../programs/assets.ts';
+import { ON_DEMAND } from '../../../runtime/assets.ts';
 
 /** The address of the book's folder. The build defines it at the start of the bundle. */
 declare const BOOK: string;

@@ -1,7 +1,7 @@
 /** Every trace event as one sentence, for the map's details. */
 
 import type { Fault, TraceEvent } from '#engine';
-import { nameOf } from '../../../programs/questions/run.ts';
+import { nameOf } from '../../../explain/questions/run.ts';
 import { objectIn } from './kind-words.ts';
 import { raftEventWords } from './raft-words.ts';
 

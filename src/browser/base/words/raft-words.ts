@@ -1,6 +1,6 @@
 /** The events of a run with Raft, each as one sentence. */
 import type { EventData, TraceEvent } from '#engine';
-import { timeWords } from '../../../programs/time-words.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 
 type RaftEvent = TraceEvent<
   'etcd.requested' | 'etcd.routed' | 'etcd.answered' | 'etcd.fault' | 'raft.state' | 'raft.sent'

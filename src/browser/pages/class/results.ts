@@ -1,7 +1,7 @@
 /** The columns of the class view's table, and its summary. */
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { ClassMystery, Plan } from '../../../cli/workshop/class/contents.ts';
-import { progressKey } from '../../../programs/mystery-progress.ts';
+import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import { counted } from '../../base/words/count-words.ts';
 
 export interface Column {

@@ -2,7 +2,7 @@
  * `<one-pod-column>`: the map's place on a page. On a step, "Full map" opens it over the close-up. On a page without a
  * close-up, it's always open. The player only exists while the map is open.
  */
-import { BOOK_RUN_TIMEOUT_MS } from '../../../programs/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { storeOf } from '../../state/run/store-of.ts';

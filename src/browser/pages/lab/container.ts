@@ -1,8 +1,8 @@
 /** The Lab's programs in the page's WebContainer, and the control plane that runs there. */
 import type { WebContainer } from '@webcontainer/api';
-import { fileTree } from '../../../programs/webcontainer/file-tree.ts';
-import { readUntilExit } from '../../../programs/webcontainer/process-output.ts';
-import { type ProjectOptions, projectContainer } from '../../../programs/webcontainer/project.ts';
+import { fileTree } from '../../../runtime/webcontainer/file-tree.ts';
+import { readUntilExit } from '../../../runtime/webcontainer/process-output.ts';
+import { type ProjectOptions, projectContainer } from '../../../runtime/webcontainer/project.ts';
 
 export interface LabOptions extends ProjectOptions {
   /** Text of the programs that the reader edits, by name. */

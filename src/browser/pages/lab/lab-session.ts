@@ -1,7 +1,7 @@
 /** The Lab's state, and everything that changes it: starting the container, saving programs, and running one. */
 import { type Signal, signal } from '@preact/signals';
-import { fetchAssets } from '../../../programs/assets.ts';
-import type { ContainerState } from '../../../programs/webcontainer/page-container.ts';
+import { fetchAssets } from '../../../runtime/assets.ts';
+import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
 import { keepProgram, keptPrograms } from '../../state/saved-work/lab-programs.ts';
 import { askToKeep } from '../../state/saved-work/persistence.ts';
 import { type Isolation, isolation } from '../../widgets/offline/isolation.ts';
@@ -17,7 +17,7 @@ const NEEDS_HEADERS =
 const ESCAPE = String.fromCharCode(27);
 
 /** The container's code is large, so it loads when the reader starts the Lab. */
-const pageContainer = () => import('../../../programs/webcontainer/page-container.ts');
+const pageContainer = () => import('../../../runtime/webcontainer/page-container.ts');
 
 export class LabSession {
   readonly isolation: Signal<Isolation | undefined> = signal(undefined);

@@ -3,8 +3,8 @@
  * that run, the map goes to the link's moment.
  */
 import { effect } from '@preact/signals';
-import { timeWords } from '../../../programs/time-words.ts';
-import { offersWebContainer } from '../../../programs/webcontainer/webcontainer-key.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
+import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';

@@ -2,7 +2,7 @@
  * The hash of the page where a mystery is played: `#stuck-pending/2` has an ID and a seed. An instructor's file can take
  * the ID's place, as in `#m1.d.…/2`. Links of version 1 are read forever.
  */
-import { MYSTERY_BYTES_MAX } from '../../../programs/mystery/limits.ts';
+import { MYSTERY_BYTES_MAX } from '../../../explain/mystery/limits.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
 
 export interface Address {

@@ -1,7 +1,7 @@
 /** A mystery in the list. */
 import type { ComponentChildren } from 'preact';
-import { topicTitles } from '../../../programs/mystery/topics.ts';
-import type { Variant } from '../../../programs/mystery/variant.ts';
+import { topicTitles } from '../../../explain/mystery/topics.ts';
+import type { Variant } from '../../../explain/mystery/variant.ts';
 import { hashOf } from './address.ts';
 import { Words } from './words.tsx';
 

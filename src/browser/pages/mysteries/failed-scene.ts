@@ -1,11 +1,11 @@
 /** Picks what a close-up shows of a mystery's run: the Pod that failed, or the request that was refused. */
 
 import type { Node, Pod } from '#engine';
-import type { Variant } from '../../../programs/mystery/variant.ts';
-import { isReady } from '../../../programs/questions/pod-state.ts';
-import { podsOf } from '../../../programs/questions/requests.ts';
-import { nameOf, type Run } from '../../../programs/questions/run.ts';
-import { objectsOf, writesOf } from '../../../programs/questions/versions.ts';
+import type { Variant } from '../../../explain/mystery/variant.ts';
+import { isReady } from '../../../explain/questions/pod-state.ts';
+import { podsOf } from '../../../explain/questions/requests.ts';
+import { nameOf, type Run } from '../../../explain/questions/run.ts';
+import { objectsOf, writesOf } from '../../../explain/questions/versions.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { type Scene, sceneOf } from '../../pictures/close-ups/scene.ts';
 import { showsFault } from './shows-fault.ts';

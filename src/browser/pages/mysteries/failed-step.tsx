@@ -1,7 +1,7 @@
 /** A step's close-up, drawn from a mystery's run. Its controls belong to the step's program, so they're left out. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Variant } from '../../../programs/mystery/variant.ts';
+import type { Variant } from '../../../explain/mystery/variant.ts';
 import { createClock } from '../../pictures/clock/clock.ts';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';

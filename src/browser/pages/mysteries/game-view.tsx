@@ -1,7 +1,7 @@
 /** The text beside the terminal: the story, the goal, the hints, and at the end the solution. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { topicTitles } from '../../../programs/mystery/topics.ts';
+import { topicTitles } from '../../../explain/mystery/topics.ts';
 import { type Game, LOST } from './game.ts';
 import { Solution, type StepLinks } from './solution.tsx';
 import { Words } from './words.tsx';

@@ -1,10 +1,10 @@
 /** One variant of a mystery while it's played: starts its cluster, checks the goal after each command, and saves both. */
 import { type Signal, signal } from '@preact/signals';
-import type { MysteryVerdict } from '../../../programs/mystery/check.ts';
-import type { Ran } from '../../../programs/mystery/run.ts';
-import { type Variant, variantOf } from '../../../programs/mystery/variant.ts';
-import { type CommandResult, exitCodes } from '../../../programs/protocol.ts';
-import type { TypedCommand } from '../../../programs/typed-commands.ts';
+import type { MysteryVerdict } from '../../../explain/mystery/check.ts';
+import type { Ran } from '../../../explain/mystery/run.ts';
+import { type Variant, variantOf } from '../../../explain/mystery/variant.ts';
+import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
+import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import { counted } from '../../base/words/count-words.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import {

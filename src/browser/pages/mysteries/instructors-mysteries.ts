@@ -1,6 +1,6 @@
 /** The mysteries in the instructor's folder, for the list. */
-import { parseMystery } from '../../../programs/mystery/parse.ts';
-import { variantOf } from '../../../programs/mystery/variant.ts';
+import { parseMystery } from '../../../explain/mystery/parse.ts';
+import { variantOf } from '../../../explain/mystery/variant.ts';
 import { folderMysteryText, type Lesson } from '../../state/class/lesson.ts';
 import { type Summary, summaryOf } from './card.tsx';
 

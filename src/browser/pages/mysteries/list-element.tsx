@@ -1,7 +1,7 @@
 /** `<one-pod-mysteries>`: adds the reader's progress and the instructor's choice to the list that the build drew. */
 import { signal } from '@preact/signals';
 import { type ComponentChildren, hydrate } from 'preact';
-import { progressKey } from '../../../programs/mystery-progress.ts';
+import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import { followLesson } from '../../state/class/lesson.ts';
 import { unfinishedSeeds } from '../../state/saved-work/mystery-attempts.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';

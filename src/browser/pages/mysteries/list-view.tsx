@@ -1,7 +1,7 @@
 /** The list of mysteries, with a filter by topic. The build draws it too, without the reader's progress. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { topics, topicTitles } from '../../../programs/mystery/topics.ts';
+import { topics, topicTitles } from '../../../explain/mystery/topics.ts';
 import { hashOf } from './address.ts';
 import { Card, type Progress, type Summary } from './card.tsx';
 

@@ -1,12 +1,12 @@
 /** A mystery in the sandbox: the reader's cluster, which the terminal talks to, and the runs beside it. */
-import type { MysteryVerdict } from '../../../programs/mystery/check.ts';
-import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../../../programs/mystery/limits.ts';
-import { checkProgram, mysteryProgram, transcriptIn, verdictIn } from '../../../programs/mystery/program.ts';
-import type { Ran } from '../../../programs/mystery/run.ts';
-import type { Variant } from '../../../programs/mystery/variant.ts';
-import type { Output, Program, RunningProgram } from '../../../programs/protocol.ts';
-import type { Run } from '../../../programs/questions/run.ts';
-import type { TypedCommand } from '../../../programs/typed-commands.ts';
+import type { MysteryVerdict } from '../../../explain/mystery/check.ts';
+import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../../../explain/mystery/limits.ts';
+import { checkProgram, mysteryProgram, transcriptIn, verdictIn } from '../../../explain/mystery/program.ts';
+import type { Ran } from '../../../explain/mystery/run.ts';
+import type { Variant } from '../../../explain/mystery/variant.ts';
+import type { Run } from '../../../explain/questions/run.ts';
+import type { Output, Program, RunningProgram } from '../../../runtime/protocol.ts';
+import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
 /** Sets the cluster up, and repeats the commands. Rejects with an Error for the reader. */

@@ -1,6 +1,6 @@
 /** Finds the mystery that an address names: in the book, in the instructor's folder, or in the address itself. */
-import type { Mystery } from '../../../programs/mystery/format.ts';
-import { linkedProgressKey, progressKey } from '../../../programs/mystery-progress.ts';
+import type { Mystery } from '../../../explain/mystery/format.ts';
+import { linkedProgressKey, progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { folderMysteryText, hasClass } from '../../state/class/lesson.ts';
 import { LinkError } from '../../widgets/permalink/packing.ts';
@@ -36,7 +36,7 @@ export async function openMystery(name: string, { ids, list }: Shelf): Promise<O
 }
 
 async function parsed(text: string): Promise<Mystery> {
-  const { parseMystery } = await import('../../../programs/mystery/parse.ts');
+  const { parseMystery } = await import('../../../explain/mystery/parse.ts');
   const result = parseMystery(text);
   if ('mystery' in result) return result.mystery;
   const [first] = result.problems;

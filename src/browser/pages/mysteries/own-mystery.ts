@@ -1,8 +1,8 @@
 /** The mystery that an instructor is writing: checks it as they type, and packs it for a link. Nothing in it runs. */
 import { type Signal, signal } from '@preact/signals';
-import { plainText } from '../../../programs/bridge/decoded-text.ts';
-import { type Problem, parseMystery, READ_BYTES_MAX, textProblem } from '../../../programs/mystery/parse.ts';
-import { seedsToCover } from '../../../programs/mystery/variant.ts';
+import { type Problem, parseMystery, READ_BYTES_MAX, textProblem } from '../../../explain/mystery/parse.ts';
+import { seedsToCover } from '../../../explain/mystery/variant.ts';
+import { plainText } from '../../../runtime/bridge/decoded-text.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { readDraft, saveDraft } from '../../state/saved-work/mystery-draft.ts';
 import { packFile } from './address.ts';

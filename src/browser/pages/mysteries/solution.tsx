@@ -1,7 +1,7 @@
 /** What's shown when a mystery is over: for each cause, the explanation, the step's close-up, and the shortest way. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { PickedCause, Variant } from '../../../programs/mystery/variant.ts';
+import type { PickedCause, Variant } from '../../../explain/mystery/variant.ts';
 import { CodeText } from '../../base/code/code-text.tsx';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { FailedStep } from './failed-step.tsx';

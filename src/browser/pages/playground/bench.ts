@@ -2,7 +2,7 @@
 import { effect, type Signal, signal } from '@preact/signals';
 import type { KubeObject } from '#engine';
 import { objectsAt } from '../../../engine/history/history.ts';
-import { type Fleet, fleetsAt } from '../../../programs/questions/fleet.ts';
+import { type Fleet, fleetsAt } from '../../../explain/questions/fleet.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import { commandsFor, deploymentIn, type Experiment } from './experiments.ts';
 import { firstManifest, MANIFEST_NAME } from './manifest.ts';

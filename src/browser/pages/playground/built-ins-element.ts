@@ -1,6 +1,7 @@
 /** `<one-pod-built-ins>`: opens a file of the control plane, by its name, in a cell that swaps it in. */
-import type { Program } from '../../../programs/protocol.ts';
-import type { TypesByFile } from '../../../programs/without-types.ts';
+
+import type { TypesByFile } from '../../../runtime/link/without-types.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 
 export class BuiltInsElement extends HTMLElement {
   connectedCallback(): void {

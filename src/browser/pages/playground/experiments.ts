@@ -2,13 +2,8 @@
 
 import type { KubeObject } from '#engine';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
-import { type Fleet, workloadKey } from '../../../programs/questions/fleet.ts';
-import {
-  drainTurn,
-  nodeLossCommand,
-  rolloutCommand,
-  targetOf,
-} from '../../../programs/rehearsal/commands.ts';
+import { type Fleet, workloadKey } from '../../../explain/questions/fleet.ts';
+import { drainTurn, nodeLossCommand, rolloutCommand, targetOf } from '../../../explain/rehearsal/commands.ts';
 
 export const experiments = {
   scale: 'Scale',

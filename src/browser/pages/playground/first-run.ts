@@ -1,4 +1,4 @@
-import { BOOK_RUN_TIMEOUT_MS } from '../../../programs/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Brought } from '../../state/terminal/brought-manifest.ts';
 

@@ -8,7 +8,7 @@ import {
   type Finding,
   quietLine,
   type WorkloadReport,
-} from '../../../programs/rehearsal/report.ts';
+} from '../../../explain/rehearsal/report.ts';
 import { Badge } from '../../pictures/shapes/process.tsx';
 import { Sentence } from '../why/sentence.tsx';
 import { CopyButton } from './copy-button.tsx';

@@ -1,8 +1,8 @@
 /** What a reader can change: the manifest, and the assumptions. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { textOfFiles } from '../../../programs/manifest/file-text.ts';
-import { NODES_MAX, type Setup, sigterms } from '../../../programs/rehearsal/report.ts';
+import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+import { NODES_MAX, type Setup, sigterms } from '../../../explain/rehearsal/report.ts';
 import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
 import { Sentence } from '../why/sentence.tsx';
 import { rehearsalExamples } from './examples.ts';

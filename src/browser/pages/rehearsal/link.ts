@@ -5,7 +5,7 @@ import {
   START_SECONDS_MAX,
   sigterms,
   usualSetup,
-} from '../../../programs/rehearsal/report.ts';
+} from '../../../explain/rehearsal/report.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
 import { rehearsalExamples } from './examples.ts';
 
@@ -27,7 +27,7 @@ export async function rehearsalFragment({
   if (manifest.length > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
   const { input, hadSecrets } = rehearsalExamples.some((example) => example.manifest === manifest)
     ? { input: { manifest }, hadSecrets: false }
-    : (await import('../../../programs/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
+    : (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
   const json = JSON.stringify({ manifest: input.manifest, ...setup });
   const fragment = `#rehearsal${VERSION}.${await pack(json)}`;
   if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)

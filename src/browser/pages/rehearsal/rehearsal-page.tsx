@@ -1,7 +1,7 @@
 /** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
 import { type ComponentChildren, render } from 'preact';
-import { quietLine, worstFirst } from '../../../programs/rehearsal/report.ts';
-import { reportText } from '../../../programs/rehearsal/report-text.ts';
+import { quietLine, worstFirst } from '../../../explain/rehearsal/report.ts';
+import { reportText } from '../../../explain/rehearsal/report-text.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { keptForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
 import { Sentence } from '../why/sentence.tsx';

@@ -1,9 +1,7 @@
 /** What the page shows: a manifest, the assumptions, and the report so far. */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { View } from '#engine';
-import { REHEARSAL } from '../../../programs/assets.ts';
-import type { Problem } from '../../../programs/manifest/bad-input.ts';
-import { exitCodes, type RunningProgram } from '../../../programs/protocol.ts';
+import type { Problem } from '../../../explain/manifest/bad-input.ts';
 import {
   badness,
   type EventName,
@@ -13,9 +11,11 @@ import {
   usualSetup,
   type WorkloadReport,
   worstFirst,
-} from '../../../programs/rehearsal/report.ts';
-import type { Rehearsed } from '../../../programs/rehearsal/show.ts';
-import { CHUNK_LOADER } from '../../../programs/sandbox/messages.ts';
+} from '../../../explain/rehearsal/report.ts';
+import type { Rehearsed } from '../../../explain/rehearsal/show.ts';
+import { REHEARSAL } from '../../../runtime/assets.ts';
+import { exitCodes, type RunningProgram } from '../../../runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
 import type { Runtimes } from '../../state/run/runtimes.ts';
 import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
 

@@ -1,8 +1,8 @@
 /** Plays the selected event. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Shot } from '../../../programs/rehearsal/report.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import type { Shot } from '../../../explain/rehearsal/report.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import { browserDisplay, createClock } from '../../pictures/clock/clock.ts';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';

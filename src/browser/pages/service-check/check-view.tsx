@@ -1,8 +1,8 @@
 /** The button that checks StackBlitz's service, each check's result, and the text for a bug report. */
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { fetchAssets } from '../../../programs/assets.ts';
-import { webContainerKey } from '../../../programs/webcontainer/webcontainer-key.ts';
+import { fetchAssets } from '../../../runtime/assets.ts';
+import { webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { serviceChecks } from './checks.ts';

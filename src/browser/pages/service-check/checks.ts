@@ -1,12 +1,12 @@
 /** What the book needs from StackBlitz's service, as checks that run one after another. Each says what to do if it fails. */
 import headline from '../../../../content/cells/prologue/headline.ts?raw';
-import type { LoadAsset } from '../../../programs/assets.ts';
-import { type CellRuntime, NODE_RUN_TIMEOUT_MS, type Output } from '../../../programs/protocol.ts';
-import { createSandbox } from '../../../programs/sandbox/sandbox.ts';
-import { whyImpossible } from '../../../programs/webcontainer/boot-words.ts';
-import { installPackages } from '../../../programs/webcontainer/install-packages.ts';
-import { pageContainer } from '../../../programs/webcontainer/page-container.ts';
-import { createWebContainer } from '../../../programs/webcontainer/webcontainer.ts';
+import type { LoadAsset } from '../../../runtime/assets.ts';
+import { type CellRuntime, NODE_RUN_TIMEOUT_MS, type Output } from '../../../runtime/protocol.ts';
+import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { whyImpossible } from '../../../runtime/webcontainer/boot-words.ts';
+import { installPackages } from '../../../runtime/webcontainer/install-packages.ts';
+import { pageContainer } from '../../../runtime/webcontainer/page-container.ts';
+import { createWebContainer } from '../../../runtime/webcontainer/webcontainer.ts';
 import { LabTerminal } from './lab-terminal.ts';
 
 export interface Check {

@@ -1,6 +1,6 @@
 /** The Lab without its page: the same project, server and shell, which a check types into. */
-import type { LoadAsset } from '../../../programs/assets.ts';
-import { readUntilExit } from '../../../programs/webcontainer/process-output.ts';
+import type { LoadAsset } from '../../../runtime/assets.ts';
+import { readUntilExit } from '../../../runtime/webcontainer/process-output.ts';
 import { startShell } from '../../widgets/shell/shell.ts';
 import { Lab } from '../lab/container.ts';
 import { programs } from '../lab/programs.ts';

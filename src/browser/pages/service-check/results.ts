@@ -1,6 +1,6 @@
 /** Runs the checks, and writes their results down for a bug report. */
-import { abortable } from '../../../programs/run-state.ts';
-import { unlessLost } from '../../../programs/webcontainer/page-container.ts';
+import { abortable } from '../../../runtime/run/run-state.ts';
+import { unlessLost } from '../../../runtime/webcontainer/page-container.ts';
 import type { Check } from './checks.ts';
 
 export type CheckResult = { readonly name: string } & (

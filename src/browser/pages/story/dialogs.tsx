@@ -1,9 +1,9 @@
 /** The dialog, which takes a manifest, or shows the followed document or the run as code. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../programs/manifest/bad-input.ts';
-import { textOfFiles } from '../../../programs/manifest/file-text.ts';
-import { type Author, documentAt } from '../../../programs/story/story.ts';
+import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../explain/manifest/bad-input.ts';
+import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+import { type Author, documentAt } from '../../../explain/story/story.ts';
 import { AsCode } from './as-code.tsx';
 import { begin, openManifest } from './first-screen.tsx';
 import type { PageProps, StoryPage } from './page.ts';

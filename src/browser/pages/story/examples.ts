@@ -1,5 +1,5 @@
 /** The examples on the first screen. The build runs each one with every setting of the two switches. */
-import type { StoryInput } from '../../../programs/story/input.ts';
+import type { StoryInput } from '../../../explain/story/input.ts';
 
 export interface Example {
   readonly id: string;

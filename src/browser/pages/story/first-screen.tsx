@@ -1,7 +1,7 @@
 /** The command and the examples on the first screen. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { StoryInput } from '../../../programs/story/input.ts';
+import type { StoryInput } from '../../../explain/story/input.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
 import type { StoryLink } from './link.ts';
 import { follow, type PageProps, type StoryPage } from './page.ts';

@@ -1,7 +1,7 @@
 /** A scene's one thing to do, and right under it, what came of it. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { isLasting } from '../../../programs/story/interventions/intervention.ts';
+import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { handlesOf } from '../../pictures/world/story/handles.ts';
 import type { PageProps } from './page.ts';
 import { invitationIn, resultIn } from './words/interventions.ts';

@@ -3,8 +3,8 @@
  * version. A program that the reader hasn't edited is `true`, so it follows the book. Version 2 adds
  * `interventions`, and a link without any stays at version 1.
  */
-import type { StoryInput } from '../../../programs/story/input.ts';
-import { isIntervention } from '../../../programs/story/interventions/intervention.ts';
+import type { StoryInput } from '../../../explain/story/input.ts';
+import { isIntervention } from '../../../explain/story/interventions/intervention.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
 import { exampleOf, switchNames } from './examples.ts';
 import type { Premise, Sources } from './telling.ts';
@@ -27,7 +27,7 @@ export async function fragmentOf(
   if ((whole.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
   const { input, hadSecrets } = exampleOf(whole)
     ? { input: whole, hadSecrets: false }
-    : (await import('../../../programs/story/without-secrets.ts')).withoutSecrets(whole);
+    : (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(whole);
   const own = switchNames.map((name) => [name, programs[name] === originals[name] || programs[name]]);
   const isTouched = interventions.length > 0;
   const json = JSON.stringify({

@@ -1,6 +1,6 @@
 /** What every part of the title page gets: the story, and the state of the controls around it. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { isLasting } from '../../../programs/story/interventions/intervention.ts';
+import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { type Clock, createClock } from '../../pictures/clock/clock.ts';
 import { type Script, scriptOf } from '../../pictures/world/story/frame.ts';
 import type { SwitchName } from './examples.ts';

@@ -1,6 +1,6 @@
 /** Prints the poster alone. layout.css hides the rest of the page while the poster is in it. */
 import { render } from 'preact';
-import type { Story } from '../../../programs/story/story.ts';
+import type { Story } from '../../../explain/story/story.ts';
 import { Poster } from '../../pictures/world/story/poster.tsx';
 import { bookAddress } from './book-address.ts';
 

@@ -2,8 +2,8 @@
 import { effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { CellError } from '../../../programs/protocol.ts';
-import type { Call } from '../../../programs/questions/calls.ts';
+import type { Call } from '../../../explain/questions/calls.ts';
+import type { CellError } from '../../../runtime/protocol.ts';
 import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { Card } from '../../widgets/cell/card.tsx';

@@ -1,14 +1,15 @@
 /** Runs a story that the build hasn't run. This file loads when a reader first asks for one. */
-import { STORY } from '../../../programs/assets.ts';
+
+import type { Told } from '../../../explain/story/show.ts';
+import { STORY } from '../../../runtime/assets.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CellError,
   exitCodes,
   type Output,
   type Program,
-} from '../../../programs/protocol.ts';
-import { CHUNK_LOADER } from '../../../programs/sandbox/messages.ts';
-import type { Told } from '../../../programs/story/show.ts';
+} from '../../../runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { type SwitchName, switchNames } from './examples.ts';
 import type { Premise, ProgramError, Result } from './telling.ts';

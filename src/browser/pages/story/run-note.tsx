@@ -1,7 +1,7 @@
 /** The part of a scene that's about this run: what happened, or why it stops here. */
 import type { ComponentChildren } from 'preact';
-import type { Story, StoryScene } from '../../../programs/story/story.ts';
-import type { StoryVerdict } from '../../../programs/story/verdict.ts';
+import type { Story, StoryScene } from '../../../explain/story/story.ts';
+import type { StoryVerdict } from '../../../explain/story/verdict.ts';
 import { exampleOf, plainPod } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
 import { Invitation } from './invitation.tsx';

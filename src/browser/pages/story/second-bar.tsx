@@ -1,7 +1,7 @@
 /** The whole run on one scale, in every scene: who has the Pod when, where the story is, and kubectl's STATUS. */
 import type { ComponentChildren } from 'preact';
-import type { SceneKind, Story } from '../../../programs/story/story.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import type { SceneKind, Story } from '../../../explain/story/story.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { clamp, mix } from '../../pictures/clock/motion.ts';
 import { memo } from '../../pictures/shapes/memo.tsx';
 import type { Tone } from '../../pictures/shapes/tone.ts';

@@ -4,7 +4,7 @@
  */
 import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
-import type { Story } from '../../../programs/story/story.ts';
+import type { Story } from '../../../explain/story/story.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
 import { Poster, Unreached } from './ending.tsx';

@@ -2,7 +2,7 @@
 import './summary.css';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { SummaryLine } from '../../../programs/story/summary.ts';
+import type { SummaryLine } from '../../../explain/story/summary.ts';
 import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
 import { bring } from '../../state/terminal/brought-manifest.ts';
 import { exampleOf } from './examples.ts';

@@ -1,10 +1,10 @@
 /** The title page's state: what the story is about, the story itself, and the scene on the screen. */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { Problem } from '../../../programs/manifest/bad-input.ts';
-import type { StoryInput } from '../../../programs/story/input.ts';
-import { type Intervention, isLasting } from '../../../programs/story/interventions/intervention.ts';
-import type { Told } from '../../../programs/story/show.ts';
-import type { Story } from '../../../programs/story/story.ts';
+import type { Problem } from '../../../explain/manifest/bad-input.ts';
+import type { StoryInput } from '../../../explain/story/input.ts';
+import { type Intervention, isLasting } from '../../../explain/story/interventions/intervention.ts';
+import type { Told } from '../../../explain/story/show.ts';
+import type { Story } from '../../../explain/story/story.ts';
 import { builtName, exampleOf, plainPod, type SwitchName, switchNames } from './examples.ts';
 
 /** The source of each program that's switched on. */

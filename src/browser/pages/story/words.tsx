@@ -1,6 +1,6 @@
 /** A sentence with `code` in backticks. It may quote a reader's text, so nothing else in it is markup. */
 import type { ComponentChildren } from 'preact';
-import type { Problem } from '../../../programs/manifest/bad-input.ts';
+import type { Problem } from '../../../explain/manifest/bad-input.ts';
 
 /** Browsers would break `--image` after its dashes. A longer word has to break on a phone. */
 export const Code = ({ text }: { readonly text: string }): ComponentChildren => (

@@ -1,9 +1,9 @@
 /** Draws the answer for one Pod. */
 import type { VNode } from 'preact';
-import type { Answer, Note, Row } from '../../../programs/why/answer.ts';
-import { NODES_SHOWN, nodeLines } from '../../../programs/why/answer-text.ts';
-import { stepPaths, stepRange, stepTopics } from '../../../programs/why/steps.ts';
-import { count } from '../../../programs/why/words.ts';
+import type { Answer, Note, Row } from '../../../explain/why/answer.ts';
+import { NODES_SHOWN, nodeLines } from '../../../explain/why/answer-text.ts';
+import { stepPaths, stepRange, stepTopics } from '../../../explain/why/steps.ts';
+import { count } from '../../../explain/why/words.ts';
 import { Command } from './command.tsx';
 import { Sentence } from './sentence.tsx';
 

@@ -1,5 +1,5 @@
 /** A small shop's cluster with three pending Pods, for readers who don't have one of their own. */
-import { ClusterExport } from '../../../programs/why/cluster-export.ts';
+import { ClusterExport } from '../../../explain/why/cluster-export.ts';
 
 const at = (time: string): string => `2026-11-23T09:${time}Z`;
 

@@ -1,7 +1,7 @@
 /** Takes the reader's files: chosen, dropped, or pasted. The build draws it without a store, so its buttons are disabled. */
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { FILE_MEGABYTES_MAX } from '../../../programs/why/limits.ts';
+import { FILE_MEGABYTES_MAX } from '../../../explain/why/limits.ts';
 import { Sentence } from './sentence.tsx';
 import type { WhyStore } from './why-store.ts';
 

@@ -1,8 +1,8 @@
 /** The Pods in the reader's files, and the answer for the chosen one. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { answerText } from '../../../programs/why/answer-text.ts';
-import { count, series } from '../../../programs/why/words.ts';
+import { answerText } from '../../../explain/why/answer-text.ts';
+import { count, series } from '../../../explain/why/words.ts';
 import { AnswerView } from './answer-view.tsx';
 import { CopyButton } from './command.tsx';
 import { Sentence } from './sentence.tsx';

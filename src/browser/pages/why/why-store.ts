@@ -1,7 +1,7 @@
 /** The state of the page: the reader's files, their Pods, and the answers. Nothing here is saved. */
 import { batch, type Signal, signal } from '@preact/signals';
-import type { ListedPod } from '../../../programs/why/analysis.ts';
-import type { Answer } from '../../../programs/why/answer.ts';
+import type { ListedPod } from '../../../explain/why/analysis.ts';
+import type { Answer } from '../../../explain/why/answer.ts';
 import type { RemoteSession } from './remote-session.ts';
 import type { Overview } from './session.ts';
 

@@ -3,7 +3,7 @@
  * run, so they can't disagree. The controls only get ahead while a run is pending, and the picture then says so.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import { ofKind, type Run } from '../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';

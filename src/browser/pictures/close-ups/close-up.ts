@@ -1,7 +1,7 @@
 /** What a step's close-up consists of. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
-import type { Call } from '../../../programs/questions/calls.ts';
-import type { Run } from '../../../programs/questions/run.ts';
+import type { Call } from '../../../explain/questions/calls.ts';
+import type { Run } from '../../../explain/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
 

@@ -1,8 +1,8 @@
 /** What a close-up has read from a run. It's plain JSON, so the build can put the book's run into the page. */
 
-import { type Call, callsOf } from '../../../programs/questions/calls.ts';
-import { podsOf } from '../../../programs/questions/requests.ts';
-import { nameOf, type Run } from '../../../programs/questions/run.ts';
+import { type Call, callsOf } from '../../../explain/questions/calls.ts';
+import { podsOf } from '../../../explain/questions/requests.ts';
+import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import type { CloseUp, Goal, Stop } from './close-up.ts';
 import { whereItStopped } from './where-it-stopped.ts';
 

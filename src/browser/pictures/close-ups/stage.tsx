@@ -1,7 +1,7 @@
 /** A close-up's drawing and its caption, at the clock's time. */
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useMemo, useRef } from 'preact/hooks';
-import { nameOf } from '../../../programs/questions/run.ts';
+import { nameOf } from '../../../explain/questions/run.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';

@@ -1,10 +1,10 @@
 /** Why a close-up has nothing to draw: the last thing that happened to the Pod. */
 
 import type { Pod } from '#engine';
-import { waitingOf } from '../../../programs/questions/pod-state.ts';
-import { createRequestOf, podsOf } from '../../../programs/questions/requests.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../programs/questions/run.ts';
-import { writesOf } from '../../../programs/questions/versions.ts';
+import { waitingOf } from '../../../explain/questions/pod-state.ts';
+import { createRequestOf, podsOf } from '../../../explain/questions/requests.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../explain/questions/run.ts';
+import { writesOf } from '../../../explain/questions/versions.ts';
 
 export function whereItStopped(run: Run, subject: string): string {
   const pods = podsOf(run);

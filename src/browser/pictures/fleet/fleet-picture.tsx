@@ -2,8 +2,8 @@
 import '../shapes/tones.css';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Fleet, FleetPod } from '../../../programs/questions/fleet.ts';
-import type { Shot } from '../../../programs/rehearsal/report.ts';
+import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
+import type { Shot } from '../../../explain/rehearsal/report.ts';
 import { clamp, during, mix } from '../clock/motion.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { Text, unbrokenTime } from '../close-ups/kit/text.tsx';

@@ -1,5 +1,5 @@
 /** Where the nodes and Pods of a fleet's picture are. A Pod keeps its place until it's gone. */
-import type { Fleet, FleetPod } from '../../../programs/questions/fleet.ts';
+import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
 import { clamp } from '../clock/motion.ts';
 
 export type Spot = readonly [x: number, y: number];

@@ -1,6 +1,6 @@
 /** The things in a fleet's picture. */
 import type { ComponentChildren } from 'preact';
-import type { FleetNode, FleetPod } from '../../../programs/questions/fleet.ts';
+import type { FleetNode, FleetPod } from '../../../explain/questions/fleet.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapped } from '../close-ups/kit/text.tsx';
 import { Box, Tower } from '../close-ups/kit/things.tsx';

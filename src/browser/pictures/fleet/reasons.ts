@@ -1,5 +1,5 @@
 /** A few words for each "no" in a fleet's picture. */
-import type { Fleet, FleetNode, Refusal } from '../../../programs/questions/fleet.ts';
+import type { Fleet, FleetNode, Refusal } from '../../../explain/questions/fleet.ts';
 import type { Tone } from '../shapes/tone.ts';
 
 const refusalWords: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@
  */
 import type { VNode } from 'preact';
 import type { ChainLink, View } from '#engine';
-import { toYaml } from '../../../programs/object-text.ts';
+import { toYaml } from '../../../explain/object-text.ts';
 import { IndentedText } from '../../base/code/lines.tsx';
 import { counted } from '../../base/words/count-words.ts';
 import { ObjectDiff } from './object-diff.tsx';

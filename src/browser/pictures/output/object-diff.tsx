@@ -1,6 +1,6 @@
 /** Two versions of an object as YAML: the lines that differ, below the keys that they belong to. */
 import type { VNode } from 'preact';
-import { lineDiff, toYaml } from '../../../programs/object-text.ts';
+import { lineDiff, toYaml } from '../../../explain/object-text.ts';
 import type { Line } from '../../base/code/lines.tsx';
 import { FoldedLines } from './folded.tsx';
 

@@ -3,7 +3,7 @@
  * needs no script and looks like every later one. Put it in an element with the class `output` (output.css).
  */
 import { Component, type ComponentChildren, type VNode } from 'preact';
-import type { Output as ProgramOutput } from '../../../programs/protocol.ts';
+import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
 import { isLong, LINES_SHOWN } from './folded.tsx';
 import { PrintedText } from './printed-text.tsx';
 import { type ErrorActions, ProgramError } from './program-error.tsx';

@@ -1,7 +1,7 @@
 /** An error in a program's output: whose it is, its line, what's wrong, and what to try. */
 import type { VNode } from 'preact';
-import { errorKind, errorWords } from '../../../programs/error-kind.ts';
-import type { CellError } from '../../../programs/protocol.ts';
+import { errorKind, errorWords } from '../../../runtime/errors/error-kind.ts';
+import type { CellError } from '../../../runtime/protocol.ts';
 import { TraceList } from './trace-list.tsx';
 
 export interface ErrorActions {

@@ -1,7 +1,7 @@
 /** Draws a value that a program passed to `display`, with its title above and its caption below. */
 import type { VNode } from 'preact';
 import type { TableColumn, View } from '#engine';
-import { toYaml } from '../../../programs/object-text.ts';
+import { toYaml } from '../../../explain/object-text.ts';
 import { CodeText } from '../../base/code/code-text.tsx';
 import { AdmissionChain } from './admission-chain.tsx';
 import { FoldedLines } from './folded.tsx';

@@ -1,4 +1,4 @@
-import type { Role } from '../../../programs/questions/versions.ts';
+import type { Role } from '../../../explain/questions/versions.ts';
 
 /**
  * The colors of a picture, each with one meaning. `server` is the API server and etcd, `scheduler` also stands for the

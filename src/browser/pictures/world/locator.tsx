@@ -1,7 +1,7 @@
 /** A tiny map of the world, with one part in color. It shows where a step takes place. */
 
 import type { ComponentChildren } from 'preact';
-import type { StepPlace } from '../../../programs/step-titles.ts';
+import type { StepPlace } from '../../../explain/step-titles.ts';
 import { Block, Drum, Line } from '../shapes/block.tsx';
 import { pathThrough } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';

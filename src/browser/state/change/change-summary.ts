@@ -4,9 +4,9 @@
  */
 
 import type { TraceEvent } from '#engine';
-import type { Output } from '../../../programs/protocol.ts';
-import { nameOf } from '../../../programs/questions/run.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import { nameOf } from '../../../explain/questions/run.ts';
+import type { Output } from '../../../runtime/protocol.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { countOf } from '../../base/words/count-words.ts';
 import { objectIn } from '../../base/words/kind-words.ts';
 import { type FieldChange, fieldChanges } from './object-changes.ts';

@@ -2,10 +2,10 @@
 
 import type { Pod, TraceEvent } from '#engine';
 import { etcdAt } from '../../../engine/history/history.ts';
-import { type PodProgress, podsAfter } from '../../../programs/questions/pod-progress.ts';
-import { containerStatusesOf, isReady } from '../../../programs/questions/pod-state.ts';
-import { PODS } from '../../../programs/questions/run.ts';
-import { type Cycle, decisionsOf } from '../../../programs/questions/scheduling.ts';
+import { type PodProgress, podsAfter } from '../../../explain/questions/pod-progress.ts';
+import { containerStatusesOf, isReady } from '../../../explain/questions/pod-state.ts';
+import { PODS } from '../../../explain/questions/run.ts';
+import { type Cycle, decisionsOf } from '../../../explain/questions/scheduling.ts';
 import { answerWords } from '../../base/words/answer-words.ts';
 import { failureWords, refusalsInWords } from '../../base/words/refusal-words.ts';
 

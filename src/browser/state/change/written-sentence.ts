@@ -1,5 +1,5 @@
 /** The sentences that the book's authors write: one for each suggested change, and one for each exercise. */
-import type { CheckResult } from '../../../programs/checks.ts';
+import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import { type Part, partsOf } from './sentence.ts';
 
 /** What a suggested change does. */

@@ -6,7 +6,7 @@ import {
   type Output,
   type Program,
   type RunningProgram,
-} from '../../../programs/protocol.ts';
+} from '../../../runtime/protocol.ts';
 
 export interface BookRun {
   readonly outputs: readonly Output[];

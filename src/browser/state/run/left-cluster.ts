@@ -1,6 +1,6 @@
 /** The terminal's cluster survives a reload: the tab keeps its program and commands, and the next command repeats them. */
-import type { Program } from '../../../programs/protocol.ts';
-import type { Stretch } from '../../../programs/typed-commands.ts';
+import type { Program } from '../../../runtime/protocol.ts';
+import type { Stretch } from '../../../runtime/replay/typed-commands.ts';
 import type { RunningCell } from './run.ts';
 
 export interface LeftCluster {

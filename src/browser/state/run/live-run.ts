@@ -11,8 +11,8 @@ import {
   RUN_TIMEOUT_MS,
   type RunMessage,
   type RunningProgram,
-} from '../../../programs/protocol.ts';
-import type { Stretch, TypedCommand } from '../../../programs/typed-commands.ts';
+} from '../../../runtime/protocol.ts';
+import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { PageRun, RunRequest, RunStatus } from './run.ts';
 
 export type Command = Parameters<RunningProgram['command']>[0];

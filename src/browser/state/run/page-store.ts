@@ -13,7 +13,7 @@ import {
   type Pace,
   type TraceAnswer,
   type TraceQuestion,
-} from '../../../programs/protocol.ts';
+} from '../../../runtime/protocol.ts';
 import { type BookRun, BookRuns } from './book-run.ts';
 import type { ClusterShelf } from './left-cluster.ts';
 import { type Command, LiveRun, type Replay } from './live-run.ts';

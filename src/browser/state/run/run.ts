@@ -1,7 +1,7 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
 import type { TraceEvent, UntracedWrite } from '#engine';
-import type { CellRuntime, Output, Program } from '../../../programs/protocol.ts';
-import type { Stretch, TypedCommand } from '../../../programs/typed-commands.ts';
+import type { CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
+import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
 /**
  * - `book`: a program as the book has it.

@@ -1,8 +1,8 @@
 /** Where a page's programs run: in a sandboxed frame, or in a WebContainer if the reader or the site wants that. */
 import { type Signal, signal } from '@preact/signals';
-import { type LoadAsset, prefetchEngine } from '../../../programs/assets.ts';
-import type { CellRuntime } from '../../../programs/protocol.ts';
-import { createSandbox } from '../../../programs/sandbox/sandbox.ts';
+import { type LoadAsset, prefetchEngine } from '../../../runtime/assets.ts';
+import type { CellRuntime } from '../../../runtime/protocol.ts';
+import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 
 export class Runtimes {
   /** Gets the built files that runtimes need. */

@@ -1,5 +1,5 @@
 /** How an element gets its page's store. Everything below the element gets the store as an argument or a prop. */
-import { fetchAssets } from '../../../programs/assets.ts';
+import { fetchAssets } from '../../../runtime/assets.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { sessionShelf } from './left-cluster.ts';
 import { PageStore } from './page-store.ts';

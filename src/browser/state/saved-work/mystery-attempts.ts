@@ -1,7 +1,7 @@
 /** What a reader has done in each variant of a mystery. The cluster comes back by running the commands again. */
-import type { Variant } from '../../../programs/mystery/variant.ts';
-import type { CommandResult } from '../../../programs/protocol.ts';
-import type { TypedCommand } from '../../../programs/typed-commands.ts';
+import type { Variant } from '../../../explain/mystery/variant.ts';
+import type { CommandResult } from '../../../runtime/protocol.ts';
+import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 
 export interface Attempt {

@@ -3,7 +3,7 @@
  * changed: what a reader wrote with an old version of the site is brought to the newest one step by step.
  */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
-import type { Output } from '../../../programs/protocol.ts';
+import type { Output } from '../../../runtime/protocol.ts';
 import type { Revision } from './revision.ts';
 
 /** An exercise whose checks have all passed once. */

@@ -1,5 +1,5 @@
 /** All of a reader's work as one file, so that it can be taken elsewhere: JSON with a version. */
-import { plainText } from '../../../programs/bridge/decoded-text.ts';
+import { plainText } from '../../../runtime/bridge/decoded-text.ts';
 import { download } from '../../base/dom/download.ts';
 import type { Revision } from './revision.ts';
 import type { Read, Solved } from './schema.ts';

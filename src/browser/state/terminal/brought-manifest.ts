@@ -1,5 +1,5 @@
 /** A manifest that a reader brings from the story, with its cluster. It may have Secrets, so only the tab keeps it. */
-import type { Fit } from '../../../programs/manifest/fit.ts';
+import type { Fit } from '../../../explain/manifest/fit.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { sessionShelf } from '../run/left-cluster.ts';
 import { keptFiles } from './page-files.ts';

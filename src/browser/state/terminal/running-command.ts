@@ -5,8 +5,8 @@
 
 import { type Signal, signal } from '@preact/signals';
 import type { CommandProgress } from '#engine';
-import { type CommandResult, exitCodes, type PaceAnswer } from '../../../programs/protocol.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import { type CommandResult, exitCodes, type PaceAnswer } from '../../../runtime/protocol.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { ContainerInput, signAtEnd } from './container-input.ts';
 import type { CommandEntry } from './log.ts';
 import { lastFrame } from './watch-frames.ts';

@@ -3,7 +3,7 @@
  * after the other on the store's cluster (running-command.ts). widgets/terminal draws the signals.
  */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { type CommandResult, exitCodes } from '../../../programs/protocol.ts';
+import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import type { PageStore } from '../run/page-store.ts';
 import {

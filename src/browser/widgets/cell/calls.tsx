@@ -1,7 +1,7 @@
 /** The calls of the reader's function, below its code. The one that the picture is playing is lit. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Call } from '../../../programs/questions/calls.ts';
+import type { Call } from '../../../explain/questions/calls.ts';
 import type { Cell } from './cell.ts';
 
 const SHOWN_AT_FIRST = 6;

@@ -4,10 +4,10 @@
  */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { CheckResult } from '../../../programs/checks.ts';
-import { needsNode } from '../../../programs/needs-node.ts';
-import type { CellError, Output, Program } from '../../../programs/protocol.ts';
-import type { Call } from '../../../programs/questions/calls.ts';
+import type { CheckResult } from '../../../explain/exercise/checks.ts';
+import type { Call } from '../../../explain/questions/calls.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
+import type { CellError, Output, Program } from '../../../runtime/protocol.ts';
 import { settingLines } from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';

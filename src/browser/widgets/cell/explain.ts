@@ -1,7 +1,7 @@
 /** What a card says about a run: its bold sentence, an exercise's checks, and the comparison with the book's run. */
 import type { TraceEvent } from '#engine';
-import type { Check } from '../../../programs/checks.ts';
-import { callsOf } from '../../../programs/questions/calls.ts';
+import type { Check } from '../../../explain/exercise/checks.ts';
+import { callsOf } from '../../../explain/questions/calls.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
@@ -18,7 +18,7 @@ const WITH_CHANGE = 'With your change, ';
 export const warmComparison = () => import('../../state/change/change-summary.ts');
 
 export const checksOf = async (file: string): Promise<Check> =>
-  (await import('../../../programs/checks.ts')).checksOf(file);
+  (await import('../../../explain/exercise/checks.ts')).checksOf(file);
 
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
   const { id, outputs, exitCode = 0, swapped } = run;

@@ -1,7 +1,7 @@
 /** Adds a program that isn't in the book to the end of the text, such as the reader's commands or a built-in plugin. */
 import { render } from 'preact';
-import type { Program } from '../../../programs/protocol.ts';
-import type { TypesByFile } from '../../../programs/without-types.ts';
+import type { TypesByFile } from '../../../runtime/link/without-types.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { tokensOf } from '../editor/highlight.ts';

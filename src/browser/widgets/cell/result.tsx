@@ -1,7 +1,7 @@
 /** A program's result, right under its Run button: the bold sentence, then the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { needsNode } from '../../../programs/needs-node.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';

@@ -1,8 +1,8 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
-import { needsNode } from '../../../programs/needs-node.ts';
-import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../programs/protocol.ts';
-import { withSeed } from '../../../programs/seed.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
+import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
+import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
 import type { Origin, PageRun, RunRequest } from '../../state/run/run.ts';

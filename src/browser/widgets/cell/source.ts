@@ -1,5 +1,5 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
-import type { Program } from '../../../programs/protocol.ts';
+import type { Program } from '../../../runtime/protocol.ts';
 import type { Outcome } from '../../state/change/written-sentence.ts';
 import type { LineRange } from '../editor/editor.ts';
 

@@ -2,7 +2,7 @@
  * `<one-pod-close-up>`: a step's picture. The build draws the book's run into it. Once someone is reading, this element
  * loads the code that brings the picture to life.
  */
-import { BOOK_RUN_TIMEOUT_MS } from '../../../programs/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';

@@ -1,5 +1,5 @@
 /** Connects a close-up to its step's page: to its program's card, to the text that it follows, and to the header. */
-import { needsNode } from '../../../programs/needs-node.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
 import { CloseUpState, type StepProgram } from '../../pictures/close-ups/close-up-state.ts';
 import { showLive } from '../../pictures/close-ups/live-close-up.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';

@@ -1,5 +1,5 @@
 /** Runs a step's program once while the reader reads. A first run loads and compiles its parts of the engine, which can take seconds. */
-import { BOOK_RUN_TIMEOUT_MS } from '../../../programs/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { Cell } from '../cell/cell.ts';
 import { programWith } from '../cell/source.ts';
 

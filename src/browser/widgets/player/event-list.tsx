@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
 import { idleWork } from '../../../engine/trace/idle.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { describe, printed } from '../../base/words/event-words.ts';
 import type { Playback } from './playback.ts';
 

@@ -4,8 +4,8 @@
  */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { TraceEvent } from '#engine';
-import type { Run } from '../../../programs/questions/run.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import type { Run } from '../../../explain/questions/run.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { describe, printed } from '../../base/words/event-words.ts';
 import { type Clock, createClock, type Display } from '../../pictures/clock/clock.ts';
 import { type Change, isNoise, sentenceOf } from '../../pictures/world/run/changes.ts';

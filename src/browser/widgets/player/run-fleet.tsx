@@ -1,8 +1,8 @@
 /** The Playground's picture: the Pods and nodes at each of the film's stops, under the objects that count them. */
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
-import { fleetsAt } from '../../../programs/questions/fleet.ts';
-import { timeWords } from '../../../programs/time-words.ts';
+import { fleetsAt } from '../../../explain/questions/fleet.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import { FleetPicture } from '../../pictures/fleet/fleet-picture.tsx';
 import { BOARD, Board } from '../../pictures/world/run/board.tsx';

@@ -1,6 +1,6 @@
 /** Where an event comes from in the engine's source. */
 import type { TraceEvent } from '#engine';
-import type { EmitCall } from '../../../programs/emit-call.ts';
+import type { EmitCall } from '../../../explain/emit-call.ts';
 
 /**
  * The call that emitted an event, with the lines of the function around it. Undefined if a program emitted the event itself.

@@ -1,7 +1,7 @@
 /** How many steps the reader has read, how many exercises they've solved, and which step comes next. */
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { isMysteryKey } from '../../../programs/mystery-progress.ts';
+import { isMysteryKey } from '../../../explain/mystery/mystery-progress.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { nextStep, stepsRead } from './steps-read.ts';

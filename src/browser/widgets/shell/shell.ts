@@ -1,11 +1,11 @@
 /** A terminal in the page, with a shell of the WebContainer. When the shell exits, Enter starts a new one. */
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
-import { readUntilExit } from '../../../programs/webcontainer/process-output.ts';
+import { readUntilExit } from '../../../runtime/webcontainer/process-output.ts';
 import { openTerminal, type PageTerminal, type TerminalSize } from './xterm.ts';
 
 /**
  * The terminal closes when the signal aborts.
- * @param container has the project's `commands` (src/programs/webcontainer/project.ts)
+ * @param container has the project's `commands` (src/runtime/webcontainer/project.ts)
  */
 export async function openShell(
   parent: HTMLElement,

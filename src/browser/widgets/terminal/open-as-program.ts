@@ -10,7 +10,7 @@ export async function openAsProgram({ store, message }: Terminal): Promise<void>
   const run = store.run.value;
   if (!run) return;
   const [{ typedAcross, typedProgram }, { openCard }] = await Promise.all([
-    import('../../../programs/typed-program.ts'),
+    import('../../../runtime/replay/typed-program.ts'),
     import('../cell/own-card.tsx'),
   ]);
   const typed = typedAcross(run.stretches, run.typed);

@@ -1,6 +1,6 @@
 /** The program in which a built-in opens, fetched when a reader asks for it. */
 import type { APIRoute } from 'astro';
-import { typesInText } from '../../../programs/types-in-text.ts';
+import { typesInText } from '../../../runtime/link/types-in-text.ts';
 import { type BuiltIn, builtIns, programOf } from '../../book/built-ins.ts';
 
 export function getStaticPaths() {

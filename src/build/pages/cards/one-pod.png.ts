@@ -1,6 +1,6 @@
 /** The picture of the whole book, for sites that show one beside a link: the story's poster. */
 import type { APIRoute } from 'astro';
-import { tellStory } from '../../../programs/story/tell.ts';
+import { tellStory } from '../../../explain/story/tell.ts';
 import { drawPosterCard } from '../../book/card.ts';
 
 export const GET: APIRoute = async () => {

@@ -1,5 +1,5 @@
 /** The book's contents and the instructor's mysteries together: what participants get, and what they can report. */
-import { progressKey } from '../../../programs/mystery-progress.ts';
+import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import type { Contents, Plan } from './contents.ts';
 import type { Choice, Lesson } from './lesson.ts';
 import { isMysteryId, type MysteryFolder, type OwnMystery } from './mystery-folder.ts';

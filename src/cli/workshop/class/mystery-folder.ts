@@ -7,8 +7,8 @@ import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { MYSTERY_BYTES_MAX } from '../../../programs/mystery/limits.ts';
-import { parseMystery } from '../../../programs/mystery/parse.ts';
+import { MYSTERY_BYTES_MAX } from '../../../explain/mystery/limits.ts';
+import { parseMystery } from '../../../explain/mystery/parse.ts';
 import type { ClassMystery } from './contents.ts';
 import type { FolderMystery } from './lesson.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Serves clients outside the simulation, such as a real kubectl. Their messages enter through `inject` as plain data
- * with a time, so that the simulation can be replayed. src/programs/bridge carries the messages over HTTP.
+ * with a time, so that the simulation can be replayed. src/runtime/bridge carries the messages over HTTP.
  */
 
 import type { ApiRequest, ApiResponse, ClientCertificate, Watch } from '../../api/client/client.ts';

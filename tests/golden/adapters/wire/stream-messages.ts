@@ -1,7 +1,7 @@
 /** Reads the WebSocket and SPDY frames of a connection that has switched protocols. It shares no code with the engine. */
 import { constants, inflateSync } from 'node:zlib';
 import type { Side } from '../../../../src/engine/wire/capture/fields.ts';
-import { dictionary } from '../../../../src/programs/bridge/streams/spdy-headers.ts';
+import { dictionary } from '../../../../src/runtime/bridge/streams/spdy-headers.ts';
 import { http1Frames, Sent } from './frames.ts';
 import type { RecordedConnection } from './recording.ts';
 

@@ -5,8 +5,8 @@ import {
   type Story,
   type StoryNode,
   type StoryScene,
-} from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+} from '../../../../explain/story/story.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, count, followedKind, list, number, sentences } from './phrases.ts';
 
 export function send(story: Story): string {

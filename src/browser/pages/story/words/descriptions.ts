@@ -1,5 +1,5 @@
 /** What each scene's picture shows, for screen readers. */
-import type { SceneKind, Story, StoryScene } from '../../../../programs/story/story.ts';
+import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
 import { count, followedKind, list, sentences } from './phrases.ts';
 
 export const worldDescription =

@@ -1,7 +1,7 @@
 /** The invitation in each scene, and what happened in the run with the reader's intervention. */
-import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../programs/story/interventions/intervention.ts';
-import type { SceneKind, Story, StoryScene } from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
+import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, followedKind, list, sentences } from './phrases.ts';
 
 export function invitationIn(story: Story, { kind }: StoryScene): string {

@@ -1,6 +1,6 @@
 /** What happened in this run, in the scenes on the node. */
-import type { Story, StoryContainer } from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+import type { Story, StoryContainer } from '../../../../explain/story/story.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, list, sentences } from './phrases.ts';
 
 export function sandbox({ pods: [pod] }: Story): string {

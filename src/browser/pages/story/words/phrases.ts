@@ -1,5 +1,5 @@
 /** Numbers and names, as the story's sentences write them. Sentences have `code` in backticks. */
-import type { Story } from '../../../../programs/story/story.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 
 export const code = (text: string | number = ''): string => `\`${text}\``;
 

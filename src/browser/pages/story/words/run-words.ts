@@ -1,6 +1,6 @@
 /** The sentences about this run, for each scene. The general text is in content/story/story.mdx. */
-import type { SceneKind, Story, StoryScene } from '../../../../programs/story/story.ts';
-import type { StoryVerdict } from '../../../../programs/story/verdict.ts';
+import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
+import type { StoryVerdict } from '../../../../explain/story/verdict.ts';
 import { bind, check, owners, schedule, send, store, watch } from './control-plane.ts';
 import { image, process, report, request, sandbox } from './node.ts';
 

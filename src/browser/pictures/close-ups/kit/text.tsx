@@ -1,7 +1,7 @@
 /** Words in a drawing and in a caption. Text is never measured, so that the build can draw it too. */
 
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../programs/time-words.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 

@@ -1,6 +1,6 @@
 /** The flat things that drawings are made of. Each is centered on the origin, so put it into an `At`. */
 import type { ComponentChildren } from 'preact';
-import type { Call } from '../../../../programs/questions/calls.ts';
+import type { Call } from '../../../../explain/questions/calls.ts';
 import { pop } from '../../clock/motion.ts';
 import { Badge } from '../../shapes/process.tsx';
 import { project, rounded } from '../../shapes/projection.ts';

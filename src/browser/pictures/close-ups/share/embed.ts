@@ -1,6 +1,6 @@
 /** A close-up alone in a frame of someone else's page. It runs the book's program in a sandbox, and stores nothing. */
-import { fetchAssets } from '../../../../programs/assets.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../../../programs/protocol.ts';
+import { fetchAssets } from '../../../../runtime/assets.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { PageStore } from '../../../state/run/page-store.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import { runtimeFolder } from '../../../state/run/runtime-folder.ts';

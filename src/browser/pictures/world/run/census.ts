@@ -1,6 +1,6 @@
 /** What the cluster has at one moment: its nodes, its Pods, and the objects that count Pods. */
 import type { KubeObject, Pod } from '#engine';
-import { isPod, isReady, type PodState, stateOf } from '../../../../programs/questions/pod-state.ts';
+import { isPod, isReady, type PodState, stateOf } from '../../../../explain/questions/pod-state.ts';
 
 /** The cluster's raw state. */
 export interface Stored {

@@ -1,8 +1,8 @@
 /** The events of a run that are worth watching, each with the words for it. */
 
 import type { KubeObject, Pod, TraceEvent } from '#engine';
-import { conditionOf, isPod, stateOf, troubleOf } from '../../../../programs/questions/pod-state.ts';
-import { causesOf, type Run } from '../../../../programs/questions/run.ts';
+import { conditionOf, isPod, stateOf, troubleOf } from '../../../../explain/questions/pod-state.ts';
+import { causesOf, type Run } from '../../../../explain/questions/run.ts';
 
 export interface Change {
   /** How many events have happened, with this one. */

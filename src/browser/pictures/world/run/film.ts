@@ -1,7 +1,7 @@
 /** A run as a short film for the clock. Each stop has the changes that lead up to it, and the cluster as it is after them. */
 
 import type { KubeObject } from '#engine';
-import type { Run } from '../../../../programs/questions/run.ts';
+import type { Run } from '../../../../explain/questions/run.ts';
 import type { Stop } from '../../clock/clock.ts';
 import { between, clamp, mix } from '../../clock/motion.ts';
 import { type Layout, layoutOf } from '../layout.ts';

@@ -1,6 +1,6 @@
 /** One frame of a film. On the way to a stop, the writes come in, the cluster changes, and the copies go out. */
 
-import type { PodState } from '../../../../programs/questions/pod-state.ts';
+import type { PodState } from '../../../../explain/questions/pod-state.ts';
 import { between, clamp, ease, mix, pop } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
 import { inPlot, middleOf, networkBetween, placeOf } from '../floor-plan.ts';

@@ -1,7 +1,7 @@
 /** The world at any moment of any run: its nodes and Pods, what's on the roads and in the pipes, and who owns what. */
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import { timeWords } from '../../../../programs/time-words.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../clock/clock.ts';
 import { shifted } from '../../shapes/projection.ts';

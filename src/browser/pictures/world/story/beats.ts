@@ -1,6 +1,6 @@
 /** What moves in each scene, and in which order. */
-import { targetsOf } from '../../../../programs/story/interventions/intervention.ts';
-import type { StoryContainer, StoryScene, Write } from '../../../../programs/story/story.ts';
+import { targetsOf } from '../../../../explain/story/interventions/intervention.ts';
+import type { StoryContainer, StoryScene, Write } from '../../../../explain/story/story.ts';
 import { type Cast, rejectingGateOf, writesTo } from './cast.ts';
 import { type Beat, type Timeline, timelineOf } from './timeline.ts';
 

@@ -1,6 +1,6 @@
 /** What lies on top of the picture: the document's most telling lines with their authors. */
 
-import { type Author, documentAt } from '../../../../programs/story/story.ts';
+import { type Author, documentAt } from '../../../../explain/story/story.ts';
 import { memo } from '../../shapes/memo.tsx';
 import type { Tone } from '../../shapes/tone.ts';
 import type { Frame, Script } from './frame.ts';

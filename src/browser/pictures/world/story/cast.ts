@@ -1,5 +1,5 @@
 /** Who and what takes part in a story, and where each of them stands in the world. */
-import type { Passage, Story, StoryContainer, StoryPod, Write } from '../../../../programs/story/story.ts';
+import type { Passage, Story, StoryContainer, StoryPod, Write } from '../../../../explain/story/story.ts';
 import { type Layout, layoutOf, type Plot, plotOf, type Station, type Writer } from '../layout.ts';
 
 export interface Cast {

@@ -1,5 +1,5 @@
 /** The followed Pod's containers at one moment: their runs, their looks and their probes. */
-import type { StoryContainer } from '../../../../programs/story/story.ts';
+import type { StoryContainer } from '../../../../explain/story/story.ts';
 import { between, ease, pop, pulse } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
 import type { Spot } from '../floor-plan.ts';

@@ -1,5 +1,5 @@
 /** The story's state outside the nodes: the original document, every write and copy, and the scheduler's points. */
-import type { StoryPod, Write } from '../../../../programs/story/story.ts';
+import type { StoryPod, Write } from '../../../../explain/story/story.ts';
 import { between, ease, mix, pulse } from '../../clock/motion.ts';
 import { mixPoints, type Point, shifted, sideways } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';

@@ -1,5 +1,5 @@
 /** What the direction of a scene gets, and what it decides. */
-import type { StoryScene } from '../../../../programs/story/story.ts';
+import type { StoryScene } from '../../../../explain/story/story.ts';
 import type { Point, ScreenPoint } from '../../shapes/projection.ts';
 import type { Label } from '../labels.ts';
 import { TOWER_TOP } from '../scenery/api-server.tsx';

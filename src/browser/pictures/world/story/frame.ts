@@ -1,5 +1,5 @@
 /** One frame of the story, as a pure function of the run, the scene and the time. */
-import type { Story } from '../../../../programs/story/story.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 import type { Label } from '../labels.ts';
 import { emptyState, type WorldState } from '../state.ts';
 import { timelineFor } from './beats.ts';

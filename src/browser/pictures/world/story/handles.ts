@@ -5,8 +5,8 @@ import {
   type Intervention,
   SCHEDULER,
   targetsOf,
-} from '../../../../programs/story/interventions/intervention.ts';
-import type { StoryScene } from '../../../../programs/story/story.ts';
+} from '../../../../explain/story/interventions/intervention.ts';
+import type { StoryScene } from '../../../../explain/story/story.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { CONTAINERD, inPlot } from '../floor-plan.ts';
 import { type Station, scoreAt } from '../layout.ts';

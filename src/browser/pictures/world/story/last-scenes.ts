@@ -1,6 +1,6 @@
 /** The camera and the labels of the last two scenes, which step back from the node. */
-import type { StoryContainer } from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+import type { StoryContainer } from '../../../../explain/story/story.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { between, ease, pop } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { inPlot } from '../floor-plan.ts';

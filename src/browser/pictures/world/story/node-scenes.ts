@@ -1,5 +1,5 @@
 /** The camera and the labels of the scenes on the Pod's node. */
-import type { StoryContainer, Write } from '../../../../programs/story/story.ts';
+import type { StoryContainer, Write } from '../../../../explain/story/story.ts';
 import { between, ease } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { around } from '../camera.ts';

@@ -1,5 +1,5 @@
 /** The story's state on the nodes: the followed Pod in detail, and the others as small Pods. */
-import type { StoryContainer, StoryPod } from '../../../../programs/story/story.ts';
+import type { StoryContainer, StoryPod } from '../../../../explain/story/story.ts';
 import { between, ease, pop, pulse } from '../../clock/motion.ts';
 import { LAYER_PITCH } from '../../shapes/layer.tsx';
 import { type Point, shifted } from '../../shapes/projection.ts';

@@ -4,7 +4,7 @@ import {
   CONTROLLERS,
   SCHEDULER,
   targetsOf,
-} from '../../../../programs/story/interventions/intervention.ts';
+} from '../../../../explain/story/interventions/intervention.ts';
 import type { WorldState } from '../state.ts';
 import type { Cast } from './cast.ts';
 import type { Instant } from './timeline.ts';

@@ -1,7 +1,7 @@
 /** The two pictures of the whole story: the title, which names the parts, and the poster, which numbers the scenes. */
 
-import { type SceneKind, type StoryScene, sceneKinds } from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+import { type SceneKind, type StoryScene, sceneKinds } from '../../../../explain/story/story.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { wholeShot } from '../camera.ts';
 import { CONTAINERD, inPlot } from '../floor-plan.ts';

@@ -1,5 +1,5 @@
 import { renderToString } from 'preact-render-to-string';
-import type { Story } from '../../../../programs/story/story.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 import tokens from '../../../base/styles/tokens.css?raw';
 import { withPlainColors } from '../../shapes/plain-colors.ts';
 import tones from '../../shapes/tones.css?raw';

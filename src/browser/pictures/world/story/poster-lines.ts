@@ -1,5 +1,5 @@
 /** The poster's list: one line for each scene, with the same number. */
-import type { Story, StoryScene } from '../../../../programs/story/story.ts';
+import type { Story, StoryScene } from '../../../../explain/story/story.ts';
 import type { Tone } from '../../shapes/tone.ts';
 
 export interface PosterLine {

@@ -1,6 +1,6 @@
 /** The poster: the whole story on one sheet, numbered like the scenes. */
 import type { ComponentChildren } from 'preact';
-import type { Story } from '../../../../programs/story/story.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 import { shortened } from '../labels.ts';
 import { scriptOf } from './frame.ts';
 import { posterLinesOf } from './poster-lines.ts';

@@ -1,5 +1,5 @@
 /** Saves the poster as a PNG file. */
-import type { Story } from '../../../../programs/story/story.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 import { downloadCanvas, drawSvg } from '../../../base/dom/svg-image.ts';
 import { POSTER_HEIGHT, POSTER_WIDTH } from './poster.tsx';
 import { posterSvg } from './poster-file.tsx';

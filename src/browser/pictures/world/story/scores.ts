@@ -1,6 +1,6 @@
 /** The scheduler's points for the followed Pod, as stacks of bricks. */
-import { targetsOf } from '../../../../programs/story/interventions/intervention.ts';
-import type { StoryNode } from '../../../../programs/story/story.ts';
+import { targetsOf } from '../../../../explain/story/interventions/intervention.ts';
+import type { StoryNode } from '../../../../explain/story/story.ts';
 import { between } from '../../clock/motion.ts';
 import type { ScoreStack } from '../state.ts';
 import type { Cast } from './cast.ts';

@@ -1,6 +1,6 @@
 /** Each scene's last frame as HTML, for readers without JavaScript. */
 import { renderToString } from 'preact-render-to-string';
-import type { Story } from '../../../../programs/story/story.ts';
+import type { Story } from '../../../../explain/story/story.ts';
 import { shareGroups } from '../../shapes/share-groups.ts';
 import { type Script, scriptOf } from './frame.ts';
 import { Still } from './still.tsx';

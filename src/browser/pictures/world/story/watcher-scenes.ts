@@ -1,7 +1,7 @@
 /** The camera and the labels of the scenes in which watchers get copies and write back. */
 
-import type { StoryNode } from '../../../../programs/story/story.ts';
-import { timeWords } from '../../../../programs/time-words.ts';
+import type { StoryNode } from '../../../../explain/story/story.ts';
+import { timeWords } from '../../../../runtime/time-words.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
 import { inPlot } from '../floor-plan.ts';

@@ -1,5 +1,5 @@
 /** Changes where programs run: from a card's menu, or from a link that asks for a WebContainer. */
-import type { CellRuntime } from '../../../../programs/protocol.ts';
+import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import { RUNTIME_KEY } from '../../../state/run/chosen-runtime.ts';
 import type { PageStore } from '../../../state/run/page-store.ts';
 

@@ -1,7 +1,7 @@
 /** The page's WebContainer, as a runtime that all of its programs share. */
-import type { CellRuntime } from '../../../../programs/protocol.ts';
-import { restartContainer } from '../../../../programs/webcontainer/page-container.ts';
-import { createWebContainer } from '../../../../programs/webcontainer/webcontainer.ts';
+import type { CellRuntime } from '../../../../runtime/protocol.ts';
+import { restartContainer } from '../../../../runtime/webcontainer/page-container.ts';
+import { createWebContainer } from '../../../../runtime/webcontainer/webcontainer.ts';
 import type { Runtimes } from '../../../state/run/runtimes.ts';
 
 export function containerOf(runtimes: Runtimes): CellRuntime {

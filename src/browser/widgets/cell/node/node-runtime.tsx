@@ -2,17 +2,17 @@
  * Gets the WebContainer ready for a card's program, and tells the reader what's happening. A program runs there if it
  * imports something from Node.js, or if the reader has chosen that for all programs.
  */
-import { outsideImports } from '../../../../programs/needs-node.ts';
-import { NODE_RUN_TIMEOUT_MS } from '../../../../programs/protocol.ts';
-import { abortable } from '../../../../programs/run-state.ts';
-import { missingHeaders, offlineWords, whyImpossible } from '../../../../programs/webcontainer/boot-words.ts';
-import { installPackages } from '../../../../programs/webcontainer/install-packages.ts';
+import { outsideImports } from '../../../../runtime/needs-node.ts';
+import { NODE_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
+import { abortable } from '../../../../runtime/run/run-state.ts';
+import { missingHeaders, offlineWords, whyImpossible } from '../../../../runtime/webcontainer/boot-words.ts';
+import { installPackages } from '../../../../runtime/webcontainer/install-packages.ts';
 import {
   followContainer,
   pageContainer,
   unlessLost,
-} from '../../../../programs/webcontainer/page-container.ts';
-import { webContainerKey } from '../../../../programs/webcontainer/webcontainer-key.ts';
+} from '../../../../runtime/webcontainer/page-container.ts';
+import { webContainerKey } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';

@@ -1,7 +1,7 @@
 /** A shell next to a program that needs Node.js. The program runs there, and `kubectl` and `curl` reach its cluster. */
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { unlessLost } from '../../../../programs/webcontainer/page-container.ts';
+import { unlessLost } from '../../../../runtime/webcontainer/page-container.ts';
 import { openShell } from '../../shell/shell.ts';
 import type { Cell } from '../cell.ts';
 import { type Served, serveProgram } from './serve-program.ts';

@@ -1,9 +1,9 @@
 /** The open menu of a card: the sandbox or a WebContainer, and what to do if this page can't have a WebContainer. */
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { outsideImports } from '../../../../programs/needs-node.ts';
-import type { CellRuntime } from '../../../../programs/protocol.ts';
-import { offersWebContainer } from '../../../../programs/webcontainer/webcontainer-key.ts';
+import { outsideImports } from '../../../../runtime/needs-node.ts';
+import type { CellRuntime } from '../../../../runtime/protocol.ts';
+import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import { type Isolation, isolateByWorker, isolation, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';

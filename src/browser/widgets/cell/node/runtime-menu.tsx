@@ -1,7 +1,7 @@
 /** "Runs in: Sandbox" on a program's card. It opens the choices, which load on demand, and says how a boot is going. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { needsNode } from '../../../../programs/needs-node.ts';
+import { needsNode } from '../../../../runtime/needs-node.ts';
 import type { Cell } from '../cell.ts';
 import { NoticeView } from '../notices.tsx';
 import { programWith } from '../source.ts';

@@ -1,11 +1,11 @@
 /** Runs a program in the WebContainer as a server, so that a shell's `kubectl` and `curl` can reach its cluster. */
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
-import type { LoadAsset } from '../../../../programs/assets.ts';
-import { NODE_RUN_TIMEOUT_MS, type Program } from '../../../../programs/protocol.ts';
-import { fileTree } from '../../../../programs/webcontainer/file-tree.ts';
-import { unlessLost } from '../../../../programs/webcontainer/page-container.ts';
-import { readUntilExit } from '../../../../programs/webcontainer/process-output.ts';
-import { projectContainer } from '../../../../programs/webcontainer/project.ts';
+import type { LoadAsset } from '../../../../runtime/assets.ts';
+import { NODE_RUN_TIMEOUT_MS, type Program } from '../../../../runtime/protocol.ts';
+import { fileTree } from '../../../../runtime/webcontainer/file-tree.ts';
+import { unlessLost } from '../../../../runtime/webcontainer/page-container.ts';
+import { readUntilExit } from '../../../../runtime/webcontainer/process-output.ts';
+import { projectContainer } from '../../../../runtime/webcontainer/project.ts';
 
 /** The run before may need a moment to give back its ports. */
 const TRIES = 5;

@@ -1,7 +1,7 @@
 /** What the trace says about authentication: the credentials of a request, and who they made the client. */
 import { certificateError } from '../../../../../engine/apiserver/authenticators/x509.ts';
-import { isOwn, type Request } from '../../../../../programs/questions/requests.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { isOwn, type Request } from '../../../../../explain/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { byLabel } from '../gate/requests.ts';
 
 export interface Certificate {

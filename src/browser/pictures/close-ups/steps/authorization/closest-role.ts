@@ -1,8 +1,8 @@
 /** Why RBAC had no opinion: what's wrong with the binding that comes closest, as it was stored at the time. */
 import type { KubeObject, ObjectLister, RoleBinding, UserInfo } from '#engine';
 import { findRole, rulesGranted } from '../../../../../engine/plugin-api/authorization/rbac-rules.ts';
-import type { Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import type { Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
 export type ClosestRole =
   | { readonly flaw: 'no binding' }

@@ -2,8 +2,8 @@
 import type { ApiRequest, TraceEvent } from '#engine';
 import { requestInfo } from '../../../../../engine/apiserver/request/request-info.ts';
 import { nodeOf } from '../../../../../engine/plugin-api/authorization/user-info.ts';
-import { isOwn, type Request, requestsOf } from '../../../../../programs/questions/requests.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { isOwn, type Request, requestsOf } from '../../../../../explain/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { byLabel } from '../gate/requests.ts';
 import { type ClosestRole, closestRole } from './closest-role.ts';
 

@@ -1,8 +1,8 @@
 /** What the trace says about binding: when the scheduler counted each Pod on a node, and when etcd did. */
 import type { Node, Pod } from '#engine';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { type Cycle, cyclesOf } from '../../../../../programs/questions/scheduling.ts';
-import { objectsOf, writesOf } from '../../../../../programs/questions/versions.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { allocatableOf, podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
 
 /** One attempt to place a Pod. Times are milliseconds since the first attempt started. */

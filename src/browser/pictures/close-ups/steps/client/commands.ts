@@ -1,6 +1,6 @@
 /** The kubectl commands of a run, which are the subjects of steps 1 to 4. */
 import type { EventKind, KubeObject, TraceEvent } from '#engine';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 export interface Command {
   /** The line without `kubectl`, and with a number if it was typed before. */

@@ -7,8 +7,8 @@ import {
   containersOf,
   criCallsFor,
   nodeOf,
-} from '../../../../../programs/questions/containers.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+} from '../../../../../explain/questions/containers.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 export interface Packet {
   /** Undefined for a ping. */

@@ -1,7 +1,7 @@
 /** What the trace says about one turn of a control loop: what woke the controller, what it read, and what it wrote. */
 import type { KubeObject, ReplicaSet } from '#engine';
-import { requestBehind } from '../../../../../programs/questions/requests.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { requestBehind } from '../../../../../explain/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { ownTurns } from './own-turns.ts';
 import { podsEverOf } from './replica-set-pods.ts';
 import { replicaSetTurns } from './replica-set-turns.ts';

@@ -1,7 +1,7 @@
 /** The turns of a reader's controllers. Each one runs a reconcile at a time, so its events are in order. */
 import type { KubeObject, ReplicaSet, TraceEvent } from '#engine';
-import type { Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import type { Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { keyOf, reasonsIn } from './reasons.ts';
 import { countOf, labelOf } from './replica-set-pods.ts';
 import { type Finding, type Turn, titleOf } from './turn.ts';

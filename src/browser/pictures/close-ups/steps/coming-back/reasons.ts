@@ -1,6 +1,6 @@
 /** What had happened when a reader's controller took a key from its queue. */
 import type { KubeObject, TraceEvent } from '#engine';
-import { nameOf, type Run } from '../../../../../programs/questions/run.ts';
+import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { type Change, isLoss } from './turn.ts';
 
 type Queued = TraceEvent<'reconcile.queued'>;

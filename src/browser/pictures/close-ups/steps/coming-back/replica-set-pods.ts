@@ -1,7 +1,7 @@
 /** A ReplicaSet's Pods at a moment of the run, whichever controller looks after it. */
 import type { KubeObject, Pod, ReplicaSet } from '#engine';
-import { ofKind, PODS, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { type Change, type Finding, ownerOf } from './turn.ts';
 
 const matches = ({ metadata: { labels } }: KubeObject, { spec }: ReplicaSet): boolean =>

@@ -1,7 +1,7 @@
 /** The turns in which the ReplicaSet controller changed Pods. Writes with the same watch event as their cause are one turn. */
 import type { Pod, ReplicaSet, TraceEvent } from '#engine';
-import { causesOf, ofKind, PODS, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { causesOf, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { countOf, labelOf, whatOf } from './replica-set-pods.ts';
 import { answerTo, type Change, type Finding, ownerOf, type Turn, titleOf } from './turn.ts';
 

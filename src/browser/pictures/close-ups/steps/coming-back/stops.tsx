@@ -1,6 +1,6 @@
 /** Step 26's stops: once around the loop, and halfway around again. */
 import type { ComponentChildren } from 'preact';
-import type { Call } from '../../../../../programs/questions/calls.ts';
+import type { Call } from '../../../../../explain/questions/calls.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

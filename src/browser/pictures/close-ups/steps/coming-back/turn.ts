@@ -1,6 +1,6 @@
 /** One turn of a control loop: what woke the controller, what it found, and what it wrote. */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
-import { ofKind, ofRequest, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 
 /** What a watch has reported about an object. */
 export interface Change {

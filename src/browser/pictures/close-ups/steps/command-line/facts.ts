@@ -1,7 +1,7 @@
 /** What the trace says about step 1: the Pod that kubectl built, and which of your words each line comes from. */
 import { shellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
-import { linesOf, type PodLine } from '../../../../../programs/questions/lines.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { linesOf, type PodLine } from '../../../../../explain/questions/lines.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, subjectsOf } from '../client/commands.ts';
 
 export interface Word {

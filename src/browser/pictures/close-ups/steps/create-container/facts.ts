@@ -1,8 +1,8 @@
 /** What the trace says about a Pod's newest container: what the Pod and the image asked for, and what containerd wrote. */
 import type { CriRequest } from '../../../../../engine/api/types/cri-v1.ts';
-import { containersOf } from '../../../../../programs/questions/containers.ts';
-import { waitingMessage } from '../../../../../programs/questions/pod-state.ts';
-import { causesOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { containersOf } from '../../../../../explain/questions/containers.ts';
+import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
+import { causesOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 export type Words = readonly string[];
 

@@ -1,6 +1,6 @@
 /** What the trace says about `201 Created`: what was stored by then, and what others made of it afterward. */
 import type { Pod, TraceEvent } from '#engine';
-import { podCreates } from '../../../../../programs/questions/requests.ts';
+import { podCreates } from '../../../../../explain/questions/requests.ts';
 import {
   aboutPod,
   causesOf,
@@ -8,8 +8,8 @@ import {
   ofKind,
   ofRequest,
   type Run,
-} from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+} from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 /** A version of the Pod in etcd. Times are microseconds since the command began. */

@@ -2,10 +2,10 @@
 import type { Node, Pod } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
-import { linesOf } from '../../../../../programs/questions/lines.ts';
-import { createRequestOf, podsOf, requestsOf } from '../../../../../programs/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
+import { linesOf } from '../../../../../explain/questions/lines.ts';
+import { createRequestOf, podsOf, requestsOf } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 
 export const RESOURCES = ['cpu', 'memory'] as const;
 export type Resource = (typeof RESOURCES)[number];

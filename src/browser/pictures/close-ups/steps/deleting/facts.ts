@@ -1,8 +1,8 @@
 /** What the trace says about a Pod's deletion. Times are in milliseconds since the API server accepted the request. */
 import type { Pod, TraceEvent } from '#engine';
-import { podsOf } from '../../../../../programs/questions/requests.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+import { podsOf } from '../../../../../explain/questions/requests.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { msOf } from '../pod-status/spans.ts';
 
 type Signaled = TraceEvent<'container.signaled'>['data'];

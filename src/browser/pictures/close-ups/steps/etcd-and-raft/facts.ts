@@ -1,9 +1,9 @@
 /** What the trace says about a Pod's first write: which disks got it, when, and what the API server answered. */
 import type { TraceEvent } from '#engine';
 import { majorityOf } from '../../../../../engine/raft/quorum.ts';
-import { podCreates, requestBehind } from '../../../../../programs/questions/requests.ts';
-import { nameOf, ofKind, ofRequest, type Run } from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+import { podCreates, requestBehind } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { followed, isLimitRangeCheck, type MemberState, type OwnCall } from './own-call.ts';
 
 /** Times are microseconds since the API server turned to etcd. */

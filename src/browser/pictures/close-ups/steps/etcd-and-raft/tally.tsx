@@ -1,6 +1,6 @@
 /** Two things race: the count of disks that have the Pod, and the time that the request has waited. */
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../../programs/time-words.ts';
+import { timeWords } from '../../../../../runtime/time-words.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import { between, track } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';

@@ -1,8 +1,8 @@
 /** What the trace says about filtering: the plugins in their order, and the one that ruled out each node. */
 import type { Node } from '#engine';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { type Cycle, cyclesOf } from '../../../../../programs/questions/scheduling.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
 import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.ts';
 

@@ -2,8 +2,8 @@
 import type { Pod, TraceEvent } from '#engine';
 import type { Service } from '../../../../../engine/api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
 type Sync = TraceEvent<'proxy.synced'>;
 

@@ -1,6 +1,6 @@
 /** The requests of a run, for the steps that are about any request, and not only about a Pod. */
-import { isOwn, type Request, requestsOf } from '../../../../../programs/questions/requests.ts';
-import type { Run } from '../../../../../programs/questions/run.ts';
+import { isOwn, type Request, requestsOf } from '../../../../../explain/questions/requests.ts';
+import type { Run } from '../../../../../explain/questions/run.ts';
 
 const SUBJECTS_MAX = 30;
 

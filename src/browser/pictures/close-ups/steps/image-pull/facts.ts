@@ -1,10 +1,10 @@
 /** What the trace says about a Pod's first image: its full name, the requests for it, and what happened to each layer. */
 import type { Pod } from '#engine';
 import { parseReference } from '../../../../../engine/api/image-reference.ts';
-import { type CriCall, containersOf, criCallsFor } from '../../../../../programs/questions/containers.ts';
-import { waitingMessage } from '../../../../../programs/questions/pod-state.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+import { type CriCall, containersOf, criCallsFor } from '../../../../../explain/questions/containers.ts';
+import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 
 export interface NamePart {
   readonly role: 'server' | 'folder' | 'name' | 'tag' | 'digest';

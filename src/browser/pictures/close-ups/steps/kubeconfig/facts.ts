@@ -1,6 +1,6 @@
 /** What the trace says about step 2: the files that kubectl read, and its way through them to an address. */
 import type { TraceEvent } from '#engine';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 
 type Loaded = TraceEvent<'kubeconfig.loaded'>['data'];

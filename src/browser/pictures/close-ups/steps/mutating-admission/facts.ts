@@ -6,10 +6,10 @@ import {
   MUTATING_WEBHOOKS,
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
-import { linesOf } from '../../../../../programs/questions/lines.ts';
-import { createRequestOf } from '../../../../../programs/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { podVersions } from '../../../../../programs/questions/versions.ts';
+import { linesOf } from '../../../../../explain/questions/lines.ts';
+import { createRequestOf } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { podVersions } from '../../../../../explain/questions/versions.ts';
 import { type GrowingLine, growingLines, TOKEN_PATH } from './growing-lines.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */

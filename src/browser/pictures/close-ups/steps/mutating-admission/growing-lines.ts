@@ -1,7 +1,7 @@
 /** Every line that a Pod ever had during admission, in one list, with the stop at which it came and went. */
 
-import { everyLineOf } from '../../../../../programs/questions/lines.ts';
-import type { PodVersion } from '../../../../../programs/questions/versions.ts';
+import { everyLineOf } from '../../../../../explain/questions/lines.ts';
+import type { PodVersion } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
 

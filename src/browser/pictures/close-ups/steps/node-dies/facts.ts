@@ -1,10 +1,10 @@
 /** What the API server says about a failed node and its Pods, and what really runs. Times are in milliseconds since the failure. */
 
 import type { Node, Pod, ReplicaSet, TraceEvent } from '#engine';
-import { columnsOf } from '../../../../../programs/questions/pod-columns.ts';
-import { isReady } from '../../../../../programs/questions/pod-state.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
+import { isReady } from '../../../../../explain/questions/pod-state.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { msOf } from '../pod-status/spans.ts';
 
 export type Failure = 'power' | 'network' | 'kubelet';

@@ -1,10 +1,10 @@
 /** What the trace says about a Pod's first container: each of its lives, its probe, and what kubectl shows. */
 
 import type { Pod, TraceEvent } from '#engine';
-import { columnsOf } from '../../../../../programs/questions/pod-columns.ts';
-import { isReady } from '../../../../../programs/questions/pod-state.ts';
-import { aboutPod, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
+import { isReady } from '../../../../../explain/questions/pod-state.ts';
+import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-status/attempts.ts';
 import { msOf } from '../pod-status/spans.ts';
 

@@ -1,5 +1,5 @@
 /** What the trace says about whether a Pod answers: the requests that were sent to it, and the kubelet's probes. */
-import { aboutPod, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { msOf } from './spans.ts';
 
 export interface Attempt {

@@ -1,5 +1,5 @@
 /** What the trace says about step 4: the requests of a command, and of the one before it. */
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Command, commandsWith, subjectsOf } from '../client/commands.ts';
 
 export interface Request {

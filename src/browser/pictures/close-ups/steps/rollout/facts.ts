@@ -1,8 +1,8 @@
 /** What the trace says about a Service's Pods while requests arrive. Times are milliseconds since the first change. */
 import type { Pod, TraceEvent } from '#engine';
 import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { msOf, type Period, spansOf } from '../pod-status/spans.ts';
 
 export interface Backend {

@@ -8,9 +8,9 @@ import {
   criCallsFor,
   sandboxOf as podOfCall,
   specOf,
-} from '../../../../../programs/questions/containers.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { writesOf } from '../../../../../programs/questions/versions.ts';
+} from '../../../../../explain/questions/containers.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 /** Whose namespace the processes are in: the node's, one for the whole Pod, or one each. */

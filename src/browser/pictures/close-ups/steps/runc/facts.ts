@@ -5,8 +5,8 @@ import {
   containersOf,
   nodeOf,
   specOf,
-} from '../../../../../programs/questions/containers.ts';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
+} from '../../../../../explain/questions/containers.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', 'wait', 'execve'] as const;

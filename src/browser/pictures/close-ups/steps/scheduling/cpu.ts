@@ -2,8 +2,8 @@
 import type { Node, Pod } from '#engine';
 import { quantityMillis } from '../../../../../engine/api/quantities.ts';
 import { podRequests } from '../../../../../engine/plugin-api/scheduling/pod-requests.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
 export const requestOf = (pod: Pod | undefined): number => (pod && podRequests(pod).get('cpu')) ?? 0;
 

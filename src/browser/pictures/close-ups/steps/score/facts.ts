@@ -1,7 +1,7 @@
 /** What the trace says about scoring: each node's points from each plugin, and who won. */
 import type { Node, Pod } from '#engine';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf } from '../../../../../programs/questions/versions.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { allocatableOf, podsBefore, requestOf } from '../scheduling/cpu.ts';
 
 export interface Plugin {

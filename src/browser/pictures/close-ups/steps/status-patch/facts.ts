@@ -1,9 +1,9 @@
 /** What the trace says about a Pod's conditions, its readiness probes, and whether it answered requests. */
 
 import type { Pod } from '#engine';
-import { columnsOf } from '../../../../../programs/questions/pod-columns.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
+import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
 import { type Attempt, changesOf, probesOf, visitsTo } from '../pod-status/attempts.ts';

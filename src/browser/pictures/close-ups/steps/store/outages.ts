@@ -1,5 +1,5 @@
 /** Which components were out of order at some point of a run. */
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 /** Whether one of these components or nodes was stopped or cut off when an event happened. */
 function isDown(run: Run, names: readonly string[], event: number): boolean {

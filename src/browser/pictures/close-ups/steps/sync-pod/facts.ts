@@ -1,10 +1,10 @@
 /** What the trace says about the kubelet's sync: who heard of the Pod, what it should have, and what it has. */
 
 import type { KubeObject, Node, Pod, TraceEvent } from '#engine';
-import { criCallsFor } from '../../../../../programs/questions/containers.ts';
-import { waitingOf } from '../../../../../programs/questions/pod-state.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf, writesOf } from '../../../../../programs/questions/versions.ts';
+import { criCallsFor } from '../../../../../explain/questions/containers.ts';
+import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
+import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Phase, phasesOf } from './phases.ts';
 
 /** A volume or a container. */

@@ -1,6 +1,6 @@
 /** Where the time of a Pod's first sync goes. Each phase lasts until the kubelet's next call to the runtime. */
 import type { TraceEvent } from '#engine';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 export const phaseNames = ['volumes', 'sandbox', 'image', 'container'] as const;
 

@@ -1,6 +1,6 @@
 /** Step 16's stops: the Pod arrives, and then there's one for each phase of the kubelet's work. */
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../../programs/time-words.ts';
+import { timeWords } from '../../../../../runtime/time-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, gapOf, isLacking, isToken, waitOf } from './facts.ts';

@@ -6,7 +6,7 @@ import {
   serverNames,
   validity,
 } from '../../../../../engine/wire/certificates/certificate-terms.ts';
-import { ofKind, type Run } from '../../../../../programs/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 
 /** In the order in which kubectl checks them. It stops at the first one that fails. */

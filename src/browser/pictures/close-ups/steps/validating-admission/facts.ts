@@ -7,9 +7,9 @@ import {
   VALIDATING_POLICIES,
   VALIDATING_WEBHOOKS,
 } from '../../../../../engine/apiserver/admission/order.ts';
-import { createRequestOf, podsOf } from '../../../../../programs/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
+import { createRequestOf, podsOf } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 
 export const LISTS = ['initContainers', 'containers'] as const;
 export type List = (typeof LISTS)[number];

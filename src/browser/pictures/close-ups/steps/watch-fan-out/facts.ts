@@ -1,7 +1,7 @@
 /** What the trace says about watches: each write of a Pod, and what each watcher was sent about it. */
 import type { Node, Pod, TraceEvent } from '#engine';
-import { nameOf, ofKind, type Run } from '../../../../../programs/questions/run.ts';
-import { type Author, objectsOf, podVersions, writesOf } from '../../../../../programs/questions/versions.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { type Author, objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 export interface Write {

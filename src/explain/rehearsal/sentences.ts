@@ -1,0 +1,48 @@
+/** Each event's verdict, in one sentence. */
+import { timeWords } from '../../runtime/time-words.ts';
+import { count } from '../why/words.ts';
+import type { Played } from './events.ts';
+import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
+import { readyPods } from './stage.ts';
+
+export function sentenceOf({ event, ending, takes, stage, subject }: Played): string {
+  const fleet = stage.fleetOf(subject);
+  const [ready, wanted] = [readyPods(fleet).length, stage.wanted(subject)];
+  const failing = microsWhile(takes, hasDeadRoute);
+  switch (ending) {
+    case 'unreachable':
+      return wanted === 1
+        ? "The Pod runs, but the Service doesn't reach it."
+        : "The Pods run, but the Service doesn't reach them.";
+    case 'stuck':
+      if (event === 'rollout') return 'The rollout never finishes.';
+      return ready > 0 ? `Only ${ready} of ${wanted} Pods ever get ready.` : 'No Pod ever gets ready.';
+    case 'blocked':
+      return 'The drain never finishes.';
+    case 'outage':
+      return `No Pod is ready for at least ${timeWords(microsWhile(takes, hasOutage))}.`;
+    case 'loses-requests':
+      return `It finishes, but some requests fail.`;
+    case 'never-recovers':
+      return ready > 0
+        ? `The lost Pod isn't replaced, so ${ready} of ${wanted} ${ready === 1 ? 'is' : 'are'} left.`
+        : 'It goes down, and stays down.';
+    default:
+  }
+  if (event === 'start') {
+    const { micros = 0 } = takes.find((take) => readyPods(take.fleet).length >= wanted) ?? {};
+    return `${['The Pod is', 'Both Pods are'][wanted - 1] ?? `All ${wanted} Pods are`} ready in ${timeWords(micros)}.`;
+  }
+  if (event === 'node-loss') {
+    const end =
+      ready < wanted || subject.kind === 'DaemonSet'
+        ? `${count(ready, 'Pod')} ${ready === 1 ? 'carries' : 'carry'} on`
+        : 'it recovers';
+    return failing > 0
+      ? `Some requests fail for ${timeWords(failing)}, then ${end}.`
+      : `Other Pods stay ready, and ${end}.`;
+  }
+  if (event === 'drain' && subject.kind === 'DaemonSet') return "A drain leaves a DaemonSet's Pods alone.";
+  const fewest = Math.min(...takes.map((take) => readyPods(take.fleet).length));
+  return `It finishes, with at least ${count(fewest, 'Pod')} ready throughout.`;
+}

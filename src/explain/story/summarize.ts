@@ -1,0 +1,229 @@
+/** Follows every workload of a manifest to its end, and puts the results into a Summary. */
+import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
+import { timeWords } from '../../runtime/time-words.ts';
+import { exportedAnswers } from '../manifest/exported-pods.ts';
+import type { Fit } from '../manifest/fit.ts';
+import { lineOf, type Place, pathOf } from '../manifest/lines.ts';
+import type { Mismatch } from '../manifest/mismatches.ts';
+import type { Manifest } from '../manifest/read.ts';
+import { referencesOf } from '../manifest/references.ts';
+import { templatesOf } from '../manifest/templates.ts';
+import { templatePath, wantedBy } from '../manifest/workloads.ts';
+import type { Answer } from '../why/answer.ts';
+import { agreeing, code, count } from '../why/words.ts';
+import type { Outcome } from './outcome.ts';
+import type { Attempt } from './read/documents.ts';
+import { hasArrived } from './read/family.ts';
+import { answerTo } from './read/passage.ts';
+import { definedOnly } from './read/pods.ts';
+import { sceneOfObstacle } from './read/scenes.ts';
+import type { Summary, SummaryLine } from './summary.ts';
+import type { StoryVerdict } from './verdict.ts';
+
+export interface Ending {
+  readonly outcome: Outcome;
+  readonly verdict: StoryVerdict | undefined;
+}
+
+type Result = {
+  readonly text: string;
+  readonly isWell: boolean;
+  readonly scene: string;
+  readonly place?: Place | undefined;
+};
+
+/** `endingOf` lets the cluster run until a document has come to its end. */
+export async function summarize(
+  manifest: Manifest,
+  { options, objects, assumptions }: Fit,
+  { run, attempts, followed, mismatches }: Outcome,
+  stderr: string,
+  endingOf: (attempt: Attempt) => Promise<Ending>,
+): Promise<Summary> {
+  const lineAt = (text: string, place: Place | undefined, follow?: number, id = 'store'): SummaryLine =>
+    definedOnly({
+      text,
+      line: place && lineOf(manifest, place),
+      scene: follow === undefined ? undefined : { follow, id },
+    });
+  const answers = await exportedAnswers(manifest.objects);
+  const results: Summary['results'][number][] = [];
+  const requests = new Set<number>();
+  for (const [document, attempt] of attempts.entries()) {
+    const isRepeated =
+      attempts.find(({ kind, apiVersion }) => kind === attempt.kind && apiVersion === attempt.apiVersion) !==
+      attempt;
+    if (
+      !attempt.makesPods &&
+      (attempt.outcome === 'created' || (attempt.outcome === 'unknown' && isRepeated))
+    )
+      continue;
+    const { kind, name, namespace } = attempt;
+    const hasTwin = attempts.some(
+      (each) => each.kind === kind && each.name === name && each.namespace !== namespace,
+    );
+    const subject = `${kind} ${code(hasTwin && namespace ? `${namespace}/${name}` : name)}`;
+    const answer = answers.get(document);
+    if (answer)
+      results.push({
+        ...lineAt(exportedWords(answer), { document, path: ['status'] }),
+        subject,
+        isWell: answer.isWell === true,
+      });
+    const ending = await endingOf(attempt);
+    // The reader's cluster probably has the definition, and a note says that ours doesn't.
+    if (ending.verdict?.causes[0]?.kind === 'custom kind' && attempt !== followed) continue;
+    const {
+      text,
+      isWell,
+      scene,
+      place = { document, path: ['kind'] },
+    } = resultOf(ending, document, mismatches);
+    if (ending.outcome.request) requests.add(document);
+    results.push({
+      ...lineAt(text, place, document, scene),
+      subject: answer ? `A new copy of ${code(attempt.name)}` : subject,
+      isWell,
+    });
+  }
+  const warned = attempts.flatMap(({ sent, kind, name, object }, document) =>
+    ((sent && answerTo(run, sent)?.data.warnings) || []).map((text) => {
+      const field = /^(?:spec|metadata)\.[\w.[\]]+/.exec(text)?.[0];
+      const path = field
+        ? pathOf(field)
+        : text.includes('PodSecurity')
+          ? [...templatePath(object), 'spec']
+          : ['kind'];
+      return {
+        said: text,
+        line: lineAt(`${kind} ${code(name)}: ${quoted(text)}`, { document, path }, document, 'check'),
+      };
+    }),
+  );
+  const others = [...stderr.matchAll(/^Warning: (.*)/gm)].flatMap(([, text = '']) =>
+    warned.some(({ said }) => said === text) ? [] : { text: quoted(text) },
+  );
+  return {
+    results: results.toSorted((a, b) => Number(a.isWell) - Number(b.isWell)),
+    warnings: [...warned.map(({ line }) => line), ...others],
+    mismatches: mismatches.map(({ text, fix, place, workload = -1, blocks }) => {
+      const result = results.find(({ scene }) => scene?.follow === workload);
+      const isService = attempts[place.document]?.kind === 'Service';
+      const id = isService
+        ? requests.has(workload) && 'request'
+        : (blocks || place.document === workload) && result?.scene?.id;
+      return id
+        ? lineAt(`${text} ${fix}`, place, workload, id)
+        : lineAt(`${text} ${fix}`, place, place.document);
+    }),
+    assumptions: assumptions.map(({ id, text, place }) => ({ ...lineAt(text, place), id })),
+    cluster: { options, objects },
+  };
+}
+
+/** Kubernetes' own backticks would turn a part of its message into code. */
+const quoted = (message: string): string => message.replaceAll('`', '"');
+
+const exportedWords = ({ headline, notes = [], rows = [] }: Answer): string =>
+  [
+    `Its exported status says that ${headline.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`,
+    ...rows.map((row) => `${count(row.count, 'node')} ${agreeing(row.count, row.text)}.`),
+    ...notes.map(({ text }) => text),
+  ].join(' ');
+
+function resultOf({ outcome, verdict }: Ending, document: number, mismatches: readonly Mismatch[]): Result {
+  const { run, family, request, followed } = outcome;
+  const owner = family.owners.at(-1)?.last;
+  const pods = family.pods.map(({ last }) => last);
+  const arrived = pods.filter(hasArrived).length;
+  const wanted = Math.max((owner && wantedBy(owner)) ?? 1, arrived);
+  const isDone = pods[0]?.status?.phase === 'Succeeded';
+  const state = isDone ? 'Completed.' : owner ? `${arrived} of ${count(wanted, 'Pod')} ready.` : 'Ready.';
+  if (verdict) {
+    const { obstacle, label, reason, fix, message, causes } = verdict;
+    const isRejected = obstacle === 'input' || obstacle === 'rejection';
+    const start =
+      obstacle === 'service'
+        ? `${state} A request to its Service fails.`
+        : isRejected
+          ? 'Not stored.'
+          : pods.length === 0
+            ? 'No Pod.'
+            : `${wanted > 1 ? `${state} ` : ''}Stuck at ${code(label)}.`;
+    const needsMessage = [
+      'rejected',
+      'invalid',
+      'invalid document',
+      'quota',
+      'pod security',
+      'wrong type',
+    ].includes(causes.at(-1)?.kind ?? '');
+    return {
+      text: [
+        start,
+        causes.find(({ kind }) => kind === 'mismatch')?.value ?? reason,
+        needsMessage && `Kubernetes says: ${quoted(message).slice(0, 400).replace(/\.?$/, '.')}`,
+        fix,
+      ]
+        .filter(Boolean)
+        .join(' '),
+      isWell: causes[0]?.kind === 'no pod wanted',
+      scene: obstacle === 'no pod' ? `owners-${owner?.kind}` : sceneOfObstacle[obstacle],
+      place: placeOf(outcome, verdict, document, mismatches),
+    };
+  }
+  if (!followed.stored) return { text: 'It was already there.', isWell: true, scene: 'send' };
+  const refusal = run
+    .all<{ reason?: string; message?: string; involvedObject: { uid?: string } }>('Event')
+    .find(({ last }) => last.reason === 'FailedCreate' && last.involvedObject?.uid === owner?.metadata.uid);
+  if (!isDone && arrived < wanted)
+    return {
+      text: `${state} ${quoted(refusal?.last.message ?? "The others hadn't been created when we stopped watching.")}`,
+      isWell: false,
+      scene: `owners-${owner?.kind}`,
+    };
+  if (request?.refusedFor)
+    return {
+      text: `${state} Its Service refused requests at first, and answered ${timeWords(request.refusedFor)} later. Add a \`readinessProbe\` for port ${request.targetPort}, so that the Pod only gets requests once it listens.`,
+      isWell: false,
+      scene: 'request',
+    };
+  const isJob = owner?.kind === 'Job' && !isDone;
+  const hasStandIn = pods[0]?.spec.containers.some(({ image = '' }) => isStandIn(image));
+  const text = isJob
+    ? "Running. It hadn't finished when we stopped watching."
+    : hasStandIn
+      ? state.replace(/\.$/, ', with a stand-in.')
+      : state;
+  return { text, isWell: true, scene: 'report' };
+}
+
+/** The field that a verdict is about. */
+function placeOf(
+  { attempts, followed, service }: Outcome,
+  { causes, container, obstacle }: StoryVerdict,
+  document: number,
+  mismatches: readonly Mismatch[],
+): Place | undefined {
+  const mismatch = mismatches.find(({ text }) => causes.some(({ value }) => value === text));
+  if (mismatch) return mismatch.place;
+  const { field = '', object } = causes.findLast((each) => each.field) ?? {};
+  const policy = attempts.findIndex(({ kind, name }) => kind === 'NetworkPolicy' && name === causes[0]?.name);
+  if (obstacle === 'service' && policy >= 0) return { document: policy, path: pathOf(field) };
+  if (object === 'Service')
+    return {
+      document: attempts.findIndex(({ stored }) => stored?.last.metadata.uid === service?.metadata.uid),
+      path: pathOf(field),
+    };
+  if (obstacle === 'input' || obstacle === 'rejection' || causes[0]?.kind === 'no pod wanted')
+    return { document, path: field ? pathOf(field) : ['kind'] };
+  const [template] = templatesOf([followed.object]);
+  if (!template || obstacle === 'service') return undefined;
+  const reference = referencesOf(template).find(({ name }) => causes.some((each) => each.name === name));
+  const own =
+    template.containers.find((each) => each.container.name === (container ?? causes[0]?.name)) ??
+    template.containers.find(({ isInit }) => !isInit);
+  const inContainer = own && (field || container) && [...own.place.path, ...pathOf(field)];
+  const inPod = /^(?:spec|metadata)\./.test(field) && [...templatePath(followed.object), ...pathOf(field)];
+  return { document, path: reference?.place.path || inPod || inContainer || template.at().path };
+}

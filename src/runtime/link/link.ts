@@ -1,0 +1,207 @@
+/**
+ * From a reader's TypeScript to JavaScript modules that a browser or Node can load. In this order: types are stripped
+ * (lines stay, columns move), imports are read, names that do not exist get a sentence with the fix at their line,
+ * and the modules are put in an order in which each comes after those that it imports. What a specifier becomes (a
+ * blob, a file) is the caller's part: `relink` in linked-module.ts.
+ */
+
+import { transform } from 'sucrase';
+import { nearest } from '../../engine/api/validation/spelling.ts';
+import { CellException, syntaxSentence } from '../errors/errors.ts';
+import type { Program } from '../protocol.ts';
+import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
+import { type ImportStatement, readModule, undeclaredNames } from './module-syntax.ts';
+import { causeOfSyntaxError, pastedManifest } from './syntax-causes.ts';
+
+/** What '#engine' offers: names that exist when a program runs, and names that are types only. */
+export interface EngineNames {
+  values: readonly string[];
+  types: readonly string[];
+}
+
+export interface LinkOptions {
+  engine: EngineNames;
+  /** Whether a package or a module of Node may be imported; in the sandbox none may. */
+  allows?(specifier: string): boolean;
+}
+
+const ENGINE = '#engine';
+
+/** The program's modules, dependencies first and the entry last. Throws a CellException at the first thing wrong. */
+export function link(program: Program, options: LinkOptions): LinkedModule[] {
+  const linked = new Map<string, LinkedModule>();
+  const visiting: string[] = [];
+
+  const visit = (file: string): LinkedModule => {
+    const known = linked.get(file);
+    if (known) return known;
+    visiting.push(file);
+    const module = readSource(program.files[file] ?? '', file);
+    for (const statement of module.imports) {
+      if (statement.specifier === undefined) continue;
+      const fail = (name: string, message: string) =>
+        errorAt(name, message, module, statement.specifierStart);
+      const target = resolve(statement.specifier, file);
+      if (target === ENGINE) {
+        checkNames(module, statement, ENGINE, options.engine);
+      } else if (program.files[target] === undefined) {
+        if (!options.allows?.(target)) throw fail('ImportError', unknownImport(statement.specifier, program));
+      } else if (visiting.includes(target)) {
+        const circle = [...visiting.slice(visiting.indexOf(target)), target].join(' → ');
+        throw fail('ImportError', `These files import each other: ${circle}.`);
+      } else {
+        checkNames(module, statement, statement.specifier, namesOf(visit(target)));
+      }
+    }
+    refuseMissingImports(module, options.engine);
+    visiting.pop();
+    linked.set(file, module);
+    return module;
+  };
+
+  visit(program.entry);
+  return [...linked.values()];
+}
+
+export function exportsOf(js: string): string[] {
+  return readModule(js).exports;
+}
+
+/** One file without its types. Throws a CellException if it can't be read. */
+export function readSource(source: string, file: string): LinkedModule {
+  const isTypeScript = !file.endsWith('.js');
+  if (isTypeScript) refuseNamespaces(source, file);
+  const js = isTypeScript ? strip(source, file) : source;
+  const manifest = pastedManifest(js);
+  if (manifest) throw new CellException({ name: 'SyntaxError', file, ...manifest });
+  return { file, source, js, imports: importsOf({ file, source, js, imports: [] }) };
+}
+
+function strip(source: string, file: string): string {
+  try {
+    const { code } = transform(source, {
+      transforms: ['typescript'],
+      disableESTransforms: true,
+      keepUnusedImports: true,
+    });
+    return code;
+  } catch (error) {
+    const { message, loc } = error as {
+      message: string;
+      loc?: { line: number; column: number };
+    };
+    throw new CellException({
+      name: 'SyntaxError',
+      message: syntaxSentence(message),
+      file,
+      ...loc,
+      ...(loc && causeOfSyntaxError(source, { ...loc, message })),
+    });
+  }
+}
+
+/** The stripper drops a namespace without a word, and Node refuses it: it is no erasable syntax. */
+function refuseNamespaces(source: string, file: string): void {
+  const found = /^[ \t]*(?:export[ \t]+)?(?:namespace|module)[ \t]+[\w$.]+[ \t]*\{/m.exec(source);
+  if (!found) return;
+  throw new CellException({
+    name: 'SyntaxError',
+    message: "You can't use namespace in a program here. Write the functions and constants without it.",
+    file,
+    line: source.slice(0, found.index).split('\n').length,
+    column: 1,
+    hint: 'Write an object (`const names = { … }`) or plain functions.',
+  });
+}
+
+function importsOf(module: LinkedModule): readonly ImportStatement[] {
+  try {
+    return readModule(module.js).imports;
+  } catch (error) {
+    const { pos } = error as { pos?: number };
+    throw errorAt(
+      'SyntaxError',
+      "Couldn't read this file's imports. Check the quotes and brackets.",
+      module,
+      pos ?? 0,
+    );
+  }
+}
+
+function unknownImport(specifier: string, program: Program): string {
+  if (specifier.startsWith('.')) {
+    const others = Object.keys(program.files).filter((file) => file !== program.entry);
+    const known = others.length ? ` This program has ${others.map((file) => `'./${file}'`).join(', ')}.` : '';
+    return `'${specifier}' doesn't exist. You can import '#engine' and the files next to this one.${known}`;
+  }
+  return `'${specifier}' isn't available here. You can import '#engine' and the files next to this one.`;
+}
+
+/** Whether each name that the statement imports is there to be imported. */
+function checkNames(
+  module: LinkedModule,
+  statement: ImportStatement,
+  from: string,
+  names: EngineNames,
+): void {
+  if (statement.kind !== 'static') return;
+  const text = module.js.slice(statement.start, statement.specifierStart);
+  const clause = /\{([^}]*)\}/.exec(text);
+  if (!clause?.[1]) return;
+  for (const part of clause[1].split(',')) {
+    const name = part.trim().split(/\s+as\s+/)[0];
+    if (!name || names.values.includes(name)) continue;
+    const position =
+      statement.start + clause.index + clause[0].search(new RegExp(`(?<![\\w$])${escaped(name)}(?![\\w$])`));
+    if (names.types.includes(name)) {
+      throw errorAt(
+        'ImportError',
+        `${name} is a type, and types don't exist when the program runs.`,
+        module,
+        position,
+        `Write \`import { type ${name} } from '${from}'\`.`,
+      );
+    }
+    const near = nearest(name, [...names.values, ...names.types]);
+    const hint = near === undefined ? undefined : `Did you mean \`${near}\`?`;
+    throw errorAt('ImportError', `'${from}' doesn't export \`${name}\`.`, module, position, hint);
+  }
+}
+
+/** A hook that uses a missing name would only fail when it's called, and the browser wouldn't say where the name is from. */
+function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
+  const missing = undeclaredNames(module.js).find(({ name }) => engine.values.includes(name));
+  if (!missing) return;
+  const { name, start } = missing;
+  const hint = `Add this line at the top: \`import { ${name} } from '${ENGINE}';\``;
+  throw errorAt('ReferenceError', `${name} isn't imported.`, module, start, hint);
+}
+
+function namesOf(module: LinkedModule): EngineNames {
+  const types = module.source.matchAll(/^export\s+(?:declare\s+)?(?:type|interface)\s+([\w$]+)/gm);
+  return {
+    values: exportsOf(module.js),
+    types: [...types].flatMap((match) => match[1] ?? []),
+  };
+}
+
+/** An error at a place of the stripped text. */
+function errorAt(
+  name: string,
+  message: string,
+  module: LinkedModule,
+  index: number,
+  hint?: string,
+): CellException {
+  const before = module.js.slice(0, index).split('\n');
+  const position = {
+    file: module.file,
+    line: before.length,
+    column: (before.at(-1)?.length ?? 0) + 1,
+  };
+  return new CellException(originalPosition({ name, message, ...position, ...(hint && { hint }) }, [module]));
+}
+
+function escaped(text: string): string {
+  return text.replace(/[$\\^*+?.()|[\]{}]/g, '\\$&');
+}

@@ -1,0 +1,87 @@
+/** A module whose types are gone: where its imports lead, and where its columns are in the reader's text. */
+
+import type { CellError, RunMessage } from '../protocol.ts';
+import type { ImportStatement } from './module-syntax.ts';
+
+export interface LinkedModule {
+  file: string;
+  /** The text as the reader wrote it, and with its types gone. */
+  source: string;
+  js: string;
+  /** Those of `js`, in order. */
+  imports: readonly ImportStatement[];
+}
+
+/** The module's text with what `url` answers in the place of each specifier. One it doesn't know stays. */
+export function relink(
+  { file, js, imports }: LinkedModule,
+  url: (target: string) => string | undefined,
+): string {
+  let out = '';
+  let done = 0;
+  for (const { kind, specifier, specifierStart, specifierEnd } of imports) {
+    const target = specifier === undefined ? undefined : url(resolve(specifier, file));
+    if (target === undefined) continue;
+    out += js.slice(done, specifierStart) + (kind === 'dynamic' ? JSON.stringify(target) : target);
+    done = specifierEnd;
+  }
+  return out + js.slice(done);
+}
+
+/** '#engine' and packages stay. './b.ts' imported by 'a/x.ts' is 'a/b.ts'. */
+export function resolve(specifier: string, importer: string): string {
+  if (!specifier.startsWith('.')) return specifier;
+  const path = importer.split('/').slice(0, -1);
+  for (const part of specifier.split('/')) {
+    if (part === '..') path.pop();
+    else if (part !== '.') path.push(part);
+  }
+  return path.join('/');
+}
+
+/** The error with its column in the text that the reader wrote. Lines are the same in both. */
+export function originalPosition(error: CellError, modules: readonly LinkedModule[]): CellError {
+  const module = modules.find(({ file }) => file === error.file);
+  if (!module || error.line === undefined || error.column === undefined) return error;
+  const column = originalColumn(
+    lineOf(module.source, error.line),
+    lineOf(module.js, error.line),
+    error.column,
+  );
+  return { ...error, column };
+}
+
+/** The same for a message of a run: only errors have a position. */
+export function withOriginalPosition(message: RunMessage, modules: readonly LinkedModule[]): RunMessage {
+  if (message.type !== 'output' || message.output.kind !== 'error') return message;
+  return {
+    type: 'output',
+    output: {
+      kind: 'error',
+      error: originalPosition(message.output.error, modules),
+    },
+  };
+}
+
+/**
+ * Where a column of a stripped line is in the line as it was written. Where types became blanks, it's the same. Where
+ * they were taken away, the word at that column is looked for from the end of the line: as many of its kind follow it
+ * in both.
+ */
+export function originalColumn(sourceLine: string, jsLine: string, column: number): number {
+  if (sourceLine.length === jsLine.length) return column;
+  const rest = jsLine.slice(column - 1);
+  const word = /^(?:[\w$]+|.)/.exec(rest)?.[0];
+  if (word === undefined) return sourceLine.length + 1;
+  const following = rest.split(word).length - 1;
+  let index = sourceLine.length;
+  for (let left = following; left > 0; left--) {
+    index = sourceLine.lastIndexOf(word, index - 1);
+    if (index <= 0) break;
+  }
+  return Math.max(index, 0) + 1;
+}
+
+function lineOf(text: string, line: number): string {
+  return text.split('\n')[line - 1] ?? '';
+}

@@ -1,0 +1,48 @@
+/** A program as the book has it: the build has found its types, so blanks take their place and nothing is parsed. */
+
+import type { Program } from '../protocol.ts';
+import { type LinkedModule, resolve } from './linked-module.ts';
+
+/** Where the types of a program are, as types-in-text.ts writes them. */
+export type TypesByFile = Readonly<Record<string, string>>;
+
+/** The program's modules, dependencies first and the entry last, as `link` has them. */
+export function linkWithoutTypes({ files, entry }: Program, types: TypesByFile): LinkedModule[] {
+  const linked = new Map<string, LinkedModule>();
+  const visit = (file: string): void => {
+    const source = files[file];
+    if (linked.has(file) || source === undefined) return;
+    const module = withoutTypes(file, source, types[file] ?? '');
+    for (const { specifier = '' } of module.imports) visit(resolve(specifier, file));
+    linked.set(file, module);
+  };
+  visit(entry);
+  return [...linked.values()];
+}
+
+export function withoutTypes(file: string, source: string, types: string): LinkedModule {
+  let js = '';
+  let at = 0;
+  types.split(',').forEach((number, index) => {
+    const part = source.slice(at, (at += Number(number)));
+    js += index % 2 ? part.replace(/\S/g, ' ') : part;
+  });
+  js += source.slice(at);
+  return { file, source, js, imports: importsOf(js) };
+}
+
+/** The build makes sure that they're what the parser finds (types-in-text.ts). */
+const importsOf = (js: string): LinkedModule['imports'] =>
+  [...js.matchAll(/^(?:import|export)\b[^'"`;=(]*(['"])([^'"]+)\1|\bimport\((['"])([^'"]+)\3/gm)].map(
+    ({ 0: text, 2: name, 4: asked = '', index }) => {
+      const end = index + text.length;
+      return {
+        kind: name === undefined ? 'dynamic' : 'static',
+        specifier: name ?? asked,
+        start: index,
+        end,
+        specifierStart: end - (name === undefined ? asked.length + 2 : name.length + 1),
+        specifierEnd: name === undefined ? end : end - 1,
+      };
+    },
+  );

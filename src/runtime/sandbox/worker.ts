@@ -1,0 +1,123 @@
+/**
+ * The thread in which a cell runs: a classic worker, because a module worker does not start in an opaque origin. It is
+ * started before it is needed, loads the engine, and then waits for a program.
+ */
+import type { Host } from '#engine';
+import { type CellHost, startCellHost } from '../host/cell-host.ts';
+import { forbidGlobals } from '../host/forbidden-globals.ts';
+import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } from './messages.ts';
+
+const post: (message: WorkerToFrame) => void = self.postMessage.bind(self);
+/** Parts of the engine that were asked for, by their names. Some are used by every request, so each loads once. */
+const chunks = new Map<string, Promise<unknown>>();
+const waiting = new Map<string, Waiting>();
+let cellHost: CellHost | undefined;
+let wanted = false;
+let engine: typeof import('#engine');
+/** The engine's `host` before any program has been connected to it. */
+let freshHost: Host;
+let files: Record<string, string> = {};
+
+interface Waiting {
+  resolve(url: string): void;
+  reject(error: Error): void;
+}
+
+/** How often the worker runs the headline command to warm up. It would take about 30 to halve a run's time again. */
+const REHEARSALS = 2;
+
+self.addEventListener('message', (event: MessageEvent<FrameToWorker>) => receive(event.data));
+self.addEventListener('error', (event) => cellHost?.fail(event.error ?? event.message));
+self.addEventListener('unhandledrejection', (event) => cellHost?.fail(event.reason));
+
+function receive(message: FrameToWorker): void {
+  switch (message.type) {
+    case 'engine':
+      loadEngine(message.url);
+      return;
+    case 'wanted':
+      wanted = true;
+      return;
+    case 'run':
+      post({ type: 'started' });
+      files = message.files;
+      cellHost = connect();
+      cellHost.run(async () => {
+        const { url, past } = message;
+        if (!past) return import(url);
+        const { runPast } = (await import(past.script)) as typeof import('./past-run.ts');
+        return runPast(engine, url, past);
+      });
+      return;
+    case 'command':
+      cellHost?.command(message.id, message.request);
+      return;
+    case 'chunk':
+      waiting.get(message.name)?.resolve(message.url);
+      return;
+    case 'no-chunk':
+      waiting.get(message.name)?.reject(new Error(message.message));
+      return;
+    case 'ping':
+      post({ type: 'pong', activity: cellHost?.activity() ?? 'waiting' });
+  }
+}
+
+async function loadEngine(url: string): Promise<void> {
+  try {
+    Object.assign(globalThis, { [CHUNK_LOADER]: loadChunk });
+    engine = await import(url);
+    await rehearse(engine.Cluster);
+    freshHost = { ...engine.host };
+    Error.stackTraceLimit = 50; // V8's ten frames may all be the engine's.
+    forbidGlobals();
+    Object.defineProperty(self, 'postMessage', { value: undefined });
+    post({ type: 'ready' });
+  } catch (error) {
+    post({ type: 'broken', message: String(error) });
+  }
+}
+
+function connect(): CellHost {
+  return startCellHost({
+    host: Object.assign(engine.host, freshHost),
+    locate: (script) => (script.startsWith(CELL_SCHEME) ? script.slice(CELL_SCHEME.length) : files[script]),
+    post: (message) =>
+      post(
+        message.type === 'trace'
+          ? { type: 'trace', json: JSON.stringify(message) }
+          : { type: 'message', message },
+      ),
+    now: () => performance.now(),
+  });
+}
+
+/**
+ * The headline command, for nobody: code that runs for the first time is slow, and while this thread waits for a
+ * program there is time for it. What goes wrong here goes wrong in the reader's run too, which tells it.
+ */
+async function rehearse(Cluster: typeof import('#engine').Cluster): Promise<void> {
+  try {
+    for (let count = 0; count < REHEARSALS && !wanted; count++) {
+      const cluster = new Cluster();
+      await cluster.kubectl('run nginx --image nginx');
+      await cluster.until({ pod: 'nginx', phase: 'Running' });
+    }
+  } catch {
+    // See above.
+  }
+}
+
+function loadChunk(name: string): Promise<unknown> {
+  const known = chunks.get(name);
+  if (known) return known;
+  const url = new Promise<string>((resolve, reject) => {
+    waiting.set(name, { resolve, reject });
+    post({ type: 'need', name });
+  });
+  const loading = url.then((address) => import(address));
+  chunks.set(name, loading);
+  // A part that couldn't be loaded is asked for again.
+  loading.catch(() => chunks.delete(name));
+  return loading;
+}

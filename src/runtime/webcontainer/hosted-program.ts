@@ -1,0 +1,61 @@
+/**
+ * One program in WebContainer's Node.js, in a thread or in a process of its own. It's linked as in the sandbox, so that a
+ * mistake gets the same message. After it has ended, it answers commands until it's killed.
+ */
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { host } from '#engine';
+import { CellException } from '../errors/errors.ts';
+import { type CellHost, startCellHost } from '../host/cell-host.ts';
+import { useOwnPorts } from '../host/own-ports.ts';
+import type { EngineNames } from '../link/link.ts';
+import { type LinkedModule, withOriginalPosition } from '../link/linked-module.ts';
+import { withSyntaxErrorPlace } from '../link/syntax-error-in-node.ts';
+import { exitCodes, type RunMessage } from '../protocol.ts';
+import { type FromNode, folderOf, type ToNode } from './lines.ts';
+import { linkProgram, sourceOf } from './linked-program.ts';
+
+/** Put in by the build. */
+declare const ENGINE_NAMES: EngineNames;
+
+type Tell = (message: FromNode) => void;
+
+/** Returns the function that takes the page's messages. */
+export function hostProgram(tell: Tell): (message: ToNode) => void {
+  let cellHost: CellHost | undefined;
+  return (message) => {
+    if (message.type === 'run') cellHost = start(message, tell);
+    else if (message.type === 'command') void cellHost?.command(message.id, message.request);
+    else if (cellHost) tell({ type: 'pong', run: message.run, activity: cellHost.activity() });
+  };
+}
+
+function start({ run, files, entry, isBeside }: Extract<ToNode, { type: 'run' }>, tell: Tell): CellHost {
+  if (isBeside) useOwnPorts();
+  const folder = resolve(folderOf(run));
+  let modules: LinkedModule[] = [];
+  const tellRun = (message: RunMessage): void => tell({ type: 'message', run, message });
+  const cellHost = startCellHost({
+    host,
+    locate: (url) => sourceOf(folder, url),
+    post: (message) => tellRun(withSyntaxErrorPlace(withOriginalPosition(message, modules), modules)),
+    now: () => performance.now(),
+  });
+  Error.stackTraceLimit = 50;
+  // Node's warnings are about the engine's files, and would look like the program's own.
+  process.removeAllListeners('warning');
+  process.on('uncaughtException', cellHost.fail);
+  process.on('unhandledRejection', cellHost.fail);
+  tell({ type: 'started', run });
+  const texts = Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
+  try {
+    const linked = linkProgram(folder, { files: texts, entry }, ENGINE_NAMES);
+    modules = linked.modules;
+    void cellHost.run(() => import(linked.entryUrl));
+  } catch (error) {
+    if (!(error instanceof CellException)) throw error;
+    tellRun({ type: 'output', output: { kind: 'error', error: error.cellError } });
+    tellRun({ type: 'ended', exitCode: exitCodes.failed });
+  }
+  return cellHost;
+}

@@ -1,0 +1,66 @@
+/**
+ * A program in a folder of Node's: linked as the sandbox links it (so that both say the same of the same mistake), and
+ * written as JavaScript beside the sources, below `.built`.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { parseStack, type ShiftedFile } from '../errors/errors.ts';
+import { type EngineNames, link } from '../link/link.ts';
+import { type LinkedModule, relink } from '../link/linked-module.ts';
+import type { Program } from '../protocol.ts';
+import { inWebContainer } from './in-webcontainer.ts';
+
+export interface LinkedProgram {
+  readonly modules: LinkedModule[];
+  /** What to import to run it. */
+  readonly entryUrl: string;
+}
+
+/** A WebContainer rewrites ES modules, which moves their lines. So there, each module reports where it starts. */
+const REPORT_START = 'globalThis.onePodModuleStarts(new Error());';
+/** By the URL of a script. */
+const firstLines = new Map<string, number>();
+
+function noteStart({ stack = '' }: Error): void {
+  const [frame] = parseStack(stack);
+  if (frame) firstLines.set(frame.url, frame.line);
+}
+
+/** Throws a CellException when it cannot be linked. */
+export function linkProgram(folder: string, program: Program, engine: EngineNames): LinkedProgram {
+  const modules = link(program, { engine, allows });
+  const urls = new Map(modules.map(({ file }) => [file, pathToFileURL(builtPath(folder, file)).href]));
+  if (inWebContainer) Object.assign(globalThis, { onePodModuleStarts: noteStart });
+  for (const module of modules) {
+    const path = builtPath(folder, module.file);
+    mkdirSync(dirname(path), { recursive: true });
+    const js = relink(module, (target) => urls.get(target));
+    writeFileSync(path, inWebContainer ? REPORT_START + js.replace(/^#!/, '//') : js);
+  }
+  return { modules, entryUrl: urls.get(program.entry) ?? '' };
+}
+
+/** The source that a script's URL was built from; undefined for a script that is none of the program's. */
+export function sourceOf(folder: string, url: string): string | ShiftedFile | undefined {
+  const path = url.startsWith('file:') ? fileURLToPath(url) : url;
+  const built = join(folder, '.built/');
+  if (!path.startsWith(built)) return undefined;
+  const file = path.slice(built.length).replace(/\.js$/, '');
+  const first = firstLines.get(url);
+  return first === undefined ? file : { file, lines: first - 1, columns: REPORT_START.length };
+}
+
+const builtPath = (folder: string, file: string): string => join(folder, '.built', `${file}.js`);
+
+/** Node and what the reader has installed may be imported; what is not there fails in Node's own words. */
+function allows(specifier: string): boolean {
+  if (isBuiltin(specifier)) return true;
+  try {
+    import.meta.resolve(specifier);
+    return true;
+  } catch {
+    return false; // The linker says which import it is, at its line.
+  }
+}

@@ -1,0 +1,207 @@
+/**
+ * The page's programs in Node.js: the same runtime as the sandbox, in the page's WebContainer. They take the fast path if
+ * it passes a self-test, and otherwise the plain one.
+ */
+import type { WebContainer } from '@webcontainer/api';
+import { needsNode } from '../needs-node.ts';
+import {
+  type CellRuntime,
+  exitCodes,
+  type Program,
+  type RunningProgram,
+  type RunOptions,
+} from '../protocol.ts';
+import { type Activity, abortable, createRunState, floodError, type RunState } from '../run/run-state.ts';
+import { startFastPath } from './fast-path.ts';
+import { fileTree } from './file-tree.ts';
+import { folderOf } from './lines.ts';
+import type { AboutRun, NodePath } from './node-path.ts';
+import { followContainer, restartedWords, unlessLost } from './page-container.ts';
+import { startPlainPath } from './plain-path.ts';
+import { type ProjectOptions, projectContainer } from './project.ts';
+import { selfTest } from './self-test.ts';
+
+/** As in the sandbox's frame. */
+const MESSAGES_MAX = 5_000;
+/** A program that is free answers within this time, through a terminal or a file. */
+const PING_MS = 500;
+/** How long the fast path gets to run its self-test. */
+const SELF_TEST_MS = 10_000;
+/** How long Node.js may take to start a program. */
+const START_MS = 30_000;
+
+/** All runtimes of a page share its container, so each run needs a folder of its own. */
+let runs = 0;
+
+export interface WebContainerRuntime extends CellRuntime {
+  /** Why programs take the plain path, if they do. Known after the boot. */
+  readonly whyPlain: string | undefined;
+}
+
+export function createWebContainer(options: ProjectOptions): WebContainerRuntime {
+  /** What the page does if the container is lost. */
+  const live = new Map<RunningProgram, (words: string, always: boolean) => void>();
+  let node: { readonly container: WebContainer; readonly path: Promise<NodePath> } | undefined;
+  let whyPlain: string | undefined;
+  /** Resolves when Node.js has been told to kill the runs that were stopped. */
+  let stopping: Promise<unknown> = Promise.resolve();
+
+  const workingPath = async (container: WebContainer, onStuck: () => void): Promise<NodePath> => {
+    if (whyPlain === undefined) {
+      const fast = startFastPath(container, onStuck);
+      whyPlain = await selfTest(container, fast, { run: ++runs, timeoutMs: SELF_TEST_MS });
+      if (whyPlain === undefined) return fast;
+      fast.kill();
+    }
+    const plain = startPlainPath(container);
+    const failure = await selfTest(container, plain, { run: ++runs, timeoutMs: START_MS });
+    if (failure) throw new Error(`The WebContainer started, but it doesn’t run programs. ${failure}`);
+    return plain;
+  };
+
+  const boot = async (): Promise<{ container: WebContainer; path: NodePath }> => {
+    const container = await projectContainer(options, ['engine', 'runner']);
+    if (node?.container !== container) {
+      const started = { container, path: workingPath(container, () => forget()) };
+      node = started;
+      const forget = (): void => {
+        if (node === started) node = undefined;
+      };
+      started.path.then(({ exit }) => exit.then(forget, forget), forget);
+    }
+    return { container, path: await node.path };
+  };
+  const booted = () => unlessLost(boot());
+
+  const run = (program: Program, runOptions: RunOptions): RunningProgram => {
+    const id = ++runs;
+    const folder = folderOf(id);
+    let process: NodePath | undefined;
+    let started = false;
+    let over = false;
+    let late: ReturnType<typeof setTimeout> | undefined;
+    let pong: (activity: Activity) => void = () => {};
+    const kill = (): void => process?.send({ type: 'kill', run: id });
+    const state = createRunState(program, runOptions, {
+      command: (command, request) => process?.send({ type: 'command', run: id, id: command, request }),
+      stop() {
+        over = true;
+        clearTimeout(late);
+        live.delete(state.run);
+        const killed = new Promise<void>((resolve) => {
+          pong = (activity) => {
+            kill();
+            state.stopped(activity);
+            resolve();
+          };
+        });
+        stopping = Promise.all([stopping, killed]);
+        setTimeout(() => pong('looping'), PING_MS);
+        process?.send({ type: 'ping', run: id });
+      },
+      end: kill,
+    });
+    const fail = (message: string, hint?: string): void => {
+      live.delete(state.run);
+      clearTimeout(late);
+      state.failed({ name: 'WebContainerError', message, ...(hint && { hint }) });
+    };
+    live.set(state.run, (words, always) => {
+      if (always || !started) fail(words);
+    });
+    const begin = async (): Promise<void> => {
+      const { container, path } = await booted();
+      // The program before may still listen on the same ports.
+      if (needsNode(program.files)) await stopping;
+      if (over) return;
+      process = path;
+      late = setTimeout(() => {
+        fail(`Node.js didn’t start your program within ${START_MS / 1000} s. Run it again.`);
+        // The next program gets another self-test.
+        path.kill();
+        node = undefined;
+      }, START_MS);
+      const receive = receiver(state, kill, (activity) => pong(activity));
+      process.follow(id, (message) => {
+        started = true;
+        clearTimeout(late);
+        receive(message);
+        if (message.type !== 'exited') return;
+        live.delete(state.run);
+        process?.forget(id);
+        void container.fs.rm(folder, { recursive: true, force: true }).catch(() => {});
+      });
+      const files = Object.entries(program.files).map(([file, text]) => [`${folder}/${file}`, text] as const);
+      await container.mount(fileTree(Object.fromEntries(files)));
+      if (over) return process.forget(id);
+      const { isBeside = false } = runOptions;
+      process.send({
+        type: 'run',
+        run: id,
+        files: Object.keys(program.files),
+        entry: program.entry,
+        isBeside,
+      });
+      const { exitCode, printed } = await process.exit;
+      fail(`Node.js exited with code ${exitCode}, and your program stopped.`, printed);
+    };
+    begin().catch((error: Error) => fail(error.message));
+    return state.run;
+  };
+
+  followContainer((state) => {
+    const tell = (words: string, always: boolean): void => {
+      for (const lose of [...live.values()]) lose(words, always);
+    };
+    // Without an answer, a program that hasn't started would wait forever.
+    if (state.kind === 'broken') tell(state.words, false);
+    if (state.kind === 'off') tell(restartedWords, true);
+  });
+
+  return {
+    kind: 'webcontainer',
+    can: { node: true, http: true, npm: true },
+    get whyPlain() {
+      return whyPlain;
+    },
+    boot: async (signal) => {
+      await abortable(booted(), signal);
+    },
+    run,
+    dispose() {
+      for (const each of [...live.keys()]) each.kill();
+      node?.path.then(
+        (path) => path.kill(),
+        () => {},
+      );
+      node = undefined;
+    },
+  };
+}
+
+/** Passes on what the process says about a run. */
+function receiver(
+  state: RunState,
+  kill: () => void,
+  pong: (activity: Activity) => void,
+): (message: AboutRun) => void {
+  let messages = 0;
+  return (message) => {
+    if (message.type === 'started') return state.started();
+    if (message.type === 'pong') return pong(message.activity);
+    if (message.type === 'exited') {
+      const { exitCode, printed } = message;
+      return state.failed({
+        name: 'NodeExited',
+        message: `Node.js exited with code ${exitCode}, and your program stopped.`,
+        ...(exitCode !== exitCodes.ok && printed && { hint: printed.trim() }),
+      });
+    }
+    state.message(message.message);
+    if (message.message.type.startsWith('command-')) messages = 0;
+    if (++messages > MESSAGES_MAX) {
+      kill();
+      state.failed(floodError);
+    }
+  };
+}

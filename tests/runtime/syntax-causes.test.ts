@@ -1,0 +1,90 @@
+/** A mistake in a program is reported on the line that has it. */
+import { describe, expect, test } from 'vitest';
+import { CellException } from '../../src/runtime/errors/errors.ts';
+import { link } from '../../src/runtime/link/link.ts';
+import type { CellError } from '../../src/runtime/protocol.ts';
+
+const engine = { values: ['Cluster', 'display', 'Status', 'host', 'steps'], types: [] };
+
+function errorOf(text: string): CellError | undefined {
+  try {
+    link({ files: { 'cell.ts': text }, entry: 'cell.ts' }, { engine });
+    return undefined;
+  } catch (error) {
+    if (error instanceof CellException) return error.cellError;
+    throw error;
+  }
+}
+
+/** The addition starts on line 5. */
+const programWith = (addition: string): string => `import { Cluster } from '#engine';
+
+const shop = {
+  name: 'shop',
+${addition}
+  image: 'nginx',
+};
+
+const cluster = new Cluster();
+await cluster.create({ apiVersion: 'apps/v1', spec: shop });
+await cluster.kubectl(\`get pods \${shop.name}\`);
+`;
+
+describe.each([
+  ['LF', (text: string) => text],
+  ['CRLF', (text: string) => text.replaceAll('\n', '\r\n')],
+])('with %s', (_name, convert) => {
+  test.each([
+    ['  probe: { httpGet: { path: /, port: 80 } },', 'A / without quotes'],
+    ["  probe: { path: '/, port: 80 },", "no closing '"],
+    ['  probe: `/,', 'no closing `'],
+    ['  probe: { httpGet: { port: 80 },', 'This { is never closed.'],
+    ['  probe: {\n    port: 80,', 'This { is never closed.'],
+    ['  ports: [80, 443,', 'This [ is never closed.'],
+    ['  port: Number(80,', 'This ( is never closed.'],
+    ['  probe: { port: 80 } },', 'This } has no { to match.'],
+    ['  port: 80', 'A comma is missing'],
+    ['  probe: { port: 80 }', 'A comma is missing'],
+    ['  probe:\n    httpGet:\n      path: /\n      port: 80', 'looks like YAML'],
+    ['  ports:\n  - name: web\n    containerPort: 80', 'looks like YAML'],
+  ])('%j is a mistake on its first line', (addition, words) => {
+    const error = errorOf(convert(programWith(addition)));
+    expect(error).toMatchObject({ name: 'SyntaxError', line: 5, message: expect.stringContaining(words) });
+  });
+
+  test.each([
+    'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n',
+    'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: web\n    image: nginx\n',
+    'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: my shop\n',
+  ])('a pasted manifest is recognized, unless it is in a string: %#', (manifest) => {
+    expect(errorOf(convert(`const a = 1;\n${manifest}`))).toMatchObject({
+      line: 2,
+      message: expect.stringContaining('looks like YAML'),
+    });
+    expect(errorOf(convert(`const a = \`\n${manifest}\`;`))).toBeUndefined();
+  });
+});
+
+test('a name of the engine that is not imported comes with its import', () => {
+  expect(errorOf("const plugin = {\n  filter: (pod: object) => Status.unschedulable('full'),\n};")).toEqual({
+    name: 'ReferenceError',
+    message: "Status isn't imported.",
+    hint: "Add this line at the top: `import { Status } from '#engine';`",
+    file: 'cell.ts',
+    line: 2,
+    column: 28,
+  });
+});
+
+test.each([
+  "import { Status } from '#engine'; Status.wait();",
+  "import { Cluster as Status } from '#engine'; new Status();",
+  'const f = (host: string) => host; const g = host => host;',
+  'for (const { host } of []) console.log({ host });',
+  'const a = { host: 1, steps() {} }; a.host; a?.steps();',
+  'function display() {} class Status {} display(new Status());',
+  'try {} catch (host) { console.log(host, typeof steps); }',
+  'const [steps, ...host] = [1]; let a: Status; console.log(steps, host);',
+  'class A { host = 1; steps() { return this.host; } }',
+  'const f = async host => host; const g = async (steps) => steps;',
+])('%s needs no import', (text) => expect(errorOf(text)).toBeUndefined());
