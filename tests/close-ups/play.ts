@@ -8,9 +8,10 @@ import { createClock } from '../../src/browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../src/browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
-import { type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { Run } from '../../src/explain/questions/run.ts';
 import { cells, runText as runProgram } from '../content/run-cell.ts';
+import type { Solution } from './solutions.ts';
 
 export const programOf = ({ program }: Pick<CloseUp, 'program'>): string =>
   readFileSync(join(cells, program), 'utf8');
@@ -49,6 +50,8 @@ export interface Drawn<Facts> {
   /** How many words that has, apart from the code in the drawing. */
   readonly words: number;
   readonly isGoalMet: boolean;
+  /** What follows "Done:", if the goal is met. */
+  readonly finding: string | undefined;
   /** The same run at a time, or at the stop with this name. */
   at(time: number | string): Drawn<Facts>;
 }
@@ -98,6 +101,7 @@ export function draw<Facts>(
       text: seenText(html),
       words: wordsIn(seenText(html.replace(/<text[^>]*var\(--mono\).*?<\/text>/g, ''))),
       isGoalMet: html.includes('data-met'),
+      finding: /Done:<\/span> ([^<]*) </.exec(html)?.map(textOf)[1],
       at,
     };
   };
@@ -107,13 +111,14 @@ export function draw<Facts>(
 /** The words in a text. A number by itself isn't one. */
 export const wordsIn = (text: string): number => text.split(' ').filter((word) => /\p{L}/u.test(word)).length;
 
-/** The close-up after its controls have been set, with one of its goals, counted from 0. */
+/** The close-up after a change to its program, with one of its goals, counted from 0. */
 export async function play<Facts>(
   closeUp: CloseUp<Facts>,
-  settings: Settings = {},
+  change: Solution = {},
   goal = 0,
 ): Promise<Drawn<Facts>> {
-  const program = withSettings(programOf(closeUp), settings);
+  const original = programOf(closeUp);
+  const program = typeof change === 'function' ? change(original) : withSettings(original, change);
   const run = await runText(program);
   if (run.error) throw run.error;
   return draw(closeUp, run, { program, goal });

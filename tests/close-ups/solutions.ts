@@ -1,7 +1,23 @@
-import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 
-/** For each step, settings that reach each of its goals, in the order in which a reader can set them. */
-export const solutions: Readonly<Record<string, readonly Settings[]>> = {
+/** What a reader does to a step's program: set its controls, in this order, or edit its text. */
+export type Solution = Settings | ((program: string) => string);
+
+/** Sets the controls, and then replaces text: `code({ busyDay: true }, ['return 0', 'return 100'])`. */
+export const code =
+  (settings: Settings, ...edits: (readonly [from: string | RegExp, to: string])[]) =>
+  (program: string): string =>
+    edits.reduce(
+      (text, [from, to]) => {
+        const edited = text.replace(from, () => to);
+        if (edited === text) throw new Error(`The program doesn't have ${from}.`);
+        return edited;
+      },
+      withSettings(program, settings),
+    );
+
+/** How to reach each step's two goals. The controls are enough for the first. */
+export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> = {
   // The client
   'command-line': [{ flags: ['--labels app=shop'] }, { image: 'redis', flags: ['--labels app=shop'] }],
   kubeconfig: [

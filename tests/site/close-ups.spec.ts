@@ -1,4 +1,5 @@
 /** The close-ups in a page. What each one draws is tested in tests/close-ups. */
+import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { solutions } from '../close-ups/solutions.ts';
@@ -54,6 +55,22 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       }
     },
   );
+
+  const edit = solutions[name]?.[1];
+  if (typeof edit === 'function')
+    test(`${name}: the second goal is reached by writing code`, async ({ page }) => {
+      test.slow();
+      await page.goto(path);
+      const closeUp = await closeUpOf(page);
+      const goal = closeUp.locator('.close-up-goal');
+      for (const [setting, value] of solution) await setControl(closeUp, setting, value, 'mouse');
+      await goal.getByRole('button', { name: 'Next goal' }).click();
+      await expect(goal).toContainText('Goal');
+      const card = cell(page, `steps/${name}.ts`);
+      await rewrite(card, () => edit(readFileSync(`content/cells/steps/${name}.ts`, 'utf8')));
+      await run(card);
+      await expect(goal).toContainText('Done');
+    });
 }
 
 test('a control changes a line of the program, which is saved, and shown as code', async ({ page }) => {

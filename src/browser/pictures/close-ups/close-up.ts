@@ -56,8 +56,8 @@ export interface DrawingProps<Facts> {
 export interface Goal<Facts> {
   readonly text: string;
   isMet(facts: Facts): boolean;
-  /** What the reader has found out. It takes the goal's place when the goal is met. */
-  readonly finding: string;
+  /** Follows "Done:", and states only what the run shows. Use a function if there are several ways to meet the goal. */
+  readonly finding: string | ((facts: Facts) => string);
   /** A nudge after a near miss. Undefined for the book's own run, and for runs that are far off. */
   hint?(facts: Facts): string | undefined;
 }

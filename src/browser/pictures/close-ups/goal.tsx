@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Goal } from './close-up.ts';
 import type { Label } from './close-up-state.ts';
-import { meetsGoal, type Scene } from './scene.ts';
+import { findingOf, meetsGoal, type Scene } from './scene.ts';
 
 interface Props {
   readonly goal: Goal<unknown> | undefined;
@@ -28,7 +28,7 @@ export function GoalRow({ goal, scene, label, isJudged, run, next }: Props): Com
         <path d={isMet ? 'm9.5 16.5 4.5 4.5 8.5-9.5' : 'M11 24V9h11l-3 4 3 4H11'} />
       </svg>
       <p role="status">
-        <span>{isMet ? 'Done:' : 'Goal:'}</span> {isMet ? goal?.finding : goal?.text}{' '}
+        <span>{isMet ? 'Done:' : 'Goal:'}</span> {isMet ? findingOf(goal, scene) : goal?.text}{' '}
         {note && <small>{note}</small>}
       </p>
       {press && (

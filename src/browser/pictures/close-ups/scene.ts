@@ -46,6 +46,9 @@ function onlyMatch(subjects: readonly string[], named: string): string | undefin
 export const meetsGoal = (goal: Goal<unknown> | undefined, { facts }: Scene): boolean =>
   facts !== undefined && (goal?.isMet(facts) ?? false);
 
+export const findingOf = (goal: Goal<unknown> | undefined, { facts }: Scene): string | undefined =>
+  typeof goal?.finding === 'function' ? goal.finding(facts) : goal?.finding;
+
 export const stopsOf = (closeUp: CloseUp, { facts }: Scene): readonly Stop[] =>
   facts === undefined ? [] : closeUp.stops(facts);
 
