@@ -156,6 +156,7 @@ export class CloseUpState {
   }
 
   set(settings: Settings): Promise<void> {
+    if (settings['busyDay']) this.#picked.value = undefined;
     return this.#change((text) => withSettings(text, settings), 'typed');
   }
 

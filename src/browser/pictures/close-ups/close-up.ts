@@ -10,6 +10,9 @@ export const HEIGHT = 340;
 export const NARROW = 360;
 export const WIDE = 540;
 
+/** The subject that stands for all of a run's Pods. If `subjects` lists it, the picture opens with it. */
+export const BUSY_DAY = 'Busy day';
+
 export interface CloseUp<Facts = unknown> {
   /** The picture's program, below content/cells. The controls change its settings. */
   readonly program: string;

@@ -2,6 +2,7 @@
 import { effect, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { browserDisplay } from '../clock/clock.ts';
+import { BUSY_DAY } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
 import { type Actions, Frame } from './frame.tsx';
 import { createPlayback, type Playback } from './playback.ts';
@@ -20,7 +21,11 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
     set: (name, value) => void state.set({ [name]: value }).then(playback.finish),
     reset: () => void state.reset(),
     run: () => void state.run(),
-    pick: (subject) => state.pick(subject),
+    pick(subject) {
+      state.pick(subject);
+      // The reader has already watched the day play.
+      if (subject === BUSY_DAY) clock.seek(clock.end.peek());
+    },
   };
   const Live = (): VNode => (
     <Frame

@@ -3,7 +3,7 @@
 import { type Call, callsOf } from '../../../explain/questions/calls.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
-import type { CloseUp, Goal, Stop } from './close-up.ts';
+import { BUSY_DAY, type CloseUp, type Goal, type Stop } from './close-up.ts';
 import { whereItStopped } from './where-it-stopped.ts';
 
 export interface Scene {
@@ -37,6 +37,7 @@ export function sceneOf(closeUp: CloseUp, run: Run, picked?: string, named = clo
 
 /** A run with one subject needs no name, and a run with none has the empty one. */
 function onlyMatch(subjects: readonly string[], named: string): string | undefined {
+  if (subjects.includes(BUSY_DAY)) return BUSY_DAY;
   if (subjects.length <= 1) return subjects[0] ?? '';
   const pattern = new RegExp(`^${named.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
   const matches = subjects.filter((each) => pattern.test(each) || pattern.test(nameOf(each)));

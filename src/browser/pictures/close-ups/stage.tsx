@@ -1,12 +1,13 @@
 /** A close-up's drawing and its caption, at the clock's time. */
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useMemo, useRef } from 'preact/hooks';
+import { useErrorBoundary, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
 import { withMarkedNames } from './caption-names.tsx';
-import { type CloseUp, HEIGHT, NARROW, WIDE } from './close-up.ts';
+import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, WIDE } from './close-up.ts';
+import { openablesIn, PickContext } from './kit/openable.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
 /** In a narrower box, in px, the wide drawing's text would be too small. */
@@ -28,14 +29,42 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
   const size = useSize(box);
   // The build can't measure, so it draws both, and frame.css shows one.
   const widths = size ? [size.width < WIDE_FROM ? NARROW : WIDE] : [WIDE, NARROW];
+  const isOpened = scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
+  // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.
+  const leftSubject = useRef<string | undefined>(undefined);
+  const open = (subject: string): void => {
+    leftSubject.current = scene.subject;
+    pick?.(subject);
+  };
+  useLayoutEffect(() => {
+    if (leftSubject.current === undefined) return;
+    const pod = openablesIn(box.current).find(({ dataset }) => dataset['opens'] === leftSubject.current);
+    (pod ?? box.current?.querySelector('button'))?.focus({ preventScroll: true });
+    leftSubject.current = undefined;
+  }, [scene.subject]);
   return (
     <div ref={box} class="close-up-stage" data-tone={closeUp.ground}>
+      {isOpened && pick && (
+        <div class="close-up-back">
+          <button
+            type="button"
+            class="tool"
+            onClick={() => open(BUSY_DAY)}
+            onKeyDown={({ key }) => key === 'Escape' && open(BUSY_DAY)}
+          >
+            <span aria-hidden="true">←</span> All Pods
+          </button>
+          <b translate={false}>{subjectWords(scene.subject ?? '')}</b>
+        </div>
+      )}
       {scene.facts === undefined ? (
         <NoDrawing scene={scene} pick={pick} />
       ) : (
-        widths.map((width) => (
-          <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
-        ))
+        <PickContext.Provider value={pick && open}>
+          {widths.map((width) => (
+            <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
+          ))}
+        </PickContext.Provider>
       )}
     </div>
   );
@@ -68,13 +97,18 @@ export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: 
   });
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (failed.current === scene) return <p>{CANNOT_DRAW}</p>;
+  const isDay = scene.subject === BUSY_DAY;
   const time = clock.time.value;
   const progress = (name: string): number => {
     const index = stops.findIndex((stop) => stop.name === name);
     return index < 0 || stops[index]?.isMissed ? 0 : arrival(time, index);
   };
   return (
-    <svg viewBox={`0 0 ${width} ${HEIGHT}`} role="img" aria-label={closeUp.description}>
+    <svg
+      viewBox={`0 0 ${width} ${HEIGHT}`}
+      role={isDay ? 'group' : 'img'}
+      aria-label={isDay ? BUSY_DAY : closeUp.description}
+    >
       <closeUp.Drawing
         facts={scene.facts}
         time={time}

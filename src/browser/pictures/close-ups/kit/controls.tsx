@@ -61,6 +61,26 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
   );
 }
 
+/** Switches `const busyDay = false;`. It shows both of its sides, and is one stop for the keyboard. */
+export function BusyDaySwitch(): ComponentChildren {
+  const { value, isGone, disabled, set } = useControl('busyDay');
+  if (isGone) return null;
+  return (
+    <button
+      type="button"
+      role="switch"
+      class="switch sides"
+      aria-checked={value === true}
+      data-setting="busyDay"
+      disabled={disabled}
+      onClick={() => set(!value)}
+    >
+      <span aria-hidden="true">One Pod</span>
+      <span>Busy day</span>
+    </button>
+  );
+}
+
 /** Switches that share a label. */
 export const Group = ({
   label,

@@ -1,0 +1,48 @@
+/** A Pod or a request in a busy day's drawing. Pressing it makes it the picture's subject. */
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+
+/** Undefined in a picture that can't be used, such as the small one in a card. */
+export const PickContext = createContext<((subject: string) => void) | undefined>(undefined);
+
+interface Props {
+  /** One of the close-up's `subjects`, such as `default/web-1`. */
+  readonly subject: string;
+  /** Its tooltip, which screen readers read too. */
+  readonly label: string;
+  /** Tab stops at the first one, and the arrow keys reach the others. */
+  readonly isFirst: boolean;
+  readonly children: ComponentChildren;
+}
+
+const arrows: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
+
+export const openablesIn = (parent: Element | null): SVGElement[] => [
+  ...(parent?.querySelectorAll<SVGElement>('[data-opens]') ?? []),
+];
+
+export function Openable({ subject, label, isFirst, children }: Props): ComponentChildren {
+  const pick = useContext(PickContext);
+  if (!pick) return <g data-opens={subject}>{children}</g>;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no button element.
+    <g
+      role="button"
+      tabindex={isFirst ? 0 : -1}
+      data-opens={subject}
+      onClick={() => pick(subject)}
+      onKeyDown={(event) => {
+        const all = openablesIn(event.currentTarget.ownerSVGElement);
+        const move = arrows[event.key];
+        if (move) all.at((all.indexOf(event.currentTarget) + move) % all.length)?.focus();
+        else if (event.key === 'Enter' || event.key === ' ') pick(subject);
+        else return;
+        event.preventDefault();
+        event.stopPropagation();
+      }}
+    >
+      <title>{label}</title>
+      {children}
+    </g>
+  );
+}
