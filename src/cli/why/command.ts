@@ -7,7 +7,7 @@ import { ClusterExport } from '../../explain/why/cluster-export.ts';
 import { limits } from '../../explain/why/limits.ts';
 import { readFile } from '../../explain/why/read/read-export.ts';
 import { InputError } from '../../explain/why/read/shape.ts';
-import { count, series } from '../../explain/why/words.ts';
+import { count, series } from '../../explain/words.ts';
 import { surroundings } from '../surroundings.ts';
 import { UsageError, UserError } from '../user-error.ts';
 import { askKubectl, type Question } from './ask-kubectl.ts';

@@ -1,6 +1,6 @@
 /** References in a manifest that don't match. The API server accepts all of these without a word. */
 import type { KubeObject } from '../../engine/api/object.ts';
-import { code, named } from '../why/words.ts';
+import { code, named } from '../words.ts';
 import type { Place } from './lines.ts';
 import { isNear } from './near-names.ts';
 import { meantLabel, termsOf } from './node-labels.ts';

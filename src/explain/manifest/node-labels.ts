@@ -1,7 +1,7 @@
 /** Gives nodes the zones and the labels that a manifest asks for. */
 import type { NodeOptions } from '#engine';
 import type { NodeSelectorRequirement } from '../../engine/api/generated/core-v1.ts';
-import { named } from '../why/words.ts';
+import { named } from '../words.ts';
 import type { Assume } from './assumption.ts';
 import { isNear } from './near-names.ts';
 import type { Template } from './templates.ts';

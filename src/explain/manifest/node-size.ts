@@ -1,7 +1,7 @@
 /** Makes nodes big enough for a manifest's Pods, and gives them the devices that those ask for. */
 import type { NodeOptions } from '#engine';
 import { isQuantity, quantityMillis } from '../../engine/api/quantities.ts';
-import { code, count, series } from '../why/words.ts';
+import { code, count, series } from '../words.ts';
 import type { Assume } from './assumption.ts';
 import { isWorker, suits, termsOf } from './node-labels.ts';
 import type { Template } from './templates.ts';

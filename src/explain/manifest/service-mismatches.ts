@@ -3,7 +3,7 @@ import { declaredPorts } from '../../engine/api/declared-ports.ts';
 import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { code, series } from '../why/words.ts';
+import { code, series } from '../words.ts';
 import { lateLabels } from './late-labels.ts';
 import type { Place } from './lines.ts';
 import { isNear } from './near-names.ts';

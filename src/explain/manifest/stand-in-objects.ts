@@ -3,7 +3,7 @@ import { isDefaultClass } from '../../engine/api/default-class.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
-import { code, series } from '../why/words.ts';
+import { code, series } from '../words.ts';
 import type { Assume, AssumptionId } from './assumption.ts';
 import { isNear } from './near-names.ts';
 import type { Reference } from './references.ts';

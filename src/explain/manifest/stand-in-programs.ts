@@ -8,7 +8,7 @@ import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
 import { isInCatalog } from '../../engine/containerd/images/registry.ts';
 import { typosOf } from '../../engine/containerd/images/typos.ts';
 import { needsDriver } from '../../engine/kubelet/volumes/missing-drivers.ts';
-import { code, named, series } from '../why/words.ts';
+import { code, named, series } from '../words.ts';
 import type { Assume, AssumptionId } from './assumption.ts';
 import type { Place } from './lines.ts';
 import { distance, isNear } from './near-names.ts';

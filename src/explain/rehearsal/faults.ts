@@ -5,7 +5,7 @@ import { timeWords } from '../../runtime/time-words.ts';
 import type { Place } from '../manifest/lines.ts';
 import { namespaceOf, wellFormed } from '../manifest/templates.ts';
 import { workloadKey } from '../questions/fleet.ts';
-import { code, count } from '../why/words.ts';
+import { code, count } from '../words.ts';
 import { deadEndOf, type Played } from './events.ts';
 import { hasDeadRoute, microsWhile } from './measures.ts';
 import { obstacleOf } from './obstacles.ts';

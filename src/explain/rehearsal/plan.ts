@@ -11,7 +11,7 @@ import { type Budget, labelText, meantWorkload, selectedBy } from '../manifest/s
 import { namespaceOf, type Template, templatesOf, wellFormed } from '../manifest/templates.ts';
 import { isHelmHook } from '../manifest/workloads.ts';
 import { workloadKey } from '../questions/fleet.ts';
-import { code } from '../why/words.ts';
+import { code } from '../words.ts';
 import { type EventName, type Setup, sigterms } from './report.ts';
 
 export interface Autoscaler extends KubeObject {

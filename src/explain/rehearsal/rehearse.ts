@@ -9,7 +9,7 @@
 import { stringify } from 'yaml';
 import { host } from '#engine';
 import { BadInput } from '../manifest/bad-input.ts';
-import { count } from '../why/words.ts';
+import { count } from '../words.ts';
 import { type Day, type Entry, playDay } from './day.ts';
 import { edited } from './edit.ts';
 import type { Fault } from './faults.ts';

@@ -1,5 +1,5 @@
 /** A report as Markdown, which also reads well in a terminal. */
-import { count } from '../why/words.ts';
+import { count } from '../words.ts';
 import {
   appWords,
   eventTitles,

@@ -1,6 +1,6 @@
 /** Each event's verdict, in one sentence. */
 import { timeWords } from '../../runtime/time-words.ts';
-import { count } from '../why/words.ts';
+import { count } from '../words.ts';
 import type { Played } from './events.ts';
 import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
 import { readyPods } from './stage.ts';

@@ -2,7 +2,7 @@
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
 import { wantedBy } from '../manifest/workloads.ts';
 import { causeWords } from '../why/causes/words.ts';
-import { code, series } from '../why/words.ts';
+import { code, series } from '../words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
 

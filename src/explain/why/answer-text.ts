@@ -1,7 +1,8 @@
 /** An answer as plain text, for the terminal and the clipboard. */
+
+import { count, series } from '../words.ts';
 import type { Answer, Note, Row, Suggestion } from './answer.ts';
 import { stepPaths, stepRange, stepTopics } from './steps.ts';
-import { count, series } from './words.ts';
 
 const WIDTH = 100;
 /** How many nodes a row names. */

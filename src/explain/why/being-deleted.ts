@@ -1,13 +1,14 @@
 /** The answer for a Pod that's being deleted: what keeps it from going away. */
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { code } from '../words.ts';
 import type { Answer, Note } from './answer.ts';
 import { type Cause, cause } from './causes/cause.ts';
 import { causeWords } from './causes/words.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { hasFinished, readinessOf } from './pods.ts';
 import { exportTime } from './timings.ts';
-import { code, kubectl } from './words.ts';
+import { kubectl } from './words.ts';
 
 export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const { name, finalizers = [] } = pod.metadata;

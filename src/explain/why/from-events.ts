@@ -1,5 +1,6 @@
 /** The answer for a Pod that has a node, if its events are all that we know. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { capitalized, code } from '../words.ts';
 import type { Answer } from './answer.ts';
 import { type EventText, openWarning, stageAfter } from './causes/events.ts';
 import { causeIn } from './causes/messages.ts';
@@ -7,7 +8,7 @@ import { type Diagnosis, stages } from './causes/stages.ts';
 import { explanation, stageWords } from './causes/words.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
 import { UNNAMED } from './pods.ts';
-import { argument, capitalized, code, podName } from './words.ts';
+import { argument, podName } from './words.ts';
 
 /** Whether a Pod can only get this event once it has a node. */
 export const showsNode = (event: EventText): boolean => stageAfter(event) !== undefined;

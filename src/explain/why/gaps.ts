@@ -2,12 +2,13 @@
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
+import { code, named } from '../words.ts';
 import type { Note } from './answer.ts';
 import { claimsOf, waitsForPod } from './claims.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import type { DryRun } from './dry-run.ts';
 import { DEFAULT_SCHEDULER, podAffinityTerms, schedulerNameOf } from './pods.ts';
-import { argument, code, exportCommand, kubectl, named } from './words.ts';
+import { argument, exportCommand, kubectl } from './words.ts';
 
 export function gapsOf(run: DryRun, pod: ReadonlyPod): Note[] {
   const { cluster } = run;

@@ -1,5 +1,6 @@
 /** The answer for a Pod that has a node. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { capitalized, code } from '../words.ts';
 import type { Answer } from './answer.ts';
 import { diagnose } from './causes/diagnose.ts';
 import { type Diagnosis, stages } from './causes/stages.ts';
@@ -7,7 +8,7 @@ import { explanation, stageWords } from './causes/words.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { hasFinished } from './pods.ts';
 import { timingsOf } from './timings.ts';
-import { argument, capitalized, code, kubectl } from './words.ts';
+import { argument, kubectl } from './words.ts';
 
 export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const found = diagnose(cluster, pod);

@@ -3,7 +3,7 @@ import { binaryMultiples } from '../../engine/api/quantities.ts';
 import type { NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
 import { podRequests, type Resource } from '../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { code } from './words.ts';
+import { code } from '../words.ts';
 
 export interface Shortage {
   readonly resource: string;

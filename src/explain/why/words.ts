@@ -1,7 +1,8 @@
-/** Numbers, lists, names and commands, as the answers write them. */
+/** Pods, nodes, taints and commands, as the answers write them. */
 
 import type { NodeSelectorRequirement, Taint } from '../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../engine/api/object.ts';
+import { code, count, series } from '../words.ts';
 import { UNNAMED } from './pods.ts';
 
 export const EXPORTED = 'nodes,pods,events,pvc,pv,storageclasses,csinodes,priorityclasses,namespaces,pdb';
@@ -15,28 +16,8 @@ export const argument = (name = ''): string => (/^[a-z\d][a-z\d.-]*$/i.test(name
 export const kubectl = (verb: string, { metadata }: DeepReadonly<KubeObject>): string =>
   `kubectl ${verb} ${argument(metadata.name)}${metadata.namespace ? ` -n ${argument(metadata.namespace)}` : ''}`;
 
-export const code = (text: string | number = ''): string => `\`${text}\``;
-
 export const podName = ({ metadata: { name } }: DeepReadonly<KubeObject>): string =>
   name === UNNAMED ? 'your Pod' : code(name);
-
-export const count = (amount: number, noun: string): string =>
-  `${amount.toLocaleString('en-US')} ${noun}${amount === 1 ? '' : 's'}`;
-
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-/** "a, b and c". After `most` items, it says how many more there are. */
-export function series(items: readonly string[], conjunction = 'and', most = 4): string {
-  const rest = items.length - most;
-  const shown = rest > 1 ? [...items.slice(0, most), `${rest.toLocaleString('en-US')} more`] : items;
-  return shown.length < 2
-    ? shown.join('')
-    : `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}`;
-}
-
-/** "the label `a`" or "the labels `a` and `b`". */
-export const named = (noun: string, names: readonly string[]): string =>
-  `the ${noun}${names.length === 1 ? '' : 's'} ${series(names.map(code))}`;
 
 /** The names of Pods, with their namespace if it isn't the pending Pod's. */
 export const podNames = (

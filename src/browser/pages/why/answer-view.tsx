@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import type { Answer, Note, Row } from '../../../explain/why/answer.ts';
 import { NODES_SHOWN, nodeLines } from '../../../explain/why/answer-text.ts';
 import { stepPaths, stepRange, stepTopics } from '../../../explain/why/steps.ts';
-import { count } from '../../../explain/why/words.ts';
+import { count } from '../../../explain/words.ts';
 import { Command } from './command.tsx';
 import { Sentence } from './sentence.tsx';
 

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { answerText } from '../../../explain/why/answer-text.ts';
-import { count, series } from '../../../explain/why/words.ts';
+import { count, series } from '../../../explain/words.ts';
 import { AnswerView } from './answer-view.tsx';
 import { CopyButton } from './command.tsx';
 import { Sentence } from './sentence.tsx';

@@ -1,8 +1,9 @@
 /** The sentences about nodes that can't run a Pod. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { code, count, named, series } from '../../words.ts';
 import { type ProblemTaint, type Refusal, refusalOf } from '../reasons.ts';
 import { amountText, insufficientResources, quantityText, resourceName, roundedDown } from '../resources.ts';
-import { agreeing, code, count, domainName, named, podNames, requirementText, series } from '../words.ts';
+import { agreeing, domainName, podNames, requirementText } from '../words.ts';
 import type { NodeDetail, Objection, PodGroup } from './unscheduled.ts';
 
 /** What follows "3 nodes", and the summary. */

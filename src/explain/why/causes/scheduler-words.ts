@@ -1,18 +1,9 @@
 /** The sentences about a Pod that doesn't have a node, and about its claims. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { code, count, named, series } from '../../words.ts';
 import type { Note } from '../answer.ts';
 import { controllerOf, schedulerNameOf } from '../pods.ts';
-import {
-  code,
-  count,
-  kubectl,
-  named,
-  podName,
-  podNames,
-  requirementText,
-  series,
-  someNode,
-} from '../words.ts';
+import { kubectl, podName, podNames, requirementText, someNode } from '../words.ts';
 import { reasonSummary } from './node-words.ts';
 import type { ClaimProblem, Remark, Wait } from './unscheduled.ts';
 

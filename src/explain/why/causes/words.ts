@@ -1,7 +1,7 @@
 /** The sentences about stages and causes. They're made last, and no code reads them. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { code, count, named } from '../../words.ts';
 import { containerOf } from '../pods.ts';
-import { code, count, named } from '../words.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import type { Diagnosis, Stage } from './stages.ts';
 

@@ -3,6 +3,7 @@ import { objectKey } from '../../../engine/api/object.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
 import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { code, series } from '../../words.ts';
 import type { Change } from '../answer.ts';
 import { claimNames, claimsOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
@@ -10,7 +11,7 @@ import { type Obstacle, repellingPods } from '../obstacle.ts';
 import { controllerOf, isTiedToNode, priorityOf } from '../pods.ts';
 import { refusalOf } from '../reasons.ts';
 import { shortagesOf } from '../resources.ts';
-import { code, podNames, series } from '../words.ts';
+import { podNames } from '../words.ts';
 import { type Fix, withSpec } from './fix.ts';
 
 const MOVES_MAX = 3;

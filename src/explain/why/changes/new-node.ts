@@ -5,6 +5,7 @@ import type { Labels } from '../../../engine/api/selectors.ts';
 import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { NodeAffinityArgs } from '../../../engine/scheduler/plugins/node-affinity.ts';
+import { code, named, series } from '../../words.ts';
 import type { Suggestion } from '../answer.ts';
 import { claimsOf, placeOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
@@ -20,7 +21,6 @@ import {
 } from '../pods.ts';
 import { refusalOf } from '../reasons.ts';
 import { amountText, quantityText } from '../resources.ts';
-import { code, named, series } from '../words.ts';
 
 /** The name of the node, and of a zone that doesn't exist yet. */
 const NEW = 'one-pod-new';

@@ -1,10 +1,11 @@
 /** Fixes for cordons, taints, node selectors and node affinity. */
 import { matchesNodeSelectorTerm } from '../../../engine/plugin-api/scheduling/node-affinity.ts';
+import { code, named, series } from '../../words.ts';
 import { objectionWords } from '../causes/node-words.ts';
 import { type Obstacle, selectorRequirements, unmet, unmetAffinity, untoleratedTaints } from '../obstacle.ts';
 import { isTiedToNode, nodeAffinityTerms, REQUIRED } from '../pods.ts';
 import { CORDON_TAINT, isControlPlaneTaint, isProblemTaint } from '../reasons.ts';
-import { agreeing, code, named, requirementText, series, taintText } from '../words.ts';
+import { agreeing, requirementText, taintText } from '../words.ts';
 import { type Fix, LARGE, withSpec } from './fix.ts';
 
 /** Autoscalers put these on a node that they're about to delete. */

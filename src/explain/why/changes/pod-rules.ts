@@ -1,8 +1,9 @@
 /** Fixes for the rules that place a Pod relative to others: host ports, spread constraints and Pod affinity. */
 import type { TopologySpreadConstraint } from '../../../engine/api/generated/core-v1.ts';
+import { code, named } from '../../words.ts';
 import { type Obstacle, takenPorts } from '../obstacle.ts';
 import { REQUIRED } from '../pods.ts';
-import { code, domainName, named } from '../words.ts';
+import { domainName } from '../words.ts';
 import { type Fix, withSpec } from './fix.ts';
 
 export function dropHostPorts(obstacle: Obstacle): Fix[] {

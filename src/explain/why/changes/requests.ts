@@ -4,9 +4,9 @@ import type { PodSpec, ResourceRequirements } from '../../../engine/api/generate
 import { quantityMillis, quantityValue } from '../../../engine/api/quantities.ts';
 import { isScalarResource, podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { series } from '../../words.ts';
 import type { Obstacle } from '../obstacle.ts';
 import { amountText, missingShare, quantityText, roundedDown, shortagesOf } from '../resources.ts';
-import { series } from '../words.ts';
 import { type Fix, LARGE, withSpec } from './fix.ts';
 
 /** Cutting a request by more than half is a large change, and by more than this, it's no longer the same Pod. */

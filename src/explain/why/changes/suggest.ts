@@ -3,13 +3,14 @@
  * fixes for what's in the way, and runs the scheduler on each result. Fixes are only combined if no small one is enough.
  */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { capitalized } from '../../words.ts';
 import type { Change, Suggestion } from '../answer.ts';
 import type { DryRun } from '../dry-run.ts';
 import { groupBy } from '../group-by.ts';
 import { type Obstacle, untoleratedTaints } from '../obstacle.ts';
 import { type Refusal, refusalOf } from '../reasons.ts';
 import { amountIn, missingShare, shortagesOf } from '../resources.ts';
-import { capitalized, podNames, someNode } from '../words.ts';
+import { podNames, someNode } from '../words.ts';
 import { type Fix, LARGE, sizes } from './fix.ts';
 import { makeRoom, moveRepelling, stopClaimUsers, strandedPods } from './moves.ts';
 import { newNode } from './new-node.ts';

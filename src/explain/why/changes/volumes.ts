@@ -4,10 +4,10 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../../engine/ap
 import { deepCopy } from '../../../engine/api/object.ts';
 import { bindCompleted } from '../../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import { classOfClaim } from '../../../engine/plugin-api/scheduling/volume-claims.ts';
+import { code } from '../../words.ts';
 import { claimsOf, type PodClaim, waitsForPod } from '../claims.ts';
 import type { Obstacle } from '../obstacle.ts';
 import { refusalOf } from '../reasons.ts';
-import { code } from '../words.ts';
 import type { Fix } from './fix.ts';
 
 export function provideVolume(obstacle: Obstacle): Fix[] {

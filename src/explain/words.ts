@@ -1,0 +1,21 @@
+/** Numbers, lists and code in sentences: "3 nodes", "`a` and `b`". */
+
+export const code = (text: string | number = ''): string => `\`${text}\``;
+
+export const count = (amount: number, noun: string): string =>
+  `${amount.toLocaleString('en-US')} ${noun}${amount === 1 ? '' : 's'}`;
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** "a, b and c". After `most` items, it says how many more there are. */
+export function series(items: readonly string[], conjunction = 'and', most = 4): string {
+  const rest = items.length - most;
+  const shown = rest > 1 ? [...items.slice(0, most), `${rest.toLocaleString('en-US')} more`] : items;
+  return shown.length < 2
+    ? shown.join('')
+    : `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}`;
+}
+
+/** "the label `a`" or "the labels `a` and `b`". */
+export const named = (noun: string, names: readonly string[]): string =>
+  `the ${noun}${names.length === 1 ? '' : 's'} ${series(names.map(code))}`;
