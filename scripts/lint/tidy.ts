@@ -112,7 +112,7 @@ const entries = [
 ];
 /** A file in an exercise's folder. It's used if the exercise is. */
 const exerciseFile =
-  /^(content\/cells\/[^/]+\/[^/]+)\/(?:solution|other-solution|check|near-miss-[\w-]+)\.ts$/;
+  /^(content\/cells\/[^/]+\/[^/]+)\/(?:solution|other-solution|check|(?:near-miss|starter)-[\w-]+)\.ts$/;
 const code = /\.(?:tsx?|astro|css|mdx|mjs)$/;
 
 /** What nobody imports is not a part of the book. A test alone keeps nothing of src or components alive. */

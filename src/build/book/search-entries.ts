@@ -35,7 +35,7 @@ export function entriesIn(html: string): Entry[] {
   const until = (at: number) => starts[at]?.index ?? main.length;
   const sections = starts.map(({ index, 0: tag, 1: id = '' }, at) => {
     const text = main.slice(index, until(at + 1));
-    const title = titleOf(text);
+    const title = /^<[^>]* data-unlisted/.test(text) ? '' : titleOf(text);
     return { anchor: `#${id}`, title, page: name || own, html: textIn(text), searches: searchesIn(tag) };
   });
   const whole = {

@@ -15,8 +15,11 @@ const root = document.documentElement;
  * A page without programs, such as a chapter's opening, is shown whole. Returns a function that leaves the projector.
  */
 export function project(hash: string): (() => void) | undefined {
-  const cells = cellsIn(document);
-  const named = cells.findIndex(({ cell }) => hash === `${prefix}/${cell.source.key}`);
+  const isNamed = ({ cell }: CellElement): boolean => hash === `${prefix}/${cell.source.key}`;
+  const cells = cellsIn(document).filter(
+    (cell) => isNamed(cell) || !cell.closest('[data-unlisted]:not([open])'),
+  );
+  const named = cells.findIndex(isNamed);
   if (named < 0 && hash !== prefix) return void leadToCell(hash.slice(prefix.length + 1));
   return open(cells, Math.max(0, named));
 }

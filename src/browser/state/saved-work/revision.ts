@@ -3,7 +3,7 @@
  * in one revision; everything else begins a new one, so that a text which was replaced stands in the history.
  */
 
-/** What made the text as it is. */
+/** Where the text came from. `solution` is an exercise's solution or a starter. */
 export type Reason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
 
 export interface Revision {

@@ -9,7 +9,7 @@ import { EditorPane } from './editor-pane.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
-import { fileNameOf, isStepProgram, linesInView } from './source.ts';
+import { fileNameOf, isStepProgram, linesInView, type Starter } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -52,6 +52,7 @@ export function Card({ cell, colors }: Props): VNode {
         )}
         <Fold cell={cell} />
       </div>
+      <Starters cell={cell} />
       {calls && <calls.Calls cell={cell} />}
       <div class="go">
         <button
@@ -130,6 +131,33 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
       {source.rest && `: ${source.rest}`}
     </button>
+  );
+}
+
+function Starters({ cell }: Pick<Props, 'cell'>): VNode | null {
+  const { starters, original } = cell.source;
+  const choose = async (starter: Starter): Promise<void> => {
+    const [module] = await Promise.all([
+      cell.load('the starter', () => import('./with-starter.ts')),
+      cell.keep(),
+    ]);
+    if (module) await cell.write(module.withStarter(cell.text.peek(), original, starter), 'solution');
+  };
+  if (!starters?.length) return null;
+  return (
+    <div class="starters">
+      Starters
+      {starters.map((starter) => (
+        <button
+          key={starter.title}
+          type="button"
+          aria-current={starter.declarations.every(({ code }) => cell.text.value.includes(code))}
+          onClick={() => void choose(starter)}
+        >
+          {starter.title}
+        </button>
+      ))}
+    </div>
   );
 }
 

@@ -208,7 +208,7 @@ export class Cell {
   async reset(): Promise<void> {
     const saved = await this.keep();
     if (saved?.undoable) {
-      await this.write(saved.history.value.at(-2)?.text ?? this.source.original, 'undone');
+      await this.write(saved.replacedText ?? this.source.original, 'undone');
       this.say('Your program is back', 'done');
     } else {
       await this.write(this.source.original, 'reset');

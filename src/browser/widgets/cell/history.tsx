@@ -9,7 +9,7 @@ import { timeOf } from './saved-text.ts';
 const reasons: Readonly<Record<Reason, string>> = {
   typed: 'edited',
   reset: 'reset to the original',
-  solution: 'from the solution',
+  solution: 'from the book',
   undone: 'after an undo',
   restored: 'restored',
   link: 'from a link',

@@ -66,6 +66,12 @@ export class SavedText {
     return replacing.find((reason) => reason === this.history.value.at(-1)?.reason);
   }
 
+  /** What undoing brings back. After several starters in a row, it's the text from before the first. */
+  get replacedText(): string | undefined {
+    const earlier = this.history.value.slice(0, -1);
+    return earlier.findLast(({ reason }) => reason !== 'solution' || this.undoable !== 'solution')?.text;
+  }
+
   /** Shows a text and saves it. The old one stays in the history. */
   write(text: string, reason: Reason): void {
     const { source, isForeign } = this.#cell;

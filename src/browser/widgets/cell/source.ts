@@ -19,6 +19,7 @@ export interface CellSource {
   /** The suggested change: texts of the program, and what takes their place. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
   readonly outcome?: Outcome | undefined;
+  readonly starters?: readonly Starter[] | undefined;
   /** The lines that are in view at first, and what the others do. */
   readonly lines?: LineRange | undefined;
   readonly rest?: string | undefined;
@@ -29,6 +30,12 @@ export interface CellSource {
   readonly solution?: string | undefined;
   /** The code is folded away, because it gives away a mystery. */
   readonly isVeiled?: boolean | undefined;
+}
+
+/** Code to start from, such as "Pack tightly". Each declaration replaces the program's function or constant of that name. */
+export interface Starter {
+  readonly title: string;
+  readonly declarations: readonly { readonly name: string; readonly code: string }[];
 }
 
 export interface YamlInProgram {

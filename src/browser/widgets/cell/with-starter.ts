@@ -1,0 +1,43 @@
+/** Puts a starter into the reader's program, and keeps the rest of their text. */
+import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import type { Starter } from './source.ts';
+
+/** If the reader's text has no place for it, as when a brace is missing, it goes into the book's text with their settings. */
+export function withStarter(text: string, original: string, starter: Starter): string {
+  const hasImports = importedNames(original).every((name) => importedNames(text).includes(name));
+  const own = hasImports ? replaceDeclarations(text, starter) : undefined;
+  return own ?? replaceDeclarations(withSettings(original, settingsIn(text)), starter) ?? text;
+}
+
+const importedNames = (text: string): string[] =>
+  text
+    .match(/^import [^;]*/gm)
+    ?.join()
+    .match(/\w+/g) ?? [];
+
+function replaceDeclarations(program: string, { declarations }: Starter): string | undefined {
+  let text = program;
+  for (const { name, code } of declarations) {
+    const comments = code.startsWith('//') ? String.raw`(?://.*\n)*` : '';
+    const start = new RegExp(String.raw`^${comments}(?:async )?(?:function|const|let) ${name}\b`, 'm').exec(
+      text,
+    );
+    const end = start && endOfDeclaration(text, start.index + start[0].length);
+    if (!end) return undefined;
+    text = text.slice(0, start.index) + code + text.slice(end);
+  }
+  return text;
+}
+
+/** Comments, strings, escapes, brackets, and line breaks before a line that isn't indented. A parser would refuse half-typed code. */
+const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|(['"])(?:\\.|.)*?\1|`(?:\\.|[^`])*`|\\.|[()[\]{};]|\n(?![ \t{])|$/g;
+
+function endOfDeclaration(text: string, from: number): number | undefined {
+  let depth = 0;
+  for (const { 0: token, index } of text.slice(from).matchAll(TOKENS)) {
+    if (/^[([{]/.test(token)) depth++;
+    else if (/^[)\]}]/.test(token)) depth--;
+    else if (depth === 0 && /^[;\n]?$/.test(token)) return from + index + token.trim().length;
+  }
+  return undefined;
+}
