@@ -1,4 +1,4 @@
-/** What a bench is. Its file is tests/bench/<name>.bench.ts and exports `bench`. */
+/** A benchmark is a file tests/bench/NAME.bench.ts that exports `bench`. */
 import type { Browser } from '@playwright/test';
 import type { RunningServer } from '../../src/cli/workshop/site-server.ts';
 
@@ -9,10 +9,20 @@ export interface Bench {
   run(surroundings: Surroundings): Promise<Measures>;
 }
 
-/** What a bench may ask for; each is made when it is first asked for, and once. */
+export interface Book {
+  /** `this` is the checkout's own build, and `other` is the folder after `--against`. */
+  readonly name: 'this' | 'other';
+  readonly url: string;
+}
+
+/** Servers and the browser start when a benchmark first asks for them. */
 export interface Surroundings {
   /** The built book, served. */
   site(): Promise<RunningServer>;
+  /** The books to compare. Take turns between them, because a machine's speed drifts. */
+  books(): Promise<readonly Book[]>;
+  /** The numbers after `--steps`, such as 14 and 27. */
+  readonly steps: readonly number[] | undefined;
   browser(): Promise<Browser>;
 }
 

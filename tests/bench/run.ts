@@ -1,22 +1,37 @@
 /**
  * `npm run bench [-- name]`: measures, and prints one JSON object with the figures of each bench under its name.
  * A bench that fails has its error there, and the exit code is 1. The build's own output goes to stderr.
+ *
+ * `--against FOLDER` also measures another built book, in `close-up` and `story`. `--book FOLDER` takes the place of
+ * this checkout's build. `--steps 14,27` chooses the steps for `close-up`.
  */
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Browser } from '@playwright/test';
 import type { RunningServer } from '../../src/cli/workshop/site-server.ts';
-import type { Bench, Measures } from './bench.ts';
+import type { Bench, Book, Measures, Surroundings } from './bench.ts';
 
 const root = resolve(import.meta.dirname, '../..');
-const wanted = process.argv.slice(2);
+const { positionals: wanted, values: flags } = parseArgs({
+  allowPositionals: true,
+  options: { against: { type: 'string' }, book: { type: 'string' }, steps: { type: 'string' } },
+});
 
 let site: Promise<RunningServer> | undefined;
+let otherSite: Promise<RunningServer> | undefined;
 let browser: Promise<Browser> | undefined;
-const surroundings = {
-  site: () => (site ??= builtSite()),
+const surroundings: Surroundings = {
+  site: () => (site ??= serveBook(flags.book ?? buildBook())),
+  async books() {
+    const books: Book[] = [{ name: 'this', url: (await surroundings.site()).url }];
+    if (flags.against)
+      books.push({ name: 'other', url: (await (otherSite ??= serveBook(flags.against))).url });
+    return books;
+  },
+  steps: flags.steps?.split(',').map(Number),
   browser: () => (browser ??= launchedBrowser()),
 };
 
@@ -34,8 +49,7 @@ for (const file of readdirSync(import.meta.dirname).filter((name) => name.endsWi
     process.exitCode = 1;
   }
 }
-await (await browser?.catch(() => undefined))?.close();
-await (await site?.catch(() => undefined))?.close();
+for (const started of [browser, site, otherSite]) await (await started?.catch(() => undefined))?.close();
 
 const unknown = wanted.filter((name) => !known.includes(name));
 if (unknown.length > 0) {
@@ -55,13 +69,20 @@ async function launchedBrowser(): Promise<Browser> {
   });
 }
 
-async function builtSite(): Promise<RunningServer> {
-  const { serve } = await import('../../src/cli/workshop/site-server.ts');
+/** Returns the folder. */
+function buildBook(): string {
   const { status } = spawnSync(process.execPath, ['scripts/astro.ts', 'build'], {
     cwd: root,
     stdio: ['ignore', 2, 2],
   });
   if (status !== 0) throw new Error('the book does not build: npm run build says why');
-  const folder = join(root, 'dist');
+  return join(root, 'dist');
+}
+
+async function serveBook(path: string): Promise<RunningServer> {
+  const folder = resolve(path);
+  if (!existsSync(join(folder, 'index.html')))
+    throw new Error(`${folder} isn't a built book: it has no index.html.`);
+  const { serve } = await import('../../src/cli/workshop/site-server.ts');
   return serve({ folder, port: 0, host: 'localhost', base: '/', isolation: true, strictPort: true });
 }
