@@ -8,7 +8,7 @@ import { addressFlags, addressHelp, addressOf } from '../service/address.ts';
 import { log } from '../service/log.ts';
 import { installationOf, installFlags, installHelp, toYaml } from '../service/manifests.ts';
 import { ProgramThread } from '../service/program-thread.ts';
-import { type Answer, type Route, runService } from '../service/service.ts';
+import { type Route, type RouteResponse, runService } from '../service/service.ts';
 import { losses, PORT, schedulerConfiguration, TIMEOUT_SECONDS } from './configuration.ts';
 import type { Credentials } from './connection.ts';
 import { singleKubeconfig } from './kubeconfig.ts';
@@ -34,7 +34,7 @@ const BODY_BYTES_MAX = 64 * 1024 * 1024;
 /** A little less than the scheduler waits, so that it gets our answer. */
 const TIMEOUT_MS = TIMEOUT_SECONDS * 1_000 - 200;
 
-type Thread = ProgramThread<PluginCall, Answer>;
+type Thread = ProgramThread<PluginCall, RouteResponse>;
 
 export async function run(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({

@@ -5,7 +5,7 @@ import { RequestError } from '../server/body.ts';
 import { answerCalls } from '../service/answer-calls.ts';
 import { forLog } from '../service/json.ts';
 import { log } from '../service/log.ts';
-import type { Answer } from '../service/service.ts';
+import type { RouteResponse } from '../service/service.ts';
 import { ClusterView } from './cluster-view.ts';
 import type { Credentials } from './connection.ts';
 import { readArgs } from './extender-args.ts';
@@ -50,14 +50,14 @@ await answerCalls<PluginOptions, PluginCall>(async (program, { file, credentials
   const inTurn = takingTurns(timeoutMs);
   return {
     description: { ...settings, files: programFiles() } satisfies PluginProgram,
-    answer: async (call): Promise<Answer> =>
+    answer: async (call): Promise<RouteResponse> =>
       call === 'ready'
         ? { json: '', result: view.upToDate ? 'ok' : 'failed', details: {} }
         : inTurn(() => answerVerb(verbs, call)),
   };
 });
 
-async function answerVerb(verbs: Verbs, { verb, body }: VerbCall): Promise<Answer> {
+async function answerVerb(verbs: Verbs, { verb, body }: VerbCall): Promise<RouteResponse> {
   try {
     const args = readArgs(body);
     const { namespace, name } = args.pod.metadata;

@@ -6,14 +6,14 @@ import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
 import { UserError } from '../user-error.ts';
 import { log } from './log.ts';
-import { type Call, type Outcome, type Reply, STARTUP, type ThreadData } from './thread-messages.ts';
+import { type Call, type OutputOrError, type Reply, STARTUP, type ThreadData } from './thread-messages.ts';
 
 /** After a call has timed out, the thread has this long to show that it isn't stuck. */
 const STUCK_MS = 1_000;
 const CALLS_MAX = 1_000;
 
 interface OpenCall<Input, Output> extends Call<Input> {
-  settle(outcome: Outcome<Output>): void;
+  settle(outcome: OutputOrError<Output>): void;
 }
 
 export class ProgramThread<Input, Output> {
@@ -60,11 +60,11 @@ export class ProgramThread<Input, Output> {
   }
 
   /** Always resolves within the time limit. */
-  async call(input: Input, timeoutMs: number): Promise<Outcome<Output>> {
+  async call(input: Input, timeoutMs: number): Promise<OutputOrError<Output>> {
     if (this.#calls.size >= CALLS_MAX) return { error: `${CALLS_MAX} other requests are already waiting.` };
     const id = ++this.#lastId;
     return new Promise((resolve) => {
-      const settle = (outcome: Outcome<Output>): void => {
+      const settle = (outcome: OutputOrError<Output>): void => {
         clearTimeout(late);
         this.#calls.delete(id);
         resolve(outcome);

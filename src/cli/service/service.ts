@@ -6,7 +6,7 @@ import { interrupted, listen, type Request } from '../server/listen.ts';
 import type { Address } from './address.ts';
 import { log } from './log.ts';
 
-export interface Answer {
+export interface RouteResponse {
   readonly status?: number;
   readonly json: string;
   /** For the log and the metrics, such as `allowed`. */
@@ -16,7 +16,7 @@ export interface Answer {
 }
 
 /** Answers a POST. It can reject with a RequestError. */
-export type Route = (body: string) => Promise<Answer>;
+export type Route = (body: string) => Promise<RouteResponse>;
 
 export interface Service {
   readonly name: 'webhook' | 'extender';
@@ -96,7 +96,7 @@ function answering({
     if (!route) return [404, `Not found. This ${name} serves ${[...routes.keys()].join(', ')}.\n`];
     if (request.method !== 'POST') return [405, 'Use POST.\n'];
     const stopTimer = durations.startTimer({ path });
-    const record = (result: string, details: Answer['details']): void => {
+    const record = (result: string, details: RouteResponse['details']): void => {
       requests.inc({ path, result });
       const ms = Math.round(stopTimer() * 10_000) / 10;
       log(details.error ? 'error' : 'info', 'request', { path, result, ...details, ms });

@@ -12,9 +12,9 @@ export interface Call<Input> {
   readonly input?: Input;
 }
 
-export type Outcome<Output> = { readonly output: Output } | { readonly error: string };
+export type OutputOrError<Output> = { readonly output: Output } | { readonly error: string };
 
 /** The reply with this id describes the program, or says why it can't be used. */
 export const STARTUP = 0;
 
-export type Reply<Output> = { readonly id: number } & Outcome<Output>;
+export type Reply<Output> = { readonly id: number } & OutputOrError<Output>;

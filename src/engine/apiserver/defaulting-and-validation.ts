@@ -17,7 +17,7 @@ import { Ownership, takeManagedFields } from './managed-fields/ownership.ts';
 import { writeOf } from './managed-fields/request-write.ts';
 import type { RequestContext, Server } from './request/request-context.ts';
 import type { Resource, Subresource, Validation } from './resource.ts';
-import type { Answer } from './responses.ts';
+import type { HandlerResponse } from './responses.ts';
 import { validateMetadata } from './validation/metadata.ts';
 
 /** The simulated time that decoding, defaulting and validation take together. */
@@ -29,7 +29,7 @@ export async function create(
   context: RequestContext,
   resource: Resource,
   subresource: Subresource | undefined,
-): Answer {
+): HandlerResponse {
   const { server, info, request } = context;
   const present = await presenter(context, resource);
   const kind = subresource?.kind ?? resource;

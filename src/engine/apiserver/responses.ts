@@ -38,7 +38,7 @@ export const methodNotAllowed = (): StatusError => new StatusError(405, 'MethodN
 export const noSuchPath = (): StatusError =>
   new StatusError(404, 'NotFound', 'the server could not find the requested resource', {});
 
-export type Answer = Promise<{ readonly status: number; readonly body: unknown }>;
+export type HandlerResponse = Promise<{ readonly status: number; readonly body: unknown }>;
 
 /** Converts an object or a list to the requested format, such as a Table (the columns of `kubectl get`). */
 export const inForm = (body: KubeObject | KubeList, form: Form | undefined, now: Micros): unknown =>

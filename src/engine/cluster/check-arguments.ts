@@ -4,10 +4,10 @@ import {
   anything,
   boolean,
   duration,
-  having,
   listOf,
   number,
   object,
+  objectWith,
   optional,
   options,
   type Shape,
@@ -35,7 +35,7 @@ const nodeChange = options<NodeChange>(
   { node: string, labels: object, taints: listOf(anything), allocatable: object, unschedulable: boolean },
   'node',
 );
-const request = having({
+const request = objectWith({
   method: string,
   path: string,
   query: optional(object),
@@ -58,7 +58,7 @@ const methods = {
   kubectl: ["'get pods'", { command: string, options: optional(commandOptions) }],
   run: [
     "'web', { image: 'nginx' }",
-    { name: string, container: having({ image: string }), spec: object, flags: string },
+    { name: string, container: objectWith({ image: string }), spec: object, flags: string },
   ],
   request: ["{ method: 'GET', path: '/api/v1/pods' }", { request, client: object }],
   requests: ["{ client: 'kubectl' }", { filter: requestFilter }],
@@ -66,7 +66,7 @@ const methods = {
   until: ["{ pod: 'nginx', phase: 'Running' }", { state: object, options: options({ deadline: duration }) }],
   create: [
     "{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }",
-    { object: having({ apiVersion: string, kind: string, metadata: object }) },
+    { object: objectWith({ apiVersion: string, kind: string, metadata: object }) },
   ],
   sleep: ["'2s'", { span: duration }],
   scores: ofPod,

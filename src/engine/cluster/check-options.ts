@@ -10,10 +10,10 @@ import {
   anything,
   callback,
   duration,
-  having,
   listOf,
   number,
   object,
+  objectWith,
   optional,
   options,
   recordOf,
@@ -32,7 +32,7 @@ import type { ClusterOptions } from './options.ts';
 
 const strings = listOf(string);
 
-const node = having({
+const node = objectWith({
   labels: optional(object),
   resources: optional(object),
   images: optional(strings),
@@ -73,7 +73,7 @@ const hooks = listOf(
       'reinvocationPolicy',
       'clientConfig',
     ]),
-    having({ rules: optional(listOf(hookRule)), namespaceSelector: selector, objectSelector: selector }),
+    objectWith({ rules: optional(listOf(hookRule)), namespaceSelector: selector, objectSelector: selector }),
   ),
 );
 

@@ -124,7 +124,7 @@ interface Turn {
   next: Turn | undefined;
 }
 
-type Outcome<T> = { readonly value: T } | { readonly error: unknown };
+type Settled<T> = { readonly value: T } | { readonly error: unknown };
 
 const resolved = Promise.resolve();
 
@@ -467,7 +467,7 @@ export class Simulation {
   }
 
   async #callFromInside<T>(process: Process, body: () => Promise<T>): Promise<T> {
-    let outcome: Outcome<T> | undefined;
+    let outcome: Settled<T> | undefined;
     this.#start(process, body, (result) => (outcome = result));
     await this.join(process);
     if (!outcome) throw new ProcessError(process.name, `process "${process.name}" was stopped`);
@@ -476,9 +476,9 @@ export class Simulation {
   }
 
   /** Queues the process to run `body`. When `body` ends, `onEnd` gets its result or its error. */
-  #start<T>(process: Process, body: () => Promise<T>, onEnd: (outcome: Outcome<T>) => void): void {
+  #start<T>(process: Process, body: () => Promise<T>, onEnd: (outcome: Settled<T>) => void): void {
     const resume = async (): Promise<void> => {
-      let outcome: Outcome<T>;
+      let outcome: Settled<T>;
       try {
         outcome = { value: await body() };
       } catch (error) {

@@ -7,7 +7,7 @@ import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
 import { state } from 'sucrase/dist/parser/traverser/base.js';
 
-export interface Cause {
+export interface SyntaxMistake {
   readonly line: number;
   readonly column: number;
   readonly message: string;
@@ -25,7 +25,7 @@ interface Word {
 }
 
 /** @param reported where the parser gave up, and what it said */
-export function causeOfSyntaxError(source: string, reported: Cause): Cause | undefined {
+export function causeOfSyntaxError(source: string, reported: SyntaxMistake): SyntaxMistake | undefined {
   const { line, message } = reported;
   const lines = source.split(/\r?\n/);
   const words = wordsOf(source).filter((word) => word.line <= line);
@@ -39,7 +39,7 @@ export function causeOfSyntaxError(source: string, reported: Cause): Cause | und
 }
 
 /** A manifest without lists is valid JavaScript, made of labels. It would only fail with "v1 is not defined". */
-export function pastedManifest(js: string): Cause | undefined {
+export function pastedManifest(js: string): SyntaxMistake | undefined {
   const starts = [...js.matchAll(/^[ \t]*apiVersion: *[\w./]*v\d\w*\s*\n\s*kind: *\w+\s*$/gm)];
   if (starts.length === 0) return undefined;
   const lines = starts.map(({ index }) => js.slice(0, index).split('\n').length);
@@ -64,7 +64,7 @@ function wordsOf(source: string): Word[] {
     });
 }
 
-const causeAt = ({ line, column }: Word, message: string, hint?: string): Cause => ({
+const causeAt = ({ line, column }: Word, message: string, hint?: string): SyntaxMistake => ({
   line,
   column,
   message,
@@ -74,7 +74,7 @@ const causeAt = ({ line, column }: Word, message: string, hint?: string): Cause 
 const SLASH = 'A / without quotes starts a regular expression, and this one doesn’t end on its line.';
 const QUOTE_PATHS = "If it's a path, put it in quotes: `'/'`.";
 
-function runawayText(source: string, words: readonly Word[], errorLine: number): Cause | undefined {
+function runawayText(source: string, words: readonly Word[], errorLine: number): SyntaxMistake | undefined {
   const long = words.find(
     ({ type, text }) => [tt.string, tt.regexp].includes(type) && /[^\\\r]\r?\n/.test(text),
   );
@@ -88,7 +88,11 @@ function runawayText(source: string, words: readonly Word[], errorLine: number):
     : undefined;
 }
 
-const unterminatedPattern = (lines: readonly string[], line: number, message: string): Cause | undefined =>
+const unterminatedPattern = (
+  lines: readonly string[],
+  line: number,
+  message: string,
+): SyntaxMistake | undefined =>
   message.includes('Unterminated regular expression')
     ? { line, column: (lines[line - 1] ?? '').indexOf('/') + 1 || 1, message: SLASH, hint: QUOTE_PATHS }
     : undefined;
@@ -98,7 +102,7 @@ const yamlLine = /^\s*(?:---|- .*|[\w./-]+:(?: .*[^\s,;{[(])?)\s*$/;
 /** Lines that an object with a missing comma doesn't have. */
 const onlyYaml = /^\s*(?:---\s*$|- |[\w./-]+:\s*$|apiVersion: \w)/;
 
-function yamlAround(lines: readonly string[], line: number): Cause | undefined {
+function yamlAround(lines: readonly string[], line: number): SyntaxMistake | undefined {
   const isYaml = (index: number): boolean => yamlLine.test(lines[index] ?? '');
   if (!isYaml(line - 1)) return undefined;
   let [first, last] = [line - 1, line - 1];
@@ -110,7 +114,7 @@ function yamlAround(lines: readonly string[], line: number): Cause | undefined {
     : undefined;
 }
 
-const yamlAt = (line: number, column: number): Cause => ({
+const yamlAt = (line: number, column: number): SyntaxMistake => ({
   line,
   column,
   message: 'This looks like YAML, but this program is TypeScript.',
@@ -119,11 +123,11 @@ const yamlAt = (line: number, column: number): Cause => ({
 
 const closerOf: Readonly<Record<string, string>> = { '{': '}', '${': '}', '[': ']', '(': ')' };
 
-const neverClosed = (word: Word): Cause =>
+const neverClosed = (word: Word): SyntaxMistake =>
   causeAt(word, `This ${word.text} is never closed.`, `Add the missing \`${closerOf[word.text]}\`.`);
 
 /** Indentation shows which brackets were meant to match. It's only believed if one is missing. */
-function unmatchedBracket(source: string, words: readonly Word[]): Cause | undefined {
+function unmatchedBracket(source: string, words: readonly Word[]): SyntaxMistake | undefined {
   const surplus = (opening: string): number =>
     source.split(opening.at(-1) ?? '').length - source.split(closerOf[opening] ?? '').length;
   const open: Word[] = [];
@@ -146,8 +150,8 @@ function unmatchedBracket(source: string, words: readonly Word[]): Cause | undef
 function missingComma(
   words: readonly Word[],
   lines: readonly string[],
-  { line, column, message }: Cause,
-): Cause | undefined {
+  { line, column, message }: SyntaxMistake,
+): SyntaxMistake | undefined {
   const last = words.findLast((word) => word.line < line);
   const isFirstWord = /^\s*[\w'"{[.]$/.test(lines[line - 1]?.slice(0, column) ?? '');
   if (!message.includes('expected ","') || !last || !isFirstWord) return undefined;

@@ -45,7 +45,7 @@ export function clusterVariable(source: string): string | undefined {
   return [...found].at(-1)?.[1];
 }
 
-/** Verbs whose answer is what they are typed for. */
+/** kubectl commands that only read, such as `get`. The program displays their output. */
 const reads =
   /^(api-resources|api-versions|auth|cluster-info|describe|events|explain|get|help|logs|top|version)\b/;
 

@@ -3,11 +3,12 @@
  * likes, so nothing is believed before it has the shape that the rest of the page reads.
  */
 import type { TraceEvent, UntracedWrite } from '#engine';
+import { isJsonObject } from '../../engine/api/object.ts';
 import type { CellError, Output, RunMessage } from '../protocol.ts';
 
 /** The message, or undefined if it is none. Views are checked where they are drawn (render-output.ts). */
 export function receivedMessage(value: unknown): RunMessage | undefined {
-  if (!isRecord(value)) return undefined;
+  if (!isJsonObject(value)) return undefined;
   switch (value['type']) {
     case 'output':
       return isOutput(value['output'])
@@ -23,7 +24,7 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
       const { answer } = value;
       const whole =
         has(value, 'number', 'id') &&
-        isRecord(answer) &&
+        isJsonObject(answer) &&
         isEvents(answer['events']) &&
         maybeWrites(answer['untraced']);
       return whole ? (value as unknown as RunMessage) : undefined;
@@ -38,16 +39,16 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
       const { result } = value;
       const whole =
         has(value, 'number', 'id') &&
-        isRecord(result) &&
+        isJsonObject(result) &&
         has(result, 'string', 'stdout', 'stderr') &&
         has(result, 'number', 'exitCode') &&
         maybe(result, 'number', 'startedAt', 'endedAt', 'interruptedAfter', 'step') &&
         maybe(result, 'string', 'stdin') &&
         (result['login'] === undefined ||
-          (isRecord(result['login']) && has(result['login'], 'string', 'host', 'sign'))) &&
+          (isJsonObject(result['login']) && has(result['login'], 'string', 'host', 'sign'))) &&
         (result['earlier'] === undefined || isCommands(result['earlier'])) &&
         (result['saved'] === undefined ||
-          (isRecord(result['saved']) &&
+          (isJsonObject(result['saved']) &&
             isTexts(result['saved']['env']) &&
             isTexts(result['saved']['files'])));
       return whole ? (value as unknown as RunMessage) : undefined;
@@ -56,12 +57,12 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
       const { progress } = value;
       const whole =
         has(value, 'number', 'id') &&
-        isRecord(progress) &&
+        isJsonObject(progress) &&
         has(progress, 'number', 'now') &&
         has(progress, 'string', 'stdout', 'stderr') &&
         typeof progress['streams'] === 'boolean' &&
         (progress['opens'] === undefined ||
-          (isRecord(progress['opens']) && has(progress['opens'], 'string', 'name', 'text')));
+          (isJsonObject(progress['opens']) && has(progress['opens'], 'string', 'name', 'text')));
       return whole ? (value as unknown as RunMessage) : undefined;
     }
     case 'completions':
@@ -80,31 +81,31 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
 
 function isCompletions(value: unknown): boolean {
   return (
-    isRecord(value) &&
+    isJsonObject(value) &&
     has(value, 'number', 'from') &&
     Array.isArray(value['candidates']) &&
     value['candidates'].every(
       (candidate) =>
-        isRecord(candidate) && has(candidate, 'string', 'text') && maybe(candidate, 'string', 'note'),
+        isJsonObject(candidate) && has(candidate, 'string', 'text') && maybe(candidate, 'string', 'note'),
     )
   );
 }
 
 const isTexts = (value: unknown): boolean =>
-  isRecord(value) && Object.values(value).every((text) => typeof text === 'string');
+  isJsonObject(value) && Object.values(value).every((text) => typeof text === 'string');
 
 function isOutput(value: unknown): value is Output {
-  if (!isRecord(value)) return false;
+  if (!isJsonObject(value)) return false;
   if (value['kind'] === 'error') return isError(value['error']);
   if (!has(value, 'string', 'text')) return false;
   return value['kind'] === 'log'
     ? has(value, 'string', 'level')
-    : value['kind'] === 'view' && isRecord(value['view']);
+    : value['kind'] === 'view' && isJsonObject(value['view']);
 }
 
 function isError(value: unknown): value is CellError {
   return (
-    isRecord(value) &&
+    isJsonObject(value) &&
     has(value, 'string', 'name', 'message') &&
     maybe(value, 'string', 'kind', 'file', 'hint', 'readerCode') &&
     maybe(value, 'number', 'line', 'column', 'longerMs') &&
@@ -118,30 +119,26 @@ const maybeWrites = (value: unknown): boolean =>
   value === undefined || (Array.isArray(value) && value.every(isWrite));
 
 function isWrite(value: unknown): value is UntracedWrite {
-  if (!isRecord(value) || !has(value, 'number', 'after')) return false;
+  if (!isJsonObject(value) || !has(value, 'number', 'after')) return false;
   const { kv } = value;
   return (
-    isRecord(kv) &&
+    isJsonObject(kv) &&
     has(kv, 'string', 'key') &&
     has(kv, 'number', 'createRevision', 'modRevision', 'version') &&
-    isRecord(kv['value'])
+    isJsonObject(kv['value'])
   );
 }
 
 function isEvent(value: unknown): value is TraceEvent {
   return (
-    isRecord(value) &&
+    isJsonObject(value) &&
     has(value, 'number', 'id', 'at', 'step') &&
     has(value, 'string', 'actor', 'kind', 'basis', 'source') &&
-    isRecord(value['data'])
+    isJsonObject(value['data'])
   );
 }
 
 type JsonRecord = Record<string, unknown>;
-
-function isRecord(value: unknown): value is JsonRecord {
-  return typeof value === 'object' && value !== null;
-}
 
 /** Whether all of these are there and of that type. */
 function has(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
@@ -157,7 +154,7 @@ const isCommands = (value: unknown): boolean =>
   Array.isArray(value) &&
   value.every(
     (each: unknown) =>
-      isRecord(each) &&
+      isJsonObject(each) &&
       (each['kind'] === 'kubectl' || each['kind'] === 'sleep') &&
       has(each, 'string', 'line') &&
       has(each, 'number', 'startedAt', 'endedAt', 'exitCode') &&

@@ -1,7 +1,7 @@
 /** What the API server said no to, and why, in one sentence. */
 import { kindOf, kindsOf } from './kind-words.ts';
 
-export interface Asked {
+export interface VerbAndResource {
   readonly verb: string;
   readonly resource: string;
 }
@@ -10,7 +10,7 @@ export interface Asked {
 const REASON_MAX = 70;
 
 /** @param message the one of the Status object, as kubectl prints it */
-export function answerWords(status: number, message: string, { verb, resource }: Asked): string {
+export function answerWords(status: number, message: string, { verb, resource }: VerbAndResource): string {
   const kind = kindOf(resource);
   const forbidden = /User "([^"]+)" cannot (\S+) resource "([^"]+)"[^:]*(?:: (.*))?/s.exec(message);
   if (forbidden) {

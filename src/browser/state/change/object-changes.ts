@@ -14,9 +14,9 @@ const shifting =
 export function fieldChanges(before: unknown, after: unknown, path = ''): readonly FieldChange[] {
   if (before === after || shifting.test(path)) return [];
   // An added object is reported field by field. A removed one is reported once.
-  if (before === undefined && isRecord(after))
+  if (before === undefined && isObjectOrArray(after))
     return fieldChanges(Array.isArray(after) ? [] : {}, after, path);
-  if (isRecord(before) && isRecord(after)) {
+  if (isObjectOrArray(before) && isObjectOrArray(after)) {
     const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
     return [...keys].flatMap((key) =>
       fieldChanges(
@@ -33,5 +33,5 @@ export function fieldChanges(before: unknown, after: unknown, path = ''): readon
 const withoutIds = (value: unknown): string =>
   (JSON.stringify(value) ?? '').replace(/kube-api-access-\w{5}|[0-9a-f]{8}-[0-9a-f-]{27}/g, '');
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;

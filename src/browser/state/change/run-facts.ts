@@ -51,7 +51,7 @@ export interface RunFacts {
 /** Keys that components write all the time, whatever the reader does. */
 const bookkeeping = /^(?!\/registry\/)|^\/registry\/(events|leases|minions|masterleases|csinodes|ranges)\//;
 
-interface Asked {
+interface OpenRequest {
   readonly actor: string;
   method: string;
   verb: string;
@@ -61,7 +61,7 @@ interface Asked {
 
 export function factsOf(events: readonly TraceEvent[]): RunFacts {
   const running = new Map<string, number>();
-  const asked = new Map<number, Asked>();
+  const asked = new Map<number, OpenRequest>();
   const requests: RequestFacts[] = [];
   for (const [index, event] of events.entries()) {
     const position = index + 1;

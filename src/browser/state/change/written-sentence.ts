@@ -3,7 +3,7 @@ import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import { type Part, partsOf } from './sentence.ts';
 
 /** What a suggested change does. */
-export interface Outcome {
+export interface ExpectedEffect {
   /** The words after "With your change,". */
   readonly words: string;
   /**
@@ -28,7 +28,7 @@ function hasInOrder(line: string, [piece, ...rest]: readonly string[]): boolean 
 
 /** The sentence for a suggested change, if the reader's program is that change and its output has the evidence. */
 export function changeSentence(
-  { words, evidence }: Outcome,
+  { words, evidence }: ExpectedEffect,
   suggested: string,
   ran: { readonly code: string; readonly output: string },
 ): readonly Part[] | undefined {

@@ -1,4 +1,6 @@
 /** All of a reader's work as one file, so that it can be taken elsewhere: JSON with a version. */
+
+import { isJsonObject } from '../../../engine/api/object.ts';
 import { plainText } from '../../../runtime/bridge/decoded-text.ts';
 import { download } from '../../base/dom/download.ts';
 import type { Revision } from './revision.ts';
@@ -22,7 +24,7 @@ export const openWorkFile = async (file: Blob): Promise<Contents> =>
 /** What the file holds. Throws an Error in words for the reader when it is no such file, or a damaged one. */
 export function readWorkFile(text: string): Contents {
   const file = parse(text);
-  if (!isRecord(file) || file['format'] !== FORMAT)
+  if (!isJsonObject(file) || file['format'] !== FORMAT)
     throw new Error('One Pod didn’t save this file. Choose one that you made with “Save as a file”.');
   if (file['version'] !== 1 && file['version'] !== VERSION)
     throw new Error(
@@ -63,7 +65,7 @@ function parse(text: string): unknown {
 const reasons: readonly string[] = ['typed', 'reset', 'solution', 'undone', 'restored', 'link'];
 
 function isRevision(value: unknown): value is Revision {
-  if (!isRecord(value)) return false;
+  if (!isJsonObject(value)) return false;
   const { cell, began, at, tab, reason, text } = value;
   return (
     typeof cell === 'string' &&
@@ -76,14 +78,11 @@ function isRevision(value: unknown): value is Revision {
 }
 
 const isSolved = (value: unknown): value is Solved =>
-  isRecord(value) && typeof value['cell'] === 'string' && isTime(value['at']) && isTime(value['step']);
+  isJsonObject(value) && typeof value['cell'] === 'string' && isTime(value['at']) && isTime(value['step']);
 
 const isRead = (value: unknown): value is Read =>
-  isRecord(value) && isTime(value['at']) && isTime(value['step']);
+  isJsonObject(value) && isTime(value['at']) && isTime(value['step']);
 
 /** A time after the latest that a Date can say would stay the newest for ever. */
 const isTime = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= 8.64e15;
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,6 +1,6 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
 import type { Program } from '../../../runtime/protocol.ts';
-import type { Outcome } from '../../state/change/written-sentence.ts';
+import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import type { LineRange } from '../editor/editor.ts';
 
 export interface CellSource {
@@ -18,7 +18,7 @@ export interface CellSource {
   readonly types?: Readonly<Record<string, string | undefined>> | undefined;
   /** The suggested change: texts of the program, and what takes their place. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
-  readonly outcome?: Outcome | undefined;
+  readonly outcome?: ExpectedEffect | undefined;
   readonly starters?: readonly Starter[] | undefined;
   /** The lines that are in view at first, and what the others do. */
   readonly lines?: LineRange | undefined;

@@ -10,7 +10,7 @@ interface Stop {
   /** Its link in the contents. */
   readonly link: HTMLAnchorElement;
   readonly name: string;
-  /** The step that it is, or the steps that it opens. */
+  /** Step numbers: [14] for step 14's page, or all of a chapter's steps for its opening page. */
   readonly steps: readonly number[];
 }
 

@@ -2,6 +2,8 @@
  * A permalink: what a cell held, in the hash of its page's address. Links of version 1 are read for ever
  * (tests/browser/permalink/link.test.ts holds some). A link comes from anybody: nothing in it is believed.
  */
+
+import { isJsonObject } from '../../../engine/api/object.ts';
 import { steps } from '../../../engine/trace/steps.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from './packing.ts';
 
@@ -83,7 +85,7 @@ function parse(text: string): unknown {
 
 /** The link with what it may hold and nothing else. */
 function checked(value: unknown): Link {
-  if (!isRecord(value)) throw new LinkError(broken);
+  if (!isJsonObject(value)) throw new LinkError(broken);
   const { cell, code, seed, runtime, place } = value;
   const isSound =
     isText(cell, 200) &&
@@ -103,7 +105,7 @@ function checked(value: unknown): Link {
 }
 
 function isPlace(value: unknown): value is Place {
-  if (!isRecord(value)) return false;
+  if (!isJsonObject(value)) return false;
   const { step, kind, object, ordinal, digest, engine } = value;
   return (
     isCount(step, 1, steps.length) &&
@@ -120,6 +122,3 @@ const isText = (value: unknown, max: number): value is string =>
 
 const isCount = (value: unknown, min: number, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max;
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

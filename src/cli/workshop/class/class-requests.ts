@@ -49,14 +49,14 @@ export interface ClassOptions {
   readonly lockWaitMs?: number;
 }
 
-interface Answer {
+interface ClassResponse {
   readonly status: number;
   readonly body?: unknown;
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-const refused = (status: number, error: string): Answer => ({ status, body: { error } });
+const refused = (status: number, error: string): ClassResponse => ({ status, body: { error } });
 
 export class ClassRequests implements Beside {
   /**
@@ -110,7 +110,7 @@ export class ClassRequests implements Beside {
     return true;
   }
 
-  async #answerTo(request: IncomingMessage, path: string, address: string): Promise<Answer> {
+  async #answerTo(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
     const body = /^(?:POST|PUT)$/.test(request.method ?? '') ? await jsonOf(request) : { value: {} };
     try {
       return await whenUnlocked(() => this.#route(request, path, address, body), this.#options.lockWaitMs);
@@ -130,7 +130,7 @@ export class ClassRequests implements Beside {
   }
 
   /** Safe to call again after it has thrown. */
-  #route(request: IncomingMessage, path: string, address: string, body: Body): Answer {
+  #route(request: IncomingMessage, path: string, address: string, body: Body): ClassResponse {
     const { store, now = Date.now } = this.#options;
     const course = this.#course;
     const shown = /^Bearer ([\w-]{1,64})$/.exec(request.headers.authorization ?? '')?.[1] ?? '';
@@ -212,7 +212,7 @@ export class ClassRequests implements Beside {
   }
 }
 
-type Body = { readonly value: Readonly<Record<string, unknown>> } | Answer;
+type Body = { readonly value: Readonly<Record<string, unknown>> } | ClassResponse;
 
 /** The request's JSON object. We require its content type, because other sites can't send that without permission. */
 async function jsonOf(request: IncomingMessage): Promise<Body> {

@@ -58,7 +58,7 @@ export const recordOf =
   };
 
 /** Checks the given fields of an object, and allows other fields. */
-export const having =
+export const objectWith =
   (fields: Readonly<Record<string, Shape>>): Shape =>
   (value, path) => {
     object(value, path);
@@ -70,7 +70,7 @@ export const having =
 export function options<T>(fields: Fields<T>, ...required: (keyof T)[]): Shape {
   const known = Object.keys(fields) as (keyof T & string)[];
   const shapes = known.map((key) => [key, required.includes(key) ? fields[key] : optional(fields[key])]);
-  const checkFields = having(Object.fromEntries(shapes));
+  const checkFields = objectWith(Object.fromEntries(shapes));
   return (value, path) => {
     object(value, path);
     const unknown = Object.keys(value as object).find((key) => !Object.hasOwn(fields, key));

@@ -43,7 +43,7 @@ export class CallFailed extends Error {
 }
 
 /** The result of a call, or undefined if the webhook never answers. */
-type Outcome<T> = { readonly value: T } | { readonly error: unknown } | undefined;
+type HookResult<T> = { readonly value: T } | { readonly error: unknown } | undefined;
 
 /** Runs a reader's function as if it were a webhook's server. */
 export const callReaderCode = <T>(
@@ -51,7 +51,7 @@ export const callReaderCode = <T>(
   hook: string,
   timeoutSeconds: number,
   answer: () => T | Promise<T>,
-): Promise<Outcome<T>> =>
+): Promise<HookResult<T>> =>
   withinSeconds<T>(sim, hook, timeoutSeconds, async () => {
     try {
       return { value: await sim.readerCode(hook, answer) };
@@ -67,10 +67,10 @@ export async function withinSeconds<T>(
   sim: Simulation,
   hook: string,
   timeoutSeconds: number,
-  call: () => Promise<Outcome<T>>,
-): Promise<Outcome<T>> {
+  call: () => Promise<HookResult<T>>,
+): Promise<HookResult<T>> {
   const name = `webhook ${hook}`;
-  let outcome: Outcome<T>;
+  let outcome: HookResult<T>;
   const process = sim.spawn(name, async () => {
     await sim.sleep(ROUND_TRIP_MICROS);
     if (!sim.outages.has(name)) outcome = await call();

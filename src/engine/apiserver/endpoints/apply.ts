@@ -19,7 +19,7 @@ import type { Json } from '../managed-fields/schema.ts';
 import { managedFieldsOf } from '../managed-fields/view.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, Subresource } from '../resource.ts';
-import type { Answer } from '../responses.ts';
+import type { HandlerResponse } from '../responses.ts';
 import { presenter } from './answer.ts';
 import { createAbsent, found } from './create-on-update.ts';
 import { checkNames } from './draft.ts';
@@ -29,7 +29,7 @@ export async function apply(
   context: RequestContext,
   resource: Resource,
   subresource: Subresource | undefined,
-): Answer {
+): HandlerResponse {
   const { request, server, info } = context;
   context.codec = goCodec;
   const present = await presenter(context, resource);

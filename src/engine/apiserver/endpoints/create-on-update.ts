@@ -13,7 +13,7 @@ import { type ManagedFields, Ownership } from '../managed-fields/ownership.ts';
 import { writeOf } from '../managed-fields/request-write.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import type { Answer } from '../responses.ts';
+import type { HandlerResponse } from '../responses.ts';
 import { presenter } from './answer.ts';
 import { preconditionFailed } from './preconditions.ts';
 
@@ -51,7 +51,7 @@ export async function createByPut(
   { object, given }: { readonly object: KubeObject; readonly given: ManagedFields | undefined },
   options: WriteRequestOptions,
   error: StatusError,
-): Answer {
+): HandlerResponse {
   if (!createdByPut.includes(resource.resource) || (await found(context, resource))) throw error;
   const { uid, creationTimestamp: _, resourceVersion: __, ...metadata } = object.metadata;
   if (uid) throw preconditionFailed(resource, context.info, 'UID', uid);

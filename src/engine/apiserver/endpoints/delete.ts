@@ -5,7 +5,7 @@ import { type DeleteOptions, integer } from '../decoding/options.ts';
 import { OBJECT_MICROS } from '../defaulting-and-validation.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { type Answer, methodNotAllowed } from '../responses.ts';
+import { type HandlerResponse, methodNotAllowed } from '../responses.ts';
 import { external } from '../storage/stored-resource.ts';
 import { attributes } from './admit.ts';
 import { presenter } from './answer.ts';
@@ -14,7 +14,7 @@ import { deleteOptions, withPolicy } from './delete-options.ts';
 import { isOver } from './draft.ts';
 import { list, selection } from './handlers-read.ts';
 
-export async function deleteOne(context: RequestContext, resource: Resource): Answer {
+export async function deleteOne(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info } = context;
   const present = await presenter(context, resource);
   const options = withPolicy(context, resource, deleteOptions(context));
@@ -49,7 +49,7 @@ function checkNamespace(
   }
 }
 
-export async function deleteCollection(context: RequestContext, resource: Resource): Answer {
+export async function deleteCollection(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info, request } = context;
   if (resource.kind === 'Namespace' && !resource.group) throw methodNotAllowed();
   const options = withPolicy(context, resource, deleteOptions(context));

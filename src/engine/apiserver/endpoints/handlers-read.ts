@@ -11,7 +11,7 @@ import { seconds } from '../../sim/time.ts';
 import { boolean, integer } from '../decoding/options.ts';
 import type { RequestContext, Server } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { type Answer, inForm, negotiate } from '../responses.ts';
+import { type HandlerResponse, inForm, negotiate } from '../responses.ts';
 import { storageKey } from '../storage/storage.ts';
 import { external } from '../storage/stored-resource.ts';
 import type { WatchStart } from '../watch-cache.ts';
@@ -22,7 +22,7 @@ type Query = Readonly<Record<string, string>>;
 /** The `close` functions of all watches that clients have open. */
 export const openWatches: PerSimulation<Set<() => void>> = perSimulation(() => new Set());
 
-export async function get(context: RequestContext, resource: Resource): Answer {
+export async function get(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info, request } = context;
   const present = await presenter(context, resource);
   if (request.query && revisionFrom(request.query) === undefined) await refuseRevision(server, request.query);
@@ -31,7 +31,7 @@ export async function get(context: RequestContext, resource: Resource): Answer {
   return { status: 200, body: present(object) };
 }
 
-export async function list(context: RequestContext, resource: Resource): Answer {
+export async function list(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info, request } = context;
   const form = request.headers?.accept ? await negotiate(request, resource, server.sim) : undefined;
   const query = request.query ?? {};

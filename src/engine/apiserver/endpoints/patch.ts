@@ -11,7 +11,7 @@ import { writeOptions } from '../decoding/options.ts';
 import { type Ownership, takeManagedFields } from '../managed-fields/ownership.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, Subresource } from '../resource.ts';
-import { type Answer, negotiate } from '../responses.ts';
+import { type HandlerResponse, negotiate } from '../responses.ts';
 import { checkNames } from './draft.ts';
 import { write } from './update.ts';
 
@@ -26,7 +26,7 @@ export async function patch(
   context: RequestContext,
   resource: Resource,
   subresource: Subresource | undefined,
-): Answer {
+): HandlerResponse {
   const { request, server } = context;
   const { sim } = server;
   const type = await patchTypeOf(context, resource);

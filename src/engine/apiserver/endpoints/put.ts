@@ -6,7 +6,7 @@ import { writeOptions } from '../decoding/options.ts';
 import { takeManagedFields } from '../managed-fields/ownership.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, Subresource } from '../resource.ts';
-import type { Answer } from '../responses.ts';
+import type { HandlerResponse } from '../responses.ts';
 import { checkLists } from './admit.ts';
 import { checkNames } from './draft.ts';
 import { preconditionFailed } from './preconditions.ts';
@@ -16,7 +16,7 @@ export async function put(
   context: RequestContext,
   resource: Resource,
   subresource: Subresource | undefined,
-): Answer {
+): HandlerResponse {
   const { info, request } = context;
   const readOptions = () => writeOptions(request, 'UpdateOptions');
   const { draft, options } = context.codec.decode(request, resource, readOptions, context.warnings);

@@ -6,7 +6,7 @@ import { deepFreeze, type KubeObject } from '../../api/object.ts';
 import { invalid } from '../../api/status.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import type { Answer } from '../responses.ts';
+import type { HandlerResponse } from '../responses.ts';
 import { admit, attributes } from './admit.ts';
 
 export async function review(
@@ -15,7 +15,7 @@ export async function review(
   answer: NonNullable<Resource['answer']>,
   draft: KubeObject,
   dryRun: boolean,
-): Answer {
+): HandlerResponse {
   const asked = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
   const object = deepFreeze(await admit(context, asked, resource));
   const { loadValidation } = resource;

@@ -14,7 +14,7 @@ import { patchCodecFor } from '../decoding/codec-for.ts';
 import { writeOptions } from '../decoding/options.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { type Answer, inForm, methodNotAllowed, negotiate } from '../responses.ts';
+import { type HandlerResponse, inForm, methodNotAllowed, negotiate } from '../responses.ts';
 import { validateMetadata } from '../validation/metadata.ts';
 import { checkNames } from './draft.ts';
 import { notApplied, unsupportedType } from './patch-refusals.ts';
@@ -22,7 +22,11 @@ import { askedScales, type Scaling, scaleKind, scaleOf } from './scale-of.ts';
 import { appliedScale, type NextScale, ownersAfter } from './scale-owners.ts';
 import { write } from './update.ts';
 
-export async function answerScale(context: RequestContext, resource: Resource, scaling: Scaling): Answer {
+export async function answerScale(
+  context: RequestContext,
+  resource: Resource,
+  scaling: Scaling,
+): HandlerResponse {
   const { server, info, request } = context;
   const form = await negotiate(request, { ...resource, ...scaleTable }, server.sim);
   const answer = (object: KubeObject) => ({

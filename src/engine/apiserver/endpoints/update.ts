@@ -12,7 +12,7 @@ import { type ManagedFields, Ownership } from '../managed-fields/ownership.ts';
 import { writeOf } from '../managed-fields/request-write.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, UpdateStrategy, Validation } from '../resource.ts';
-import type { Answer } from '../responses.ts';
+import type { HandlerResponse } from '../responses.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
 import { external } from '../storage/stored-resource.ts';
 import { validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
@@ -40,7 +40,7 @@ export async function write(
   strategy: UpdateStrategy,
   { dryRun }: WriteRequestOptions,
   next: (current: KubeObject, ownership: Ownership | undefined) => NextState,
-): Answer {
+): HandlerResponse {
   const { server, info, request } = context;
   const { storage } = server;
   const present = await presenter(context, resource);

@@ -38,10 +38,10 @@ const SIMULATED_SETTING =
 
 /** Throws a StartError if the kubelet would exit. */
 export function readSettings(kubelet: Kubelet, args: readonly string[], layout: Layout): KubeletSettings {
-  const flags = during('failed to parse kubelet flag', () => parseFlags('kubelet', args));
+  const flags = withErrorPrefix('failed to parse kubelet flag', () => parseFlags('kubelet', args));
   const path = flags.get('config');
   const settings = path
-    ? during(`failed to load kubelet config file, path: ${path}, error`, () =>
+    ? withErrorPrefix(`failed to load kubelet config file, path: ${path}, error`, () =>
         readConfiguration(kubelet, path),
       )
     : new Map<string, string>();
@@ -52,7 +52,7 @@ export function readSettings(kubelet: Kubelet, args: readonly string[], layout: 
     if (!simulatedFlags.includes(flag)) note(kubelet, `the kubelet's flag --${flag}`);
   }
 
-  const { server, clientCa } = during('failed to run Kubelet', () => {
+  const { server, clientCa } = withErrorPrefix('failed to run Kubelet', () => {
     const server = serverOf(kubelet, flags, layout);
     const clientCa = readClientCa(kubelet, settings.get(CLIENT_CA));
     checkRuntime(kubelet, settings.get('containerRuntimeEndpoint') || RUNTIME_ENDPOINT);
@@ -69,7 +69,7 @@ export function readSettings(kubelet: Kubelet, args: readonly string[], layout: 
 }
 
 /** Puts `what` before the message of a StartError, as Go wraps errors. */
-function during<T>(what: string, work: () => T): T {
+function withErrorPrefix<T>(what: string, work: () => T): T {
   try {
     return work();
   } catch (error) {

@@ -21,8 +21,8 @@ import { devices as denyAll } from './oci-spec.ts';
 
 const ALL = 'CAP_ALL';
 
-type Asked = DeepReadonly<LinuxContainerSecurityContext>;
-type AskedUser = Pick<Asked, 'runAsUser' | 'runAsGroup' | 'supplementalGroups'>;
+type RequestedSecurity = DeepReadonly<LinuxContainerSecurityContext>;
+type RequestedUser = Pick<RequestedSecurity, 'runAsUser' | 'runAsGroup' | 'supplementalGroups'>;
 type OciUser = OciSpec['process']['user'];
 
 /** Returns the container's final config.json. Throws a CriError if a setting can't be applied. */
@@ -85,14 +85,14 @@ export async function securedSpec(node: Node, task: Task): Promise<OciSpec> {
  * on nodes like ours, where SELinux is off.
  * Source: server/helpers_linux.go.
  */
-export function checkLevel(options: Asked['selinuxOptions'], doing: string): void {
+export function checkLevel(options: RequestedSecurity['selinuxOptions'], doing: string): void {
   const level = options?.level;
   if (level && !/^s\d(-s\d)?(:c\d{1,4}(\.c\d{1,4})?(,c\d{1,4}(\.c\d{1,4})?)*)?$/.test(level))
     throw new CriError('Unknown', `${doing}: the format of 'level' "${level}" is not correct`);
 }
 
 /** Returns a process's user and group ids. The `groups` parameter lists each user's primary group. */
-export function userOf(asked: AskedUser, ofImage: number, groups: ImageSettings['groups']): OciUser {
+export function userOf(asked: RequestedUser, ofImage: number, groups: ImageSettings['groups']): OciUser {
   const { runAsUser, runAsGroup, supplementalGroups = [] } = asked;
   const uid = Number(runAsUser?.value ?? ofImage);
   const gid = Number(runAsGroup?.value ?? groups?.[uid] ?? 0);
@@ -112,7 +112,7 @@ export function idMappings({
 
 async function seccompOf(
   node: Node,
-  { seccomp, privileged }: Asked,
+  { seccomp, privileged }: RequestedSecurity,
   bounding: readonly string[],
 ): Promise<SeccompProfile | undefined> {
   if (privileged || seccomp.profileType === 'Unconfined') return undefined;
@@ -210,7 +210,7 @@ function mountsOf({ config, sandbox }: Task, mounts: readonly OciMount[]): OciMo
  * first, so you can drop `ALL` and then add single capabilities. If both lists name a capability, `drop`
  * wins.
  */
-function keptCapabilities(byDefault: readonly string[], asked: Asked['capabilities']): string[] {
+function keptCapabilities(byDefault: readonly string[], asked: RequestedSecurity['capabilities']): string[] {
   const capabilities = (names: readonly string[] = []): string[] =>
     names.map((name) => `CAP_${name.toUpperCase()}`);
   const [added, dropped] = [capabilities(asked?.addCapabilities), capabilities(asked?.dropCapabilities)];

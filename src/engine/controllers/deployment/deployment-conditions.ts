@@ -7,7 +7,7 @@ const INT32_MAX = 2_147_483_647;
 export const hasProgressDeadline = ({ spec }: Deployment): boolean =>
   (spec?.progressDeadlineSeconds ?? INT32_MAX) !== INT32_MAX;
 
-export const conditionOf = (status: DeploymentStatus | undefined, type: string) =>
+export const deploymentCondition = (status: DeploymentStatus | undefined, type: string) =>
   status?.conditions?.find((condition) => condition.type === type);
 
 export const withoutCondition = (conditions: readonly DeploymentCondition[], type: string) =>

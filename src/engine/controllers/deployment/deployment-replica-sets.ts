@@ -10,7 +10,7 @@ import type { Deployment, PodTemplateSpec, ReplicaSet } from '../../api/types/ap
 import { controllerRef, isControlledBy } from '../controller-ref.ts';
 import { pathOf } from '../object-requests.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
-import { conditionOf, hasProgressDeadline } from './deployment-conditions.ts';
+import { deploymentCondition, hasProgressDeadline } from './deployment-conditions.ts';
 import type { DeploymentSync } from './deployment-sync.ts';
 import { podTemplateHash } from './pod-template-hash.ts';
 import { surgeOf } from './rolling-limits.ts';
@@ -101,7 +101,7 @@ async function renewed(sync: DeploymentSync, set: ReplicaSet, old: ReplicaSet[])
     return sync.context.client.update<ReplicaSet>(pathOf(set), { ...set, metadata, spec });
   }
   let changed = setRevision(deployment, revisionOf(set));
-  if (hasProgressDeadline(deployment) && !conditionOf(deployment.status, 'Progressing')) {
+  if (hasProgressDeadline(deployment) && !deploymentCondition(deployment.status, 'Progressing')) {
     const message = `Found new replica set "${set.metadata.name}"`;
     sync.setCondition({ type: 'Progressing', status: 'True', reason: 'FoundNewReplicaSet', message });
     changed = true;

@@ -7,7 +7,12 @@ import { deepEqual, objectKey } from '../../api/object.ts';
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../api/types/apps-v1.ts';
 import { type Micros, micros, rfc3339, seconds } from '../../sim/time.ts';
 import { timeOf } from '../pod-state.ts';
-import { conditionOf, hasProgressDeadline, setCondition, withoutCondition } from './deployment-conditions.ts';
+import {
+  deploymentCondition,
+  hasProgressDeadline,
+  setCondition,
+  withoutCondition,
+} from './deployment-conditions.ts';
 import { allSets, type DeploymentSets, replicasOf, sumOf } from './deployment-replica-sets.ts';
 import type { DeploymentSync } from './deployment-sync.ts';
 import { unavailableOf } from './rolling-limits.ts';
@@ -30,7 +35,7 @@ export async function writeRolloutStatus(sync: DeploymentSync, sets: DeploymentS
   const { now } = context.sim;
   const status = statusOf(sync, sets);
   let { conditions = [] } = status;
-  const before = conditionOf(deployment.status, 'Progressing');
+  const before = deploymentCondition(deployment.status, 'Progressing');
   const wasComplete =
     (status.replicas ?? 0) === (status.updatedReplicas ?? 0) && before?.reason === 'NewReplicaSetAvailable';
   const progress = wasComplete ? undefined : progressOf(deployment, status, now);
@@ -58,7 +63,7 @@ export async function writeRolloutStatus(sync: DeploymentSync, sets: DeploymentS
 /** Schedules a sync for the progress deadline, in case nothing else triggers one. */
 function lookAgain(sync: DeploymentSync, status: DeploymentStatus, now: Micros): void {
   const { deployment, queue } = sync;
-  const progressing = conditionOf(deployment.status, 'Progressing');
+  const progressing = deploymentCondition(deployment.status, 'Progressing');
   if (!hasProgressDeadline(deployment) || !progressing || isComplete(deployment, status)) return;
   if (progressing.reason === 'ProgressDeadlineExceeded') return;
   const left = Math.max(0, deadlineOf(deployment, progressing.lastUpdateTime) - now);
@@ -120,7 +125,7 @@ function progressOf(deployment: Deployment, status: DeploymentStatus, now: Micro
     return { status: 'True', reason: 'NewReplicaSetAvailable', message: 'has successfully progressed.' };
   if (isProgressing(deployment.status, status))
     return { status: 'True', reason: 'ReplicaSetUpdated', message: 'is progressing.' };
-  const progressing = conditionOf(status, 'Progressing');
+  const progressing = deploymentCondition(status, 'Progressing');
   if (!progressing || progressing.reason === 'NewReplicaSetAvailable') return undefined;
   const isLate = deadlineOf(deployment, progressing.lastUpdateTime) < now;
   return progressing.reason === 'ProgressDeadlineExceeded' || isLate

@@ -5,7 +5,7 @@ import type { Deployment, DeploymentCondition, ReplicaSet } from '../../api/type
 import type { ControllerContext } from '../controller-context.ts';
 import { pathOf } from '../object-requests.ts';
 import type { WorkQueue } from '../work-queue.ts';
-import { conditionOf, hasProgressDeadline, setCondition } from './deployment-conditions.ts';
+import { deploymentCondition, hasProgressDeadline, setCondition } from './deployment-conditions.ts';
 
 export class DeploymentSync {
   readonly context: ControllerContext;
@@ -44,7 +44,7 @@ export class DeploymentSync {
   /** Records a pause or a resume in the Progressing condition. The progress deadline doesn't apply during a pause. */
   async notePause(): Promise<void> {
     const { spec = {}, status } = this.deployment;
-    const reason = conditionOf(status, 'Progressing')?.reason;
+    const reason = deploymentCondition(status, 'Progressing')?.reason;
     if (!hasProgressDeadline(this.deployment) || reason === 'ProgressDeadlineExceeded') return;
     if (Boolean(spec.paused) === (reason === 'DeploymentPaused')) return;
     this.setCondition({

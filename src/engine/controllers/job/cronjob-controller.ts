@@ -12,7 +12,7 @@ import { pathOf, updateStatus } from '../object-requests.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
 import { timeOf } from '../pod-state.ts';
 import { lastDue, zonedTime } from './cron-times.ts';
-import { conditionOf, isFinished } from './job-sync.ts';
+import { isFinished, trueJobCondition } from './job-sync.ts';
 
 /** Added to each wait, so that the next sync comes just after the scheduled time. */
 const DELTA = millis(100);
@@ -45,7 +45,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const limits = { Complete: spec?.successfulJobsHistoryLimit, Failed: spec?.failedJobsHistoryLimit };
     const start = ({ status, metadata }: Job): string => `${status?.startTime ?? '~'} ${metadata.name}`;
     for (const [type, limit] of Object.entries(limits)) {
-      const ended = own.filter((job) => conditionOf(job, type));
+      const ended = own.filter((job) => trueJobCondition(job, type));
       const oldestFirst = ended.sort((a, b) => (start(a) < start(b) ? -1 : 1));
       const surplus = limit === undefined ? 0 : Math.max(0, ended.length - limit);
       for (const job of oldestFirst.slice(0, surplus)) await deleteJob(cronJob, status, job);
@@ -77,7 +77,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
         events.event(cronJob, 'Warning', 'UnexpectedJob', message);
         continue;
       }
-      const outcome = conditionOf(job, 'Complete') ? 'Complete' : 'Failed';
+      const outcome = trueJobCondition(job, 'Complete') ? 'Complete' : 'Failed';
       if (isListed) {
         removeActive(status, uid);
         const message = `Saw completed job: ${name}, condition: ${outcome}`;

@@ -23,13 +23,13 @@ import { allFailures, countDeletion, countedFailures, managePods, stopTracking }
 import { failureVerdict, successMessage } from './job-policies.ts';
 import { trackStatus } from './job-status.ts';
 import {
-  conditionOf,
   hasFailed,
   isFinished,
   isTracked,
   type JobSync,
   jobCondition,
   TRACKING,
+  trueJobCondition,
 } from './job-sync.ts';
 
 const BATCH_SPAN = seconds(1);
@@ -208,7 +208,7 @@ export function startController(context: ControllerContext): void {
     const { backoffLimit = 6, activeDeadlineSeconds, completions = 0, maxFailedIndexes } = spec;
     const { now } = sim;
     const fails = (reason: string, message: string) => jobCondition('FailureTarget', reason, message, now);
-    const known = conditionOf(job, 'SuccessCriteriaMet') ?? conditionOf(job, 'FailureTarget');
+    const known = trueJobCondition(job, 'SuccessCriteriaMet') ?? trueJobCondition(job, 'FailureTarget');
     if (known) return known;
     const verdict = pods.map((pod) => hasFailed(pod, job) && failureVerdict(job, pod).message).find(Boolean);
     if (verdict) return fails('PodFailurePolicy', verdict);

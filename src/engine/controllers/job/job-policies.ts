@@ -18,7 +18,7 @@ export function failureVerdict({ spec }: Job, pod: Pod): FailureVerdict {
     const { action } = rule;
     const matching = `matching ${action} rule at index ${index}`;
     const container = rule.onExitCodes && containerWith(pod, rule.onExitCodes);
-    const condition = rule.onPodConditions && conditionOf(pod, rule.onPodConditions);
+    const condition = rule.onPodConditions && matchingPodCondition(pod, rule.onPodConditions);
     if (!container && !condition) continue;
     if (action !== 'FailJob') return { action, counts: action !== 'Ignore' };
     const message = container
@@ -43,7 +43,10 @@ function containerWith(
   );
 }
 
-const conditionOf = ({ status }: Pod, patterns: NonNullable<PodFailurePolicyRule['onPodConditions']>) =>
+const matchingPodCondition = (
+  { status }: Pod,
+  patterns: NonNullable<PodFailurePolicyRule['onPodConditions']>,
+) =>
   status?.conditions?.find(({ type, status }) =>
     patterns.some((pattern) => pattern.type === type && pattern.status === status),
   );

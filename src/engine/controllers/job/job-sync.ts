@@ -48,8 +48,8 @@ export const jobCondition = (
   return { type, status, lastProbeTime: time, lastTransitionTime: time, reason, message };
 };
 
-export const conditionOf = ({ status }: Job, type: string): JobCondition | undefined =>
+export const trueJobCondition = ({ status }: Job, type: string): JobCondition | undefined =>
   status?.conditions?.find((condition) => condition.type === type && condition.status === 'True');
 
 export const isFinished = (job: Job): boolean =>
-  (conditionOf(job, 'Complete') ?? conditionOf(job, 'Failed')) !== undefined;
+  (trueJobCondition(job, 'Complete') ?? trueJobCondition(job, 'Failed')) !== undefined;

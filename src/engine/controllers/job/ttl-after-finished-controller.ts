@@ -8,7 +8,7 @@ import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { pathOf } from '../object-requests.ts';
 import { timeOf } from '../pod-state.ts';
-import { conditionOf } from './job-sync.ts';
+import { trueJobCondition } from './job-sync.ts';
 
 export function startController({ sim, client, watch, queue }: ControllerContext): void {
   const work = queue({
@@ -30,7 +30,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
 
 function expiryOf(job: Job): Micros | undefined {
   const { ttlSecondsAfterFinished } = job.spec ?? {};
-  const end = conditionOf(job, 'Complete') ?? conditionOf(job, 'Failed');
+  const end = trueJobCondition(job, 'Complete') ?? trueJobCondition(job, 'Failed');
   if (ttlSecondsAfterFinished === undefined || !end || job.metadata.deletionTimestamp) return undefined;
   return micros(timeOf(end.lastTransitionTime) + seconds(ttlSecondsAfterFinished));
 }

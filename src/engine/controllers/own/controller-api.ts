@@ -2,7 +2,7 @@
 import type { ApiClient } from '../../api/client/client.ts';
 import { deepCopy, type KubeObject } from '../../api/object.ts';
 import { ifFound } from '../../api/status.ts';
-import { having, object, optional, options, string } from '../../api/validation/shapes.ts';
+import { object, objectWith, optional, options, string } from '../../api/validation/shapes.ts';
 import type { ControllerApi } from '../../plugin-api/controllers/controller.ts';
 import { controllerRef, isControlledBy } from '../controller-ref.ts';
 import { collectionPath, type ServedResource } from '../served-resources.ts';
@@ -37,10 +37,10 @@ export interface ApiParts {
 
 const MERGE_PATCH = 'application/merge-patch+json';
 
-const newObject = having({ apiVersion: string, kind: string, metadata: object });
-const storedObject = having({ apiVersion: string, kind: string, metadata: having({ name: string }) });
+const newObject = objectWith({ apiVersion: string, kind: string, metadata: object });
+const storedObject = objectWith({ apiVersion: string, kind: string, metadata: objectWith({ name: string }) });
 const createOptions = optional(
-  options({ owner: having({ kind: string, metadata: having({ uid: string }) }) }),
+  options({ owner: objectWith({ kind: string, metadata: objectWith({ uid: string }) }) }),
 );
 
 export function controllerApi(parts: ApiParts): ControllerApi {

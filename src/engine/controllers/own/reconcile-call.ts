@@ -14,7 +14,7 @@ const WAIT_MAX = seconds(3);
 const WAITS_MAX = 10_000;
 
 /** `endless` completes the sentence "Its reconcile of default/blog …". */
-export type Outcome =
+export type ReconcileEnd =
   | { readonly value: unknown }
   | { readonly error: unknown }
   | { readonly endless: string };
@@ -28,8 +28,8 @@ export interface Call {
   run(send: ApiParts['send']): unknown;
 }
 
-export async function callReconcile({ sim, name, watchdog, written, run }: Call): Promise<Outcome> {
-  let end: (outcome: Outcome) => void = () => {};
+export async function callReconcile({ sim, name, watchdog, written, run }: Call): Promise<ReconcileEnd> {
+  let end: (outcome: ReconcileEnd) => void = () => {};
   let isOver = false;
   let requests = 0;
   /** A process waits for one thing at a time, so writes take turns, even those in a `Promise.all`. */
@@ -66,7 +66,7 @@ export async function callReconcile({ sim, name, watchdog, written, run }: Call)
     return answer;
   }
 
-  async function outcomeOfRun(): Promise<Outcome> {
+  async function outcomeOfRun(): Promise<ReconcileEnd> {
     try {
       const value = await sim.readerCode(name, () => run(send));
       // These writes lack an await. They still count, and so do their errors.
@@ -90,7 +90,7 @@ export async function callReconcile({ sim, name, watchdog, written, run }: Call)
     enter();
     if (++waits > WAITS_MAX) end({ endless: `has waited ${WAITS_MAX} times, and still hasn't returned` });
   };
-  const outcome = await sim.block<Outcome>(`${name} to reconcile`, (wake) => {
+  const outcome = await sim.block<ReconcileEnd>(`${name} to reconcile`, (wake) => {
     end = wake;
     const check = (): void => {
       // A slow API server isn't the controller's fault.

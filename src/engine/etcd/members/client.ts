@@ -5,7 +5,7 @@
 import { type Micros, micros, millis } from '../../sim/time.ts';
 import type { StoreEvent } from '../key-value-store.ts';
 import type { Request } from '../requests.ts';
-import { DeadlineExceeded, NotAccepted, type Outcome, Unavailable } from './errors.ts';
+import { type ApplyResult, DeadlineExceeded, NotAccepted, Unavailable } from './errors.ts';
 import type { EtcdCluster } from './etcd-cluster.ts';
 import type { EtcdServer, WatchStream } from './server.ts';
 import { TICK } from './settings.ts';
@@ -27,7 +27,7 @@ interface Call extends CallOptions {
   readonly id: number;
   readonly request: Request;
   isOver: boolean;
-  finish(outcome: Outcome): void;
+  finish(outcome: ApplyResult): void;
 }
 
 export interface Watcher {
@@ -50,7 +50,7 @@ export class EtcdClient {
     this.#cluster = cluster;
   }
 
-  call(request: Request, options: CallOptions, done: (outcome: Outcome) => void): void {
+  call(request: Request, options: CallOptions, done: (outcome: ApplyResult) => void): void {
     const cancel = this.#cluster.clock.after(options.timeout, () =>
       call.finish({ error: new DeadlineExceeded('context deadline exceeded') }),
     );
@@ -86,7 +86,7 @@ export class EtcdClient {
     );
   }
 
-  #settle(call: Call, member: string, outcome: Outcome): void {
+  #settle(call: Call, member: string, outcome: ApplyResult): void {
     const error = 'error' in outcome ? outcome.error : undefined;
     if (!(error instanceof NotAccepted || error instanceof Unavailable)) return call.finish(outcome);
     if (member === this.#endpoint && !call.member) this.#endpoint = this.#endpoints()[1] ?? member;

@@ -16,9 +16,9 @@ export const TIMED_OUT = 'etcdserver: request timed out';
 export const LEASE_NOT_FOUND = 'etcdserver: requested lease not found';
 export const CONNECTION_CLOSED = 'rpc error: code = Unavailable desc = error reading from server: EOF';
 
-export type Outcome = { readonly response: unknown } | { readonly error: EtcdError };
+export type ApplyResult = { readonly response: unknown } | { readonly error: EtcdError };
 
-export function outcomeOf(work: () => unknown): Outcome {
+export function applyResultOf(work: () => unknown): ApplyResult {
   try {
     return { response: work() };
   } catch (error) {

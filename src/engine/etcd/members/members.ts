@@ -11,7 +11,7 @@ import type { RangeRequest, RangeResponse, StoreEvent } from '../key-value-store
 import type { Request, ResponseTo } from '../requests.ts';
 import { byRevision, eventsAfter } from '../store-history.ts';
 import { type CallOptions, EtcdClient, type Watcher } from './client.ts';
-import { DeadlineExceeded, type Outcome } from './errors.ts';
+import { type ApplyResult, DeadlineExceeded } from './errors.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 import type { Settings } from './settings.ts';
 import { type Command, StateMachine } from './state-machine.ts';
@@ -142,7 +142,7 @@ export class Members implements Replicas {
         emit('etcd.routed', 10, { call, ...(member && { member }) }, { cause: origin.cause });
       route = member;
     };
-    const outcome = await sim.block<Outcome>('etcd', (wake) =>
+    const outcome = await sim.block<ApplyResult>('etcd', (wake) =>
       this.#client.call(request, { ...options, routed }, wake),
     );
     const error = 'error' in outcome && { error: outcome.error.message };

@@ -3,7 +3,7 @@ import type { Entry, Message, ReadState, Ready, Snapshot } from '../../raft/mess
 import { Raft } from '../../raft/raft.ts';
 import type { RandomStream } from '../../sim/random.ts';
 import type { Disk } from './disk.ts';
-import type { Outcome } from './errors.ts';
+import type { ApplyResult } from './errors.ts';
 import { ELECTION_TICKS, type Settings } from './settings.ts';
 import type { Command, Preload, StateMachine } from './state-machine.ts';
 import { Wal } from './wal.ts';
@@ -23,7 +23,7 @@ export interface NodeOptions {
 }
 
 export interface NodeListener {
-  applied(entry: Entry<Command>, outcome: Outcome | undefined): void;
+  applied(entry: Entry<Command>, outcome: ApplyResult | undefined): void;
   confirmed(read: ReadState): void;
   /** The role, the log or the keys may have changed. */
   changed(): void;

@@ -10,13 +10,13 @@ import type { MemberChange, Request } from '../requests.ts';
 import { eventsAfter } from '../store-history.ts';
 import type { Clock } from './clock.ts';
 import {
+  type ApplyResult,
+  applyResultOf,
   CONNECTION_CLOSED,
   LEASE_NOT_FOUND,
   NO_LEADER,
   NOT_LEADER,
   NotAccepted,
-  type Outcome,
-  outcomeOf,
   TIMED_OUT,
   Unavailable,
 } from './errors.ts';
@@ -53,7 +53,7 @@ export class EtcdServer {
   readonly watches: Set<WatchStream> = new Set();
   readonly #options: ServerOptions;
   /** How to answer each open request, by its id. */
-  readonly #waiting = new Map<number, (outcome: Outcome) => void>();
+  readonly #waiting = new Map<number, (outcome: ApplyResult) => void>();
   /** A read waits for its index from the leader, and then for that entry to be applied. */
   readonly #reads = new Map<number, { index: number; read(): unknown }>();
   /** The new leader that each `moveLeader` waits for. */
@@ -104,9 +104,9 @@ export class EtcdServer {
   }
 
   /** Calls `answer` exactly once, at the latest after 7 seconds. */
-  serve(id: number, request: Request, answer: (outcome: Outcome) => void): void {
+  serve(id: number, request: Request, answer: (outcome: ApplyResult) => void): void {
     if (request.type === 'range' && request.serializable)
-      return answer(outcomeOf(() => this.node.state.store.range(request.range)));
+      return answer(applyResultOf(() => this.node.state.store.range(request.range)));
     const { clock } = this.#options;
     const startedAt = clock.now;
     const cancel = clock.after(REQUEST_TIMEOUT, () =>
@@ -116,7 +116,7 @@ export class EtcdServer {
       cancel();
       answer(outcome);
     });
-    const begun = outcomeOf(() => this.#begin(id, request));
+    const begun = applyResultOf(() => this.#begin(id, request));
     if ('error' in begun) this.#answer(id, begun);
     this.node.run();
   }
@@ -181,7 +181,8 @@ export class EtcdServer {
     if (raft.lead !== this.#lead) this.#leaderChanged();
     this.#options.changed();
     this.#feedWatches();
-    for (const [id, { index, read }] of this.#reads) if (index <= applied) this.#answer(id, outcomeOf(read));
+    for (const [id, { index, read }] of this.#reads)
+      if (index <= applied) this.#answer(id, applyResultOf(read));
     for (const [id, member] of this.#transfers)
       if (member === raft.lead) this.#answer(id, { response: undefined });
   }
@@ -209,7 +210,7 @@ export class EtcdServer {
     return isCutOff ? ', possibly due to connection lost' : '';
   }
 
-  #answer(id: number, outcome: Outcome): void {
+  #answer(id: number, outcome: ApplyResult): void {
     this.#waiting.get(id)?.(outcome);
     for (const open of [this.#waiting, this.#reads, this.#transfers]) open.delete(id);
   }

@@ -2,7 +2,7 @@
 import { checkLeases, EtcdError, KeyValueStore } from '../key-value-store.ts';
 import type { Write } from '../requests.ts';
 import { compactStore, copyStore } from '../store-history.ts';
-import { LEASE_NOT_FOUND, type Outcome, outcomeOf } from './errors.ts';
+import { type ApplyResult, applyResultOf, LEASE_NOT_FOUND } from './errors.ts';
 
 /** The data of an entry. The member that got the request recognizes it by its id, which is 0 for etcd's own. */
 export interface Command {
@@ -38,8 +38,8 @@ export class StateMachine {
     return copy;
   }
 
-  apply(write: Write): Outcome {
-    return outcomeOf(() => {
+  apply(write: Write): ApplyResult {
+    return applyResultOf(() => {
       if (write.type === 'txn') {
         checkLeases(write.transaction, this.leases);
         return this.store.apply(write.transaction).response;

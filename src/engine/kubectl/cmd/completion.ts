@@ -52,7 +52,7 @@ export async function complete(
   return { from: at, candidates: found.filter(({ text }) => text.startsWith(beginning)) };
 }
 
-interface Asked {
+interface CompletionRequest {
   readonly words: readonly string[];
   readonly typed: string;
   readonly objects: ObjectLister;
@@ -106,7 +106,7 @@ const needsValue = ({ long, initial }: { long: string; initial: string }): boole
 const flagNamed = (flags: readonly FlagHelp[], name: string): FlagHelp | undefined =>
   flags.find(({ long, short }) => long === name || short === name);
 
-function candidates(asked: Asked): readonly Completion[] {
+function candidates(asked: CompletionRequest): readonly Completion[] {
   const { typed, line, words } = asked;
   const { command, args, flags, open } = line;
   if (open !== undefined) return valuesOf(open, asked);
@@ -162,7 +162,7 @@ const fixedValues: Readonly<Record<string, readonly string[]>> = {
   '--user': [kubeconfig.user],
 };
 
-function valuesOf(flag: string, asked: Asked): readonly Completion[] {
+function valuesOf(flag: string, asked: CompletionRequest): readonly Completion[] {
   const { line, objects, files } = asked;
   if (flag === '--namespace') return namesOf(findType('namespaces'), objects, '');
   if (flag === '--filename') return ['-', ...files].map(plain);
@@ -193,7 +193,7 @@ const ofSomeKinds: Readonly<Record<string, readonly string[]>> = {
   'set serviceaccount': withPods,
 };
 
-function argumentsOf(asked: Asked): readonly Completion[] {
+function argumentsOf(asked: CompletionRequest): readonly Completion[] {
   const { line, objects, typed } = asked;
   const { command, args, namespace } = line;
   const within = (type: ResourceType): Completion[] =>
@@ -245,7 +245,7 @@ const asKind = ({ plural, group, kind }: ResourceType): Completion => ({
 });
 
 /** Completes a word such as `pod/ng`. */
-function slashed({ typed, objects, line: { namespace } }: Asked): Completion[] {
+function slashed({ typed, objects, line: { namespace } }: CompletionRequest): Completion[] {
   const [kind = ''] = typed.split('/');
   const type = typeNamed(kind, objects);
   return type ? namesOf(type, objects, namespace).map(({ text }) => plain(`${kind}/${text}`)) : [];
@@ -266,7 +266,7 @@ function namesOf(type: ResourceType, objects: ObjectLister, namespace: string): 
 }
 
 /** The containers of the Pod that the line names. */
-function containersOf({ line: { args, namespace }, objects }: Asked): Completion[] {
+function containersOf({ line: { args, namespace }, objects }: CompletionRequest): Completion[] {
   const name = args.at(-1)?.replace(/^pods?\//, '');
   const pod = objects.list<Pod>('', 'pods', namespace).find(({ metadata }) => metadata.name === name);
   return pod ? pod.spec.containers.map((container) => plain(container.name)) : [];

@@ -58,7 +58,7 @@ type Condition = (object: KubeObject) => boolean;
 export async function wait(session: Session): Promise<void> {
   const { flags } = session;
   const given = flags.changed('for') && !flags.all('for').length ? [''] : flags.all('for');
-  const conditions = given.map(conditionOf);
+  const conditions = given.map(parseCondition);
   if (conditions.length === 0) throw new CommandError('unrecognized condition: []');
   const deletes = conditions.includes('delete');
   const printer = await printerFor(session, { sorted: true });
@@ -99,7 +99,7 @@ async function* visit(session: Session, targets: readonly Target[], errors: Erro
   }
 }
 
-function conditionOf(text: string): Condition | 'delete' | 'create' {
+function parseCondition(text: string): Condition | 'delete' | 'create' {
   const lower = text.toLowerCase();
   if (lower === 'delete' || lower === 'create') return lower;
   if (text.startsWith('condition=')) {

@@ -37,7 +37,7 @@ export const editFlags: FlagSpecs = {
 };
 
 /** The result of one attempt to save. */
-interface Outcome {
+interface EditResults {
   /** The server's validation errors, which the user can fix in the editor. */
   readonly reasons: Reason[];
   missing: boolean;
@@ -134,7 +134,7 @@ async function save(
     if (!(error instanceof CommandError)) throw error;
     return [{ head: `The edited file had a syntax error: ${error.message}` }];
   }
-  const outcome: Outcome = { reasons: [], missing: false, refused: false };
+  const outcome: EditResults = { reasons: [], missing: false, refused: false };
   try {
     for (const object of objects) checkNamespace(session, object);
     for (const object of objects) await saveObject(session, infos, object, { outcome, printer });
@@ -179,7 +179,7 @@ async function saveObject(
   session: Session,
   infos: readonly Info[],
   edited: KubeObject,
-  { outcome, printer }: { readonly outcome: Outcome; readonly printer: Printer | undefined },
+  { outcome, printer }: { readonly outcome: EditResults; readonly printer: Printer | undefined },
 ): Promise<void> {
   const { flags } = session;
   const info = infos.find(({ object }) => object.metadata.uid === edited.metadata?.uid);
@@ -203,7 +203,7 @@ async function saveObject(
 }
 
 /** Source: `editResults.addError`. */
-function refusal({ type, name }: Info, { status, message }: StatusError, outcome: Outcome): string {
+function refusal({ type, name }: Info, { status, message }: StatusError, outcome: EditResults): string {
   const what = `${type.plural}${type.group && `.${type.group}`} ${quote(name)}`;
   if (status.reason === 'Invalid') {
     const causes = (status.details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`);

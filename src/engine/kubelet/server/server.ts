@@ -18,13 +18,13 @@ import { readLog } from './container-logs.ts';
 import { portForwarder } from './port-forward.ts';
 import { resourceMetrics } from './resource-metrics.ts';
 
-type Answer = ReturnType<KubeletServer>;
+type ServerResponse = ReturnType<KubeletServer>;
 
 /** Answers a request. The trace shows the work in step 21, where containers run. */
-export const serve = (context: WorkerContext, request: KubeletRequest): Answer =>
+export const serve = (context: WorkerContext, request: KubeletRequest): ServerResponse =>
   context.sim.inStep(21, () => answer(context, request));
 
-async function answer(context: WorkerContext, request: KubeletRequest): Answer {
+async function answer(context: WorkerContext, request: KubeletRequest): ServerResponse {
   if (context.rejectsClients) return { status: 401, body: 'Unauthorized' };
   if (context.cri.refusal && !request.path.startsWith('/containerLogs/'))
     return { status: 503, body: String(context.cri.refusal) };
@@ -46,7 +46,7 @@ async function stream(
   method: 'Exec' | 'Attach',
   containerId: string,
   { command, query, stdin }: KubeletRequest,
-): Answer {
+): ServerResponse {
   const options = {
     containerId,
     ...(query.tty === 'true' && { tty: true }),
@@ -73,7 +73,7 @@ async function containerLogs(
   pod: string,
   container: string,
   { query }: KubeletRequest,
-): Answer {
+): ServerResponse {
   const { cri } = context;
   const found = containerWithLog(statusOf(status, container), pod, container, query.previous === 'true');
   if ('refusal' in found) return { status: 400, body: found.refusal };

@@ -32,7 +32,7 @@ import { followsSharedRule } from './shared-rules.ts';
 export const MAX_NODE_SCORE = 100;
 
 /** The result of calling a plugin. Undefined means Success. */
-type Outcome = Status | undefined;
+type PluginStatus = Status | undefined;
 
 /** The Pod and the nodes that are being scored. */
 interface Scoring {
@@ -157,7 +157,7 @@ export class Framework {
   /**
    * Runs the PreEnqueue plugins. Returns the first rejection, or undefined if the Pod may enter the queue.
    */
-  runPreEnqueue(pod: ReadonlyPod): Outcome {
+  runPreEnqueue(pod: ReadonlyPod): PluginStatus {
     for (const plugin of this.#at('preEnqueue')) {
       const answer = this.#guard(plugin.name, () => plugin.preEnqueue(pod));
       const status = isThenable(answer)
@@ -187,7 +187,7 @@ export class Framework {
     const skipped = new Set<string>();
     const narrowedBy: string[] = [];
     let nodeNames: ReadonlySet<string> | undefined;
-    let refusal: Outcome;
+    let refusal: PluginStatus;
     for (const plugin of this.#at('preFilter')) {
       const answer = await this.#settle(plugin.name, () => plugin.preFilter(pod, nodes, state));
       if (isPreFilterResult(answer)) {
@@ -214,7 +214,7 @@ export class Framework {
    * Runs the Filter plugins on one node. Pods of equal or higher priority may be waiting for that node.
    * If so, `pod` must pass twice: with those Pods (they need room) and without them (they may never arrive).
    */
-  runFiltersWithNominatedPods(pod: ReadonlyPod, node: NodeInfo, state: CycleState): Awaitable<Outcome> {
+  runFiltersWithNominatedPods(pod: ReadonlyPod, node: NodeInfo, state: CycleState): Awaitable<PluginStatus> {
     const waiting = this.#nominated(node.name);
     if (waiting.length === 0) return this.runFilters(pod, node, state);
     const priority = pod.spec.priority ?? 0;
@@ -230,7 +230,7 @@ export class Framework {
     node: NodeInfo,
     state: CycleState,
     nominated: readonly ReadonlyPod[],
-  ): Promise<Outcome> {
+  ): Promise<PluginStatus> {
     const withThem = node.clone();
     const stateWithThem = state.clone();
     for (const other of nominated) {
@@ -243,12 +243,12 @@ export class Framework {
   }
 
   /** Runs the Filter plugins on one node. Returns the first rejection, or undefined if the Pod fits. */
-  runFilters(pod: ReadonlyPod, node: NodeInfo, state: CycleState): Awaitable<Outcome> {
+  runFilters(pod: ReadonlyPod, node: NodeInfo, state: CycleState): Awaitable<PluginStatus> {
     return this.#filter(this.#filters, 0, pod, node, state);
   }
 
   /** Returns a function that checks whether `pod` fits a node, using cached Filter results if possible. */
-  filtering(pod: ReadonlyPod, state: CycleState): (node: NodeInfo) => Awaitable<Outcome> {
+  filtering(pod: ReadonlyPod, state: CycleState): (node: NodeInfo) => Awaitable<PluginStatus> {
     const steps = this.#filters
       .filter(({ plugin }) => !state.skippedFilterPlugins.has(plugin.name))
       .map(({ plugin }) => ({ plugin, known: this.#fastPath?.verdicts(plugin, pod) }));
@@ -264,7 +264,7 @@ export class Framework {
     pod: ReadonlyPod,
     node: NodeInfo,
     state: CycleState,
-  ): Awaitable<Outcome> {
+  ): Awaitable<PluginStatus> {
     for (let index = from; index < steps.length; index++) {
       const { plugin, known } = steps[index] as FilterStep;
       const code = known?.codes[node.position] ?? UNKNOWN;
@@ -295,17 +295,17 @@ export class Framework {
     return undefined;
   }
 
-  #refusal(plugin: string, answer: unknown): Outcome {
+  #refusal(plugin: string, answer: unknown): PluginStatus {
     const status = this.#checked(plugin, 'filter', answer);
     if (!status || status.rejected) return status?.withPlugin(plugin);
     return wrapped(`running ${quoted(plugin)} filter plugin`, status).withPlugin(plugin);
   }
 
-  runAddPod(pod: ReadonlyPod, added: PodInfo, node: NodeInfo, state: CycleState): Promise<Outcome> {
+  runAddPod(pod: ReadonlyPod, added: PodInfo, node: NodeInfo, state: CycleState): Promise<PluginStatus> {
     return this.#updateState('AddPod', 'addPod', [pod, added, node, state]);
   }
 
-  runRemovePod(pod: ReadonlyPod, removed: PodInfo, node: NodeInfo, state: CycleState): Promise<Outcome> {
+  runRemovePod(pod: ReadonlyPod, removed: PodInfo, node: NodeInfo, state: CycleState): Promise<PluginStatus> {
     return this.#updateState('RemovePod', 'removePod', [pod, removed, node, state]);
   }
 
@@ -314,7 +314,7 @@ export class Framework {
     name: string,
     point: 'addPod' | 'removePod',
     change: [pod: ReadonlyPod, other: PodInfo, node: NodeInfo, state: CycleState],
-  ): Promise<Outcome> {
+  ): Promise<PluginStatus> {
     const [, , , state] = change;
     state.ownData();
     for (const plugin of this.#at(point)) {
@@ -337,7 +337,7 @@ export class Framework {
     );
   }
 
-  async runPreScore(pod: ReadonlyPod, nodes: readonly NodeInfo[], state: CycleState): Promise<Outcome> {
+  async runPreScore(pod: ReadonlyPod, nodes: readonly NodeInfo[], state: CycleState): Promise<PluginStatus> {
     const skipped = new Set<string>();
     for (const plugin of this.#at('preScore')) {
       const status = await this.#run(plugin.name, 'preScore', () => plugin.preScore(pod, nodes, state));
@@ -388,7 +388,7 @@ export class Framework {
   }
 
   /** Fills `raw` with the plugin's scores. The plugin isn't called for nodes with a cached score. */
-  async #rawScores(plugin: Having<'score'>, scoring: Scoring, raw: Float64Array): Promise<Outcome> {
+  async #rawScores(plugin: Having<'score'>, scoring: Scoring, raw: Float64Array): Promise<PluginStatus> {
     const { pod, nodes, positions, state } = scoring;
     this.#enter(plugin.name);
     const known = this.#fastPath?.scores(plugin, pod)?.scores;
@@ -456,7 +456,7 @@ export class Framework {
     return memory.length === length ? memory : memory.subarray(0, length);
   }
 
-  async runReserve(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<Outcome> {
+  async runReserve(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<PluginStatus> {
     for (const plugin of this.#at('reserve')) {
       const status = await this.#run(plugin.name, 'reserve', () => plugin.reserve(pod, nodeName, state));
       if (status) return refusedOrBroken('Reserve', plugin.name, status);
@@ -471,7 +471,7 @@ export class Framework {
   }
 
   /** Runs the Permit plugins. Returns undefined if all approve the Pod, or else a Status such as `Wait`. */
-  async runPermit(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<Outcome> {
+  async runPermit(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<PluginStatus> {
     const waits = new Map<string, string | number | undefined>();
     for (const plugin of this.#at('permit')) {
       const answer = await this.#settle(plugin.name, () => plugin.permit(pod, nodeName, state));
@@ -490,7 +490,7 @@ export class Framework {
   }
 
   /** Blocks the binding cycle until every plugin that asked to wait has allowed the Pod, or one has rejected it. */
-  async waitOnPermit(pod: ReadonlyPod): Promise<Outcome> {
+  async waitOnPermit(pod: ReadonlyPod): Promise<PluginStatus> {
     const wait = this.#waiting.get(pod.metadata.uid ?? '');
     if (!wait) return undefined;
     const status = await wait.settled();
@@ -526,7 +526,7 @@ export class Framework {
     return skipped.size < plugins.length;
   }
 
-  async runPreBind(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<Outcome> {
+  async runPreBind(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<PluginStatus> {
     for (const plugin of this.#at('preBind')) {
       if (state.skippedPreBindPlugins.has(plugin.name)) continue;
       const status = await this.#run(plugin.name, 'preBind', () => plugin.preBind(pod, nodeName, state));
@@ -576,7 +576,7 @@ export class Framework {
   }
 
   /** Calls a plugin, waits if it returns a promise, and checks the answer. Returns undefined for Success. */
-  async #run(plugin: string, point: string, call: () => unknown): Promise<Outcome> {
+  async #run(plugin: string, point: string, call: () => unknown): Promise<PluginStatus> {
     const answer = await this.#settle(plugin, call);
     return this.#checked(plugin, point, answer);
   }
@@ -604,7 +604,7 @@ export class Framework {
     }
   }
 
-  #checked(plugin: string, point: string, answer: unknown): Outcome {
+  #checked(plugin: string, point: string, answer: unknown): PluginStatus {
     if (answer === undefined || answer === null) return undefined;
     if (answer instanceof Status) return answer.code === 'Success' ? undefined : answer;
     const expected =

@@ -12,7 +12,7 @@ import { formatDate } from '../commands/dates.ts';
 import type { Program } from '../program.ts';
 
 /** A response, or only its body. */
-type Answer = string | Partial<HttpResponse>;
+type AppResponse = string | Partial<HttpResponse>;
 
 interface App {
   readonly port: number;
@@ -28,7 +28,7 @@ interface App {
   readonly started?: (process: LinuxProcess, address: string) => string;
   /** The CPU time that each request needs. */
   readonly work?: Micros;
-  answer(process: LinuxProcess, request: HttpRequest, args: readonly string[]): Answer;
+  answer(process: LinuxProcess, request: HttpRequest, args: readonly string[]): AppResponse;
 }
 
 const bootcamp: App = {

@@ -23,7 +23,7 @@ export interface Exchange {
   readonly wait: Wait;
 }
 
-export interface Answer {
+export interface ServedRequest {
   readonly response: HttpResponse;
   /** For the error log. */
   readonly error?: string | undefined;
@@ -32,7 +32,7 @@ export interface Answer {
 }
 
 /** What a location makes of a request. Without a body, nginx sends its page for the status. */
-type Outcome = Partial<HttpResponse> & { readonly status: number; readonly error?: string };
+type LocationResponse = Partial<HttpResponse> & { readonly status: number; readonly error?: string };
 
 /** A request in a location. */
 interface Scope extends Exchange {
@@ -45,7 +45,7 @@ interface Scope extends Exchange {
 
 const REDIRECTS_MAX = 10;
 
-export async function respond(exchange: Exchange): Promise<Answer> {
+export async function respond(exchange: Exchange): Promise<ServedRequest> {
   const { process, request } = exchange;
   const [scope, outcome] = await handle(exchange, request.path.replace(/\?.*$/, ''));
   const { status, error } = outcome;
@@ -76,7 +76,7 @@ export async function respond(exchange: Exchange): Promise<Answer> {
 }
 
 /** `index` and `try_files` can start over with another URI, or with a location's name such as `@app`. */
-async function handle(exchange: Exchange, first: string): Promise<[Scope, Outcome]> {
+async function handle(exchange: Exchange, first: string): Promise<[Scope, LocationResponse]> {
   let scope = scopeOf(exchange, first, first);
   for (let count = 0; count < REDIRECTS_MAX; count++) {
     const outcome = returned(scope) ?? tryFiles(scope) ?? (await proxied(scope)) ?? fileAt(scope, scope.uri);
@@ -156,7 +156,7 @@ function locationsFor(block: readonly Directive[], uri: string): Directive[] {
 
 const defaultType = ({ inherited }: Scope): string => inherited('default_type')[0]?.[0] ?? 'text/plain';
 
-function returned(scope: Scope): Outcome | undefined {
+function returned(scope: Scope): LocationResponse | undefined {
   const [values] = scope.inherited('return');
   if (!values) return undefined;
   const [code, given] = /^\d+$/.test(values[0] ?? '') ? values : ['302', ...values];
@@ -166,12 +166,12 @@ function returned(scope: Scope): Outcome | undefined {
   return { status, body: text ?? '', headers: { 'Content-Type': defaultType(scope) } };
 }
 
-const redirect = ({ request }: Scope, status: number, to: string): Outcome => ({
+const redirect = ({ request }: Scope, status: number, to: string): LocationResponse => ({
   status,
   headers: { Location: to.startsWith('/') ? `http://${request.headers.host}${to}` : to },
 });
 
-async function proxied(scope: Scope): Promise<Outcome | undefined> {
+async function proxied(scope: Scope): Promise<LocationResponse | undefined> {
   const { process, configuration, request, location, wait, inherited } = scope;
   const [url] = valuesOf(location?.block ?? [], 'proxy_pass') ?? [];
   if (!location || url === undefined) return undefined;
@@ -195,7 +195,7 @@ function fileOf({ location, inherited }: Scope, uri: string): string {
   return (inherited('root')[0]?.[0] ?? '/etc/nginx/html').replace(/\/$/, '') + uri;
 }
 
-function tryFiles(scope: Scope): Outcome | string | undefined {
+function tryFiles(scope: Scope): LocationResponse | string | undefined {
   const { files } = scope.process;
   const tries = (
     scope.location ? valuesOf(scope.location.block ?? [], 'try_files') : scope.inherited('try_files')[0]
@@ -210,7 +210,7 @@ function tryFiles(scope: Scope): Outcome | string | undefined {
   return fallback.startsWith('=') ? { status: Number(fallback.slice(1)) } : fallback.replace(/\?.*/, '');
 }
 
-function fileAt(scope: Scope, uri: string): Outcome | string {
+function fileAt(scope: Scope, uri: string): LocationResponse | string {
   const { process, inherited } = scope;
   const { files } = process;
   const file = fileOf(scope, uri);

@@ -1,7 +1,7 @@
 /** Runs a schedule against etcd's members and their client, and checks everything that they promise. */
 
 import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
-import type { Outcome } from '../../../../src/engine/etcd/members/errors.ts';
+import type { ApplyResult } from '../../../../src/engine/etcd/members/errors.ts';
 import { COMMAND_TIMEOUT } from '../../../../src/engine/etcd/members/operator.ts';
 import { settingsOf } from '../../../../src/engine/etcd/members/settings.ts';
 import type { Request } from '../../../../src/engine/etcd/requests.ts';
@@ -127,7 +127,7 @@ export class Trial {
     });
   }
 
-  #send(request: Request, member?: string, done: (outcome: Outcome) => void = () => {}): void {
+  #send(request: Request, member?: string, done: (outcome: ApplyResult) => void = () => {}): void {
     this.#client.call(request, { timeout: COMMAND_TIMEOUT, member }, done);
   }
 }

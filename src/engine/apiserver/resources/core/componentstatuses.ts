@@ -3,7 +3,7 @@ import { notFound } from '../../../api/status.ts';
 import { selection } from '../../endpoints/handlers-read.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
-import { type Answer, inForm, methodNotAllowed, negotiate } from '../../responses.ts';
+import { type HandlerResponse, inForm, methodNotAllowed, negotiate } from '../../responses.ts';
 import { column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
@@ -40,7 +40,7 @@ const components = ['controller-manager', 'etcd-0', 'scheduler'].map(
   }),
 );
 
-async function answer({ server, info, request }: RequestContext, resource: Resource): Answer {
+async function answer({ server, info, request }: RequestContext, resource: Resource): HandlerResponse {
   const form = await negotiate(request, resource, server.sim);
   const answered = (body: Parameters<typeof inForm>[0]) => ({
     status: 200,

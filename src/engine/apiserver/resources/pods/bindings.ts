@@ -2,7 +2,7 @@ import { writeOptions } from '../../decoding/options.ts';
 import { create } from '../../defaulting-and-validation.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
-import { type Answer, methodNotAllowed } from '../../responses.ts';
+import { type HandlerResponse, methodNotAllowed } from '../../responses.ts';
 import { served } from '../served-names.ts';
 import { podSubresources } from './pod-subresources.ts';
 import { pods } from './pods.ts';
@@ -13,7 +13,7 @@ import { pods } from './pods.ts';
  */
 export const bindings: Resource = { ...served('v1', 'bindings'), verbs: ['create'], connect: bind };
 
-async function bind(context: RequestContext, resource: Resource): Answer {
+async function bind(context: RequestContext, resource: Resource): HandlerResponse {
   const { codec, info, request } = context;
   if (info.verb !== 'create') throw methodNotAllowed();
   const { draft } = codec.decode(request, resource, () => writeOptions(request, 'CreateOptions'), []);

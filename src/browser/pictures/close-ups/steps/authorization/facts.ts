@@ -7,7 +7,7 @@ import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { byLabel } from '../gate/requests.ts';
 import { type ClosestRole, closestRole } from './closest-role.ts';
 
-export interface Answer {
+export interface AuthorizerDecision {
   readonly authorizer: string;
   readonly decision: TraceEvent<'request.authorized'>['data']['decisions'][string];
 }
@@ -19,7 +19,7 @@ export interface Question {
   readonly verb: string;
   /** Such as `pods/log`, or a path such as `/version`. */
   readonly resource: string;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly AuthorizerDecision[];
   readonly isAllowed: boolean;
   /** The role that allowed it. */
   readonly role: string | undefined;
@@ -86,7 +86,7 @@ function podIn({ events }: Run, { received: { data, cause = 0 } }: Request): str
 }
 
 /** The authorizer that had an opinion. */
-export const deciderOf = ({ answers }: Question): Answer | undefined =>
+export const deciderOf = ({ answers }: Question): AuthorizerDecision | undefined =>
   answers.find(({ decision }) => decision !== 'NoOpinion');
 
 function decisionOf({ events }: Request) {

@@ -25,7 +25,7 @@ export type Request = readonly [at: number, backend: number, isAnswered: boolean
 export type Sync = Period;
 
 /** Why a request was lost: its Pod had stopped listening or hadn't started to, or the rules had no Pod. */
-export type Cause = 'stopped' | 'early' | 'no rule' | 'other';
+export type LossReason = 'stopped' | 'early' | 'no rule' | 'other';
 
 export interface Facts {
   readonly axis: Period;
@@ -34,7 +34,7 @@ export interface Facts {
   readonly requests: readonly Request[];
   readonly syncs: readonly Sync[];
   readonly total: number;
-  readonly lost: Readonly<Record<Cause, number>>;
+  readonly lost: Readonly<Record<LossReason, number>>;
 }
 
 const MAX_BACKENDS = 4;
@@ -183,7 +183,7 @@ const changesOf = ({ createdAt, listening, routed }: History): number[] => [
   ...[...listening, ...routed].flatMap(({ from, to }) => [from, to]),
 ];
 
-function causeOf(history: History | undefined, at: number): Cause {
+function causeOf(history: History | undefined, at: number): LossReason {
   if (!history) return 'other';
   // A connection takes a millisecond to arrive.
   if (isDuring(history.listening, at) && isDuring(history.listening, at + 2)) return 'other';

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Cause, type Facts, gapsOf, inSeconds, isDuring, lostIn, stopsTooSoon } from './facts.ts';
+import { type Facts, gapsOf, inSeconds, isDuring, type LossReason, lostIn, stopsTooSoon } from './facts.ts';
 
 interface Instant extends Stop {
   readonly at: number;
@@ -92,7 +92,7 @@ function changesOf({ backends }: Facts): Instant[] {
   return changes;
 }
 
-const causes: Readonly<Record<Cause, string>> = {
+const causes: Readonly<Record<LossReason, string>> = {
   stopped: 'the node’s rule still led to a stopped Pod',
   early: 'a rule led to a Pod that didn’t listen yet',
   'no rule': 'the node had no rule for any Pod',
@@ -109,7 +109,7 @@ function summaryOf(facts: Facts): ComponentChildren {
         <Name tone="good">No request is lost:</Name> each Pod listened while it had a rule.
       </>
     );
-  const [cause, other] = (Object.keys(causes) as Cause[]).filter((each) => facts.lost[each] > 0);
+  const [cause, other] = (Object.keys(causes) as LossReason[]).filter((each) => facts.lost[each] > 0);
   return (
     <>
       <Name tone="bad">
