@@ -1,5 +1,5 @@
 /** The engine's tables of what it simulates, in the shape that the book's page shows them. */
-import { idleKinds } from '../../engine/cluster/idle-reasons.ts';
+import { idleKinds, partialUses } from '../../engine/cluster/idle-reasons.ts';
 import { type FieldGroup, specFields } from '../../engine/cluster/simulated/fields.ts';
 import { simulatedFlags } from '../../engine/userland/simulated-flags.ts';
 
@@ -44,10 +44,10 @@ export const fieldSections = (): FieldSection[] =>
 
 export const idleKindRows = (): Row[] =>
   rowsOf(
-    Object.entries(idleKinds).map(([name, why]) => [
-      name.replace(/\..*/, ''),
-      `${why.charAt(0).toUpperCase()}${why.slice(1)}.`,
-    ]),
+    Object.entries(idleKinds).map(([name, why]) => {
+      const kind = name.replace(/\..*/, '');
+      return [kind, `${why.charAt(0).toUpperCase()}${why.slice(1)}. ${partialUses[kind] ?? ''}`.trim()];
+    }),
   );
 
 export const flagRows = (): Row[] =>

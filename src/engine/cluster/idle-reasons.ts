@@ -11,9 +11,7 @@ export const idleKinds: Readonly<Record<string, string>> = {
   'ServiceCIDR.networking.k8s.io': 'Services in this cluster only get addresses from the first range',
   'VolumeAttachment.storage.k8s.io': noDriver,
   'VolumeAttributesClass.storage.k8s.io': noDriver,
-  'CSIDriver.storage.k8s.io': `${noDriver}, and its stand-in only reads attachRequired`,
-  'CSINode.storage.k8s.io': noDriver,
-  'CSIStorageCapacity.storage.k8s.io': noDriver,
+  'CSIDriver.storage.k8s.io': noDriver,
   'DeviceClass.resource.k8s.io': noDevices,
   'ResourceClaim.resource.k8s.io': noDevices,
   'ResourceSlice.resource.k8s.io': noDevices,
@@ -23,7 +21,19 @@ export const idleKinds: Readonly<Record<string, string>> = {
     'the API server in this cluster only forwards requests to metrics-server',
 };
 
-export const idleNote = (kind: string, why: string): string => `Nothing acts on the ${kind}: ${why}.`;
+/** What the cluster does with some of those kinds all the same. */
+export const partialUses: Readonly<Record<string, string>> = {
+  IngressClass: 'The API server gives the default class to new Ingresses.',
+  VolumeAttachment: "The scheduler counts it toward its node's limit, and a stand-in marks it as attached.",
+  VolumeAttributesClass: 'A finalizer keeps it while a volume or a claim names it.',
+  CSIDriver: 'The fields attachRequired and storageCapacity work.',
+  ResourceClaim: 'Quotas count it, and a Pod that names it waits for it.',
+};
+
+export const idleNote = (kind: string, why: string): string =>
+  Object.hasOwn(partialUses, kind)
+    ? `The ${kind} only works in part, because ${why}. ${partialUses[kind]}`
+    : `Nothing acts on the ${kind}: ${why}.`;
 
 export const groupOf = ({ apiVersion }: { readonly apiVersion: string }): string =>
   apiVersion.replace(/\/?[^/]*$/, '');

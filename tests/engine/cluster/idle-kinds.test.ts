@@ -103,6 +103,8 @@ const others: Readonly<Record<string, string>> = {
   'NetworkPolicy.networking.k8s.io': "the Pods' network filters connections by them",
   'RuntimeClass.node.k8s.io': 'the API server adds what they say to Pods',
   'PriorityClass.scheduling.k8s.io': 'the API server and the scheduler read them',
+  'CSINode.storage.k8s.io': 'the scheduler reads their limits',
+  'CSIStorageCapacity.storage.k8s.io': 'the scheduler looks for room in them',
   'StorageClass.storage.k8s.io': 'the provisioner reads them',
   'CustomResourceDefinition.apiextensions.k8s.io': 'the API server serves their resources',
   'MutatingAdmissionPolicy.admissionregistration.k8s.io': 'the API server asks them',

@@ -5,8 +5,19 @@ import { type FieldGroup, specFields } from './fields.ts';
 
 export function fieldNotes(object: KubeObject): string[] {
   const group = specFields[`${object.kind}.${object.apiVersion.replace(/\/?[^/]*$/, '')}`];
-  return group ? valuesAt(object, 'spec').flatMap((spec) => notesIn(spec, group)) : [];
+  const notes = group ? valuesAt(object, 'spec').flatMap((spec) => notesIn(spec, group)) : [];
+  return object.kind === 'Pod' ? [...notes, ...bandwidthNotes(object)] : notes;
 }
+
+const bandwidthNotes = ({ metadata }: KubeObject): string[] =>
+  Object.keys(metadata.annotations ?? {})
+    .filter((key) => /^kubernetes\.io\/(in|e)gress-bandwidth$/.test(key))
+    .map((key) =>
+      notSimulated(
+        `the annotation ${key}`,
+        "On a real node, the Pod doesn't start unless the value is a quantity from 1k to 1P, such as 10M.",
+      ),
+    );
 
 function notesIn(value: unknown, { noun, notSimulated: gaps = {}, parts = {} }: FieldGroup): string[] {
   const own = Object.entries(gaps)

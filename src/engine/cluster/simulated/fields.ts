@@ -93,7 +93,11 @@ const container: FieldGroup = {
     'securityContext.windowsOptions': noWindows,
   },
   notSimulated: {
-    'ports.hostIP': { instead: "The port is open on all of the node's addresses.", except: ['0.0.0.0'] },
+    'ports.hostIP': {
+      instead:
+        "It only decides which Pods can share a hostPort. The port is open on all of the node's addresses.",
+      except: ['0.0.0.0'],
+    },
     'resources.claims': noDevices,
     'volumeMounts.mountPropagation': {
       instead: "Later mounts aren't shared between the node and the container.",
@@ -121,7 +125,9 @@ const claim: FieldGroup = {
   notSimulated: {
     dataSource: emptyVolume,
     dataSourceRef: emptyVolume,
-    volumeAttributesClassName: { instead: "The claim is bound, but no driver applies the class's settings." },
+    volumeAttributesClassName: {
+      instead: "The claim is bound to a volume of that class, but no driver applies the class's settings.",
+    },
   },
 };
 
@@ -165,6 +171,7 @@ const pod: FieldGroup = {
     },
     'securityContext.supplementalGroupsPolicy': {
       instead: "Processes never get groups from the image's /etc/group.",
+      except: ['Strict'],
     },
   },
   parts: {

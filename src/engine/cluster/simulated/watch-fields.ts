@@ -7,15 +7,15 @@ import type { Trace } from '../../trace/trace.ts';
 const WITH_SPECS =
   /^\/registry\/(pods|services\/specs|controllers|\w+sets|deployments|\w*jobs|persistentvolume\w+)\//;
 
-/** Only a spec with one of these can need a note. The first download is too small for the whole table. */
+/** Only an object with one of these can need a note. The first download is too small for the whole table. */
 export const RARE_FIELDS: RegExp =
-  /"(host|hostIP|service|httpHeaders|scheme|claims|resourceClaims|mountPropagation|mountOptions|dnsConfig|supplementalGroupsPolicy|fsGroupChangePolicy|nfs|iscsi|fc|flexVolume|dataSource\w*|volumeAttributesClassName|loadBalancerSourceRanges|healthCheckNodePort)":/;
+  /"(host|hostIP|service|httpHeaders|scheme|claims|resourceClaims|mountPropagation|mountOptions|dnsConfig|supplementalGroupsPolicy|fsGroupChangePolicy|nfs|iscsi|fc|flexVolume|dataSource\w*|volumeAttributesClassName|loadBalancerSourceRanges|healthCheckNodePort|kubernetes.io\/\w+-bandwidth)":/;
 
 export function watchFields(sim: Simulation, trace: Trace): void {
   trace.subscribe(({ kind, data }) => {
     if (kind !== 'etcd.put' || !WITH_SPECS.test(data.key)) return;
     const object = data.value as KubeObject & { readonly spec?: object };
-    if (!RARE_FIELDS.test(JSON.stringify(object.spec))) return;
+    if (!RARE_FIELDS.test(JSON.stringify([object.spec, object.metadata.annotations]))) return;
     sim.spawn('notes', async () => {
       const { fieldNotes } = await sim.load(() => import('./field-notes.ts'));
       for (const note of fieldNotes(object)) notesOf(sim).add(note);

@@ -1,0 +1,78 @@
+/** A note must not deny something that the engine does. These tests compare the notes' tables with the code. */
+import { globSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { builtIn } from '../../../src/engine/apiserver/discovery/discovery.ts';
+import { idleKinds, partialUses } from '../../../src/engine/cluster/idle-reasons.ts';
+import { type FieldGroup, specFields } from '../../../src/engine/cluster/simulated/fields.ts';
+import { simulatedDirectives } from '../../../src/engine/userland/servers/nginx-directives.ts';
+import { simulatedFlags } from '../../../src/engine/userland/simulated-flags.ts';
+
+const engine = resolve(import.meta.dirname, '../../../src/engine');
+const codeIn = (...patterns: string[]): string =>
+  globSync(patterns, { cwd: engine })
+    .map((path) => readFileSync(resolve(engine, path), 'utf8'))
+    .join('\n')
+    .replace(/^\s*(\/\/|\/?\*).*/gm, '');
+
+const components = codeIn(
+  '{scheduler,controllers,kubelet,kube-proxy,coredns,containerd,cni}/**/*.ts',
+  'apiserver/admission/on-demand/*.ts',
+);
+
+test('the note for a kind that a component reads says what it does', () => {
+  const resources = [...builtIn().values()].flat().filter(({ name }) => !name.includes('/'));
+  const read = Object.keys(idleKinds)
+    .map((name) => name.replace(/\..*/, ''))
+    .filter((kind) =>
+      new RegExp(`['/]${resources.find((each) => each.kind === kind)?.name}['/\`]`).test(components),
+    );
+  // The note for an APIService names its one exception, metrics-server.
+  expect(read.sort()).toEqual([...Object.keys(partialUses), 'APIService'].sort());
+});
+
+test("of the fields that aren't simulated, components only read those that we've checked", () => {
+  const gaps = ({ notSimulated = {}, parts = {} }: FieldGroup): string[] => [
+    ...Object.keys(notSimulated),
+    ...Object.values(parts).flatMap(gaps),
+  ];
+  // A name of one word, such as `host`, is too common to search for.
+  const names = Object.values(specFields)
+    .flatMap(gaps)
+    .flatMap((path) => /[a-z]+[A-Z]\w*$/.exec(path) ?? []);
+  const checked = {
+    flexVolume: 'to fail its mount, as its note says',
+    fsGroupChangePolicy: "only in a template's hash",
+    hostIP: 'for conflicts between ports, as its note says',
+    httpHeaders: 'for probes, and its note is about hooks',
+    mountOptions: 'copied from a StorageClass',
+    mountPropagation: 'copied into config.json',
+    resourceClaims: 'to create claims, which never get a device',
+    volumeAttributesClassName: 'to match a volume, as its note says',
+  };
+  const read = [...new Set(names)].filter((name) => new RegExp(`\\b${name}\\b`).test(components));
+  expect(read.sort()).toEqual(Object.keys(checked));
+});
+
+test('a flag that a program reads gets no note', () => {
+  const denied = codeIn('userland/{commands,servers}/*.ts')
+    .split(/^export const /m)
+    .flatMap((code) => {
+      const [, program = '', body = ''] = /^(\w+): Program(.*?)^\};/ms.exec(code) ?? [];
+      const [, list] =
+        Object.entries(simulatedFlags).find(([names]) => names.split(' ').includes(program)) ?? [];
+      if (list === undefined) return [];
+      const listed = list.split(' ').map((flag) => flag.replace(/^-+|:$/g, ''));
+      return [...body.matchAll(/(?:flags\.(?:has|get)\('|args\.includes\('-+)([\w-]+)'/g)].flatMap(
+        ([, flag = '']) => (listed.includes(flag) ? [] : `${program} ${flag}`),
+      );
+    });
+  // These two notes are true: nginx -V leaves out the build's options, and stress only prints its --io.
+  expect(denied.sort()).toEqual(['nginx V', 'stress io']);
+});
+
+test('a directive that nginx reads gets no note', () => {
+  const read = [...codeIn('userland/servers/nginx*.ts').matchAll(/\b(?:valuesOf|named)\([^()]*, '(\w+)'\)/g)];
+  expect(read.length).toBeGreaterThan(10);
+  expect(read.map(([, name = '']) => name).filter((name) => !simulatedDirectives.includes(name))).toEqual([]);
+});
