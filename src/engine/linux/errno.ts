@@ -4,6 +4,8 @@ const errors = {
   ENOENT: [2, 'No such file or directory'],
   ESRCH: [3, 'No such process'],
   ENXIO: [6, 'No such device or address'],
+  E2BIG: [7, 'Argument list too long'],
+  ENOEXEC: [8, 'Exec format error'],
   ENOMEM: [12, 'Cannot allocate memory'],
   EACCES: [13, 'Permission denied'],
   EBUSY: [16, 'Device or resource busy'],

@@ -83,6 +83,9 @@ export const file = (text: string, mode = 0o644): RegularFile => ({
 /** An empty executable file. When it's run, its name decides which simulated program starts. */
 export const executable = (): RegularFile => file('', 0o755);
 
+/** The mode bit that gives a folder's new files the folder's group. */
+export const SETGID = 0o2000;
+
 export const link = (target: string): SymbolicLink => ({ ...ROOT, kind: 'link', mode: 0o777, target });
 
 /** A file whose text is generated on each read, like those in /proc. It's read-only unless `store` is given. */

@@ -18,6 +18,7 @@ import {
   nodeAt,
   parentOf,
   place,
+  SETGID,
   writeText,
   ZEROS,
 } from './files.ts';
@@ -34,7 +35,6 @@ export interface Mount {
 
 const READ = 4;
 const WRITE = 2;
-export const SETGID = 0o2000;
 
 export class MountNamespace {
   readonly root: Directory;

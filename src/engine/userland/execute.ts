@@ -3,7 +3,8 @@
 import { componentPrograms } from '../linux/component-programs.ts';
 import { permit } from '../linux/credentials.ts';
 import { errnoOf } from '../linux/errno.ts';
-import { baseName, Errno } from '../linux/files.ts';
+import { interpreterOf, isScript } from '../linux/execve.ts';
+import { baseName, Errno, nodeAt } from '../linux/files.ts';
 import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { isLanguageError } from '../sim/language-errors.ts';
@@ -81,7 +82,7 @@ const programs: Readonly<Record<string, Program>> = {
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** The file of a program: what the name says, or the first of that name in `$PATH`. */
-function locate(process: LinuxProcess, name: string): string | undefined {
+export function locate(process: LinuxProcess, name: string): string | undefined {
   const { group, environment } = process;
   const candidates = name.includes('/')
     ? [process.path(name)]
@@ -120,13 +121,34 @@ export async function execute(process: LinuxProcess): Promise<number> {
   if (node.kind !== 'file' || (node.mode & 0o111) === 0) throw new NotExecutable('EACCES');
   const refused = errnoOf(() => permit(process.user, 'execve'));
   if (refused) throw new NotExecutable(refused.code);
-  // A shell also runs a script without `#!`.
-  if (node.text.startsWith('#!') || (node.text !== '' && process.parent))
-    return attempt(process, shell, [name.includes('/') ? name : path, ...args]);
+  if (isScript(node)) return runScript(process, node.text, [name.includes('/') ? name : path, ...args]);
   const base = path.split('/').pop() ?? '';
   const program = programs[base] ?? programs[real.split('/').pop() ?? ''] ?? databaseOf(base);
   if (program) return attempt(process, program, args);
   return standIn(process, args, 'is');
+}
+
+/** Runs the interpreter that a script's first line names. `argv` is the script's path and its arguments. */
+function runScript(process: LinuxProcess, script: string, argv: readonly string[]): Promise<number> {
+  const [interpreter, ...argument] = interpreterOf(script) ?? [];
+  // Linux refuses a script without `#!`, so the shell that tried to start it runs it itself.
+  if (interpreter === undefined) return attempt(process, shell, argv);
+  const path = process.path(interpreter);
+  const node = nodeAt(process.files.root, path);
+  if (!node && !(interpreter.startsWith('/') && process.group.mayHave(path)))
+    throw new NotExecutable('ENOENT');
+  if (node && (node.kind !== 'file' || (node.mode & 0o111) === 0)) throw new NotExecutable('EACCES');
+  const name = baseName(path);
+  if (!node && !locate(process, name))
+    process.notSimulated(
+      `whether ${process.group.image.repository.replace('library/', '')} has ${path}`,
+      `If it doesn't, ${argv[0]} fails with "no such file or directory".`,
+    );
+  const args = [...argument, ...argv];
+  process.argv = [interpreter, ...args];
+  return Object.hasOwn(programs, name)
+    ? attempt(process, programs[name] as Program, args)
+    : standIn(process, args, node ? 'is' : 'may be');
 }
 
 /** For a program that the engine doesn't have. It passes a probe, and as a container's program it runs as a server. */

@@ -32,7 +32,7 @@ export function workstationNetwork(sim: Simulation): NetworkNamespace {
       const http = own?.http;
       // At the other end of a port-forward, a connection comes from the Pod itself.
       const fromHere = (request: HttpRequest): HttpRequest => ({ ...request, client: '127.0.0.1' });
-      if (own) return { ...own, ...(http && { http: (request) => http(fromHere(request)) }) };
+      if (own) return { ...own, ...(http && { http: (request, wait) => http(fromHere(request), wait) }) };
       const network = await clusterNetworkOf(sim);
       if (isOwn(address)) throw new ConnectionError('refused');
       // The addresses of Pods and Services only mean something in the cluster.

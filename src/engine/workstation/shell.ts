@@ -109,6 +109,8 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     network: workstationNetwork(sim),
     // Its programs are those of busybox.
     image: { repository: 'library/busybox', tag: 'latest' },
+    // Scripts name interpreters such as /usr/bin/env, and all programs are in /bin here.
+    mayHave: (path) => programs.some((name) => path === `/usr/bin/${name}`),
     uts: { hostname: 'workstation' },
     execute: (process) => {
       const { name, argv } = process;

@@ -6,6 +6,7 @@
 import { fromBase64, fromUtf8 } from '../../api/encoding/base64-text.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { UserInfo } from '../../plugin-api/authorization/user-info.ts';
+import { parseRfc3339 } from '../../sim/time.ts';
 import { type Claims, SERVICE_ACCOUNT_ISSUER } from '../auth/token-issuer.ts';
 import {
   type Authenticator,
@@ -69,6 +70,9 @@ function isValid(claims: Claims, credentials: Credentials): boolean {
   const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
   const isThere = (resource: string, home: string, { name, uid }: { name: string; uid?: string }) => {
     const object = credentials.lookup<KubeObject>('', resource, home, name);
+    // A finalizer or a slow shutdown can keep an object, but its tokens end a minute after its deletionTimestamp.
+    const deleted = parseRfc3339(object?.metadata.deletionTimestamp ?? '');
+    if (deleted !== undefined && deleted < now - LEEWAY_SECONDS) return false;
     return object?.metadata.uid === uid;
   };
   return (

@@ -43,6 +43,8 @@ export function layersOf(image: RegistryImage): Directory[] {
       add(`/usr/${name.startsWith('nginx') ? 'sbin' : 'bin'}/${name}`, executable());
   const release = releaseOf(repository, tag);
   if (release) add('/etc/os-release', file(release), 0);
+  // In Alpine and Debian, /var/run is a link to /run.
+  if (repository === 'library/busybox') add('/var/run', directory(), 0);
   if (open) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
   for (const path of volumesOf(image)) add(path, directory());
   if (own.includes('nginx')) {

@@ -4,6 +4,8 @@
  */
 import { ClientInput } from '../../linux/client-input.ts';
 import type { User } from '../../linux/credentials.ts';
+import { Errno } from '../../linux/errno.ts';
+import { execveError } from '../../linux/execve.ts';
 import { bytesIn, directory } from '../../linux/files.ts';
 import { diskOf } from '../../linux/machine.ts';
 import { MountNamespace } from '../../linux/mounts.ts';
@@ -12,7 +14,7 @@ import { SIGINT, SIGTERM } from '../../linux/signals.ts';
 import { nothing } from '../../linux/streams.ts';
 import type { OciSpec } from '../../runc/oci-spec.ts';
 import { micros, millis } from '../../sim/time.ts';
-import { execute } from '../../userland/execute.ts';
+import { execute, locate } from '../../userland/execute.ts';
 import { NotExecutable } from '../../userland/program.ts';
 import { writtenBy } from '../images/image-layers.ts';
 import { mayHave } from '../images/image-programs.ts';
@@ -117,12 +119,20 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
   return exitCode;
 }
 
+/** runc's last act is execve. If that fails, runc's message is the container's whole log. */
 async function executeOrComplain(process: LinuxProcess): Promise<number> {
+  const { name, argv, environment, files } = process;
+  const path = locate(process, name);
+  const complain = ({ message }: Errno): Promise<number> =>
+    process.fail(`exec ${name.includes('/') ? name : (path ?? name)}: ${message.toLowerCase()}`, 255);
+  const variables = [...environment].map((pair) => pair.join('='));
+  const code = execveError(path ? files.find(path).node : undefined, [...argv, ...variables]);
+  if (code) return complain(new Errno(code));
   try {
     return await execute(process);
   } catch (error) {
     if (!(error instanceof NotExecutable)) throw error;
-    return process.fail(`exec ${process.name}: ${error.message.toLowerCase()}`, 255);
+    return complain(error);
   }
 }
 

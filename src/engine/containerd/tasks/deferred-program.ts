@@ -9,21 +9,26 @@ import { onlyWaitsForRequests } from '../images/registry.ts';
 import { IDLE_BYTES, type Node, type Task, tasksIn } from './task.ts';
 
 const ownNamespaces = { pid: 'CONTAINER' };
+/** An environment with this many characters is well within the limits of execve. */
+const SMALL_ENVIRONMENT = 32_768;
 
 /** Whether the simulator can put off running this container's program until something uses the container. */
 export function canDefer(node: Node, task: Task): boolean {
   const { image, config, sandbox, spec } = task;
   const { maskedPaths, readonlyPaths, ...security } = config.linux.securityContext;
+  const environment = spec.process.env.join();
   return (
     onlyWaitsForRequests(image.reference) &&
     !(config.command ?? config.args ?? config.stdin ?? config.devices) &&
-    // Only defer a container that has default mounts, default security settings and enough memory.
+    // Only defer a container that has default mounts and security settings, a plain environment and enough memory.
     // Any other container might crash at startup.
     config.mounts.every(({ hostPath }) =>
       /~projected.kube-api-access-|\/etc-hosts$|\/pods\/[^/]+\/containers\//.test(hostPath),
     ) &&
     deepEqual(security, { namespaceOptions: ownNamespaces, seccomp: { profileType: 'Unconfined' } }) &&
     deepEqual(sandbox.config.linux.securityContext, { namespaceOptions: ownNamespaces, seccomp: {} }) &&
+    environment.length < SMALL_ENVIRONMENT &&
+    !environment.includes('\0') &&
     !sandbox.config.linux.sysctls &&
     (spec.linux.resources.memory?.limit ?? Number.POSITIVE_INFINITY) > 2 * IDLE_BYTES &&
     sandbox.state === 'SANDBOX_READY' &&

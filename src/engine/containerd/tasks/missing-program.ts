@@ -1,5 +1,5 @@
 /**
- * Why `runc create` can fail: too little memory, a mount that doesn't fit, or a program that isn't there.
+ * Why `runc create` can fail: too little memory, a nul byte in a variable, a bad mount, or a missing program.
  * Source: containerd 2.1, internal/cri/server/container_start.go; runc 1.3, libcontainer/standard_init_linux.go.
  */
 
@@ -33,6 +33,12 @@ export async function findProgram(node: Node, task: Task): Promise<string | unde
     if (!(error instanceof MountError)) throw error;
     return fail({ why: `error during container init: ${error.message}`, before: /dev.null/ });
   }
+  const [variable] = spec.process.env.findLast((line) => line.includes('\0'))?.split('=') ?? [];
+  if (variable !== undefined)
+    return fail({
+      why: `error during container init: invalid environment variable ${goQuote(variable)}: contains nul byte (\\x00)`,
+      before: /^openat/,
+    });
   const [name = ''] = spec.process.args;
   const found = lookPath(task.files, spec, name);
   if ('path' in found) return found.path;

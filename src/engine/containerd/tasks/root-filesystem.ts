@@ -1,7 +1,9 @@
 /** The files in a container: its image's layers, and what runc mounts on top. Source: runc 1.3, rootfs_linux.go. */
 import { devices, nodeDevices } from '../../linux/devices.ts';
-import { Errno, errnoOf } from '../../linux/errno.ts';
+import { Errno } from '../../linux/errno.ts';
 import {
+  absolutePath,
+  baseName,
   type Device,
   directory,
   type FileNode,
@@ -10,6 +12,7 @@ import {
   liveDirectory,
   makeDirectories,
   nodeAt,
+  parentOf,
   place,
 } from '../../linux/files.ts';
 import { diskOf } from '../../linux/machine.ts';
@@ -17,12 +20,13 @@ import { MountNamespace } from '../../linux/mounts.ts';
 import { overlay } from '../../linux/overlay.ts';
 import { procOf } from '../../linux/proc.ts';
 import type { OciMount } from '../../runc/oci-spec.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
 import { volumesDirectory } from '../images/image-folders.ts';
 import { imageFiles, layersOf } from '../images/image-layers.ts';
 import { cgroupOf, cgroupTree } from '../node/kernel.ts';
 import { nodeFiles } from '../node/node-files.ts';
 import { askedDevices } from '../spec/container-devices.ts';
-import { stableDirectory, volatileDirectory } from '../spec/oci-spec.ts';
+import { bundleOf, stableDirectory, volatileDirectory } from '../spec/oci-spec.ts';
 import { type Node, nodeNameOf, type Sandbox, type Task } from './task.ts';
 
 /** runc can't set up the container's files. */
@@ -34,27 +38,65 @@ export class MountError extends Error {
 export function rootFilesystem(node: Node, task: Task): MountNamespace {
   const { root, mounts, linux, process } = task.spec;
   const files = new MountNamespace(node.sim, imageFiles(task), root.readonly === true);
-  const attempt = (what: string, calls: () => unknown): void => {
-    const error = errnoOf(calls);
-    if (error) throw new MountError(`${what}: ${error.message.toLowerCase()}`);
-  };
+  const readOnlyVolumes = new Set<string>();
   // A privileged container can mount the node's disk.
   if (task.config.linux.securityContext.privileged) nodeFiles(node);
   for (const mount of mounts) {
     const { source, destination, options } = mount;
     const isReadOnly = options.some((option) => /^r?ro$/.test(option));
-    attempt(`error mounting "${source}" to rootfs at "${destination}": ${mountCall(mount)}`, () =>
-      files.mount(destination, contentOf(node, task, mount), isReadOnly, typeOf(mount)),
+    const what = `error mounting "${source}" to rootfs at "${destination}"`;
+    const content = attempt(`${what}: ${mountCall(mount)}`, () => contentOf(node, task, mount));
+    const blocked = blockedPath(files, destination, readOnlyVolumes);
+    if (blocked) {
+      const call = content.kind === 'directory' ? `mkdirat ${bundleOf(task.id)}/rootfs${blocked}: ` : '';
+      throw new MountError(
+        `${what}: create mountpoint for ${destination} mount: make mountpoint "${destination}": ${call}read-only file system`,
+      );
+    }
+    attempt(`${what}: ${mountCall(mount)}`, () =>
+      files.mount(destination, content, isReadOnly, typeOf(mount)),
     );
+    if (isReadOnly && isContentKnown(node, mount)) readOnlyVolumes.add(files.find(destination).path);
   }
   for (const { file, access, device } of askedDevices(node, task)) {
     const allowed = access.includes('w') ? { ...device, isRestricted: false } : readOnly(device);
     attempt(`error creating device nodes: mknod ${file.path}`, () => place(files.root, file.path, allowed));
   }
   for (const path of linux.readonlyPaths ?? []) files.protect(path);
+  const blocked = blockedPath(files, process.cwd, readOnlyVolumes);
+  if (blocked) throw new MountError(`mkdir ${blocked}: read-only file system`);
   attempt(`mkdir ${process.cwd}`, () => makeDirectories(files.root, process.cwd));
   return files;
 }
+
+/** Makes system calls, and turns their Errno into a MountError that starts with `what`. */
+function attempt<T>(what: string, calls: () => T): T {
+  try {
+    return calls();
+  } catch (error) {
+    throw error instanceof Errno ? new MountError(`${what}: ${error.message.toLowerCase()}`) : error;
+  }
+}
+
+/** The first missing part of a path, such as `/run/secrets/kubernetes.io`, if it's inside a read-only volume. */
+function blockedPath(
+  files: MountNamespace,
+  path: string,
+  readOnlyVolumes: ReadonlySet<string>,
+): string | undefined {
+  if (readOnlyVolumes.size === 0 || files.exists(path)) return undefined;
+  let missing = absolutePath(path);
+  while (!files.exists(parentOf(missing))) missing = parentOf(missing);
+  const { path: parent, node } = files.find(parentOf(missing));
+  const isBlocked = node.kind === 'directory' && readOnlyVolumes.has(files.mountOf(parent).path);
+  return isBlocked ? `${parent}/${baseName(missing)}` : undefined;
+}
+
+/** Our /sys is empty, and a stand-in for an app doesn't fill its volumes, so a missing folder there proves nothing. */
+const isContentKnown = ({ sim }: Node, { type, source }: OciMount): boolean =>
+  type === 'bind' &&
+  !/^\/sys\b/.test(source) &&
+  (!standInsOf(sim).options.healthy || /~(configmap|secret|projected|downward)/.test(source));
 
 const readOnly = (device: Device): Device => ({
   ...device,

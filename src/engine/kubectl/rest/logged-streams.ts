@@ -57,9 +57,9 @@ function loggedListener(listener: Listener, connection: number, log: Log): Liste
   return {
     ...listener,
     ...(http && {
-      async http(request) {
+      async http(request, wait) {
         log({ kind: 'sent', connection, message: request });
-        const message = await http(request);
+        const message = await http(request, wait);
         log({ kind: 'received', connection, message });
         return message;
       },

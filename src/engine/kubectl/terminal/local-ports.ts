@@ -3,9 +3,12 @@ import type { TextRequest, TextResponse } from '../../api/client/http-text.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 
+type Wait = <T>(waitsFor: string, register: (wake: (value: T) => void) => void) => Promise<T>;
+
 /** What answers on a connection. */
 export interface LocalServer {
-  readonly http?: (request: TextRequest) => TextResponse | Promise<TextResponse>;
+  /** The server waits with the client's `wait`, so that the client's timeout ends the request. */
+  readonly http?: (request: TextRequest, wait?: Wait) => TextResponse | Promise<TextResponse>;
 }
 
 /** Makes a connection. Resolves with undefined if nothing answers. */

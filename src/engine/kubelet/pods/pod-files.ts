@@ -10,6 +10,8 @@ import { file, makeDirectories, nodeAt } from '../../linux/files.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
 import { writeAtomically } from '../volumes/atomic-writer.ts';
+import { makeNestedMountPoints } from '../volumes/nested-mount-points.ts';
+import { setGroup, tokenFile } from '../volumes/volume-ownership.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { podDirectory, volumePath } from './pod-paths.ts';
 
@@ -44,9 +46,11 @@ function writeApiAccess({ sim, disk, volumes }: WorkerContext, pod: ReadonlyPod)
   const files = new Map([
     ['ca.crt', file(rootCaConfigMap('').data?.['ca.crt'] ?? '')],
     ['namespace', file(pod.metadata.namespace ?? '')],
-    ['token', file(token)],
+    ['token', tokenFile(pod, token)],
   ]);
+  makeNestedMountPoints(pod, volume.name, target);
   writeAtomically(sim, target, files);
+  setGroup(target, pod.spec.securityContext?.fsGroup);
 }
 
 /** Replaces the Pod's token before it expires. */

@@ -22,7 +22,9 @@ export function writeAtomically(
   for (const name of target.entries.keys()) if (name.startsWith('..')) target.entries.delete(name);
   target.entries.set(stamp, data);
   target.entries.set('..data', link(stamp));
-  for (const name of [...target.entries.keys()])
-    if (!name.startsWith('..') && !data.entries.has(name)) target.entries.delete(name);
-  for (const name of data.entries.keys()) target.entries.set(name, link(`..data/${name}`));
+  // Only the links are the writer's. A mount point stays, and hides a file of the same name.
+  for (const [name, { kind }] of target.entries)
+    if (kind === 'link' && name !== '..data') target.entries.delete(name);
+  for (const name of data.entries.keys())
+    if (!target.entries.has(name)) target.entries.set(name, link(`..data/${name}`));
 }

@@ -17,7 +17,6 @@ import {
   nodeAt,
   place,
 } from '../../linux/files.ts';
-import { SETGID } from '../../linux/mounts.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
 import { fieldValue, resourceValue } from '../containers/field-references.ts';
@@ -30,7 +29,9 @@ import { setUpHostPath } from './host-path.ts';
 import { requireDriver } from './missing-drivers.ts';
 import { MountError } from './mount-error.ts';
 import { retry } from './mount-retries.ts';
+import { makeNestedMountPoints } from './nested-mount-points.ts';
 import { dataOf } from './object-data.ts';
+import { setGroup, tokenFile } from './volume-ownership.ts';
 
 /** Sets up a volume, and keeps any files from before a restart of the kubelet. Pass its errors to `mountFailed`. */
 export async function setUpVolume(
@@ -84,16 +85,6 @@ export function mountFailed(
   events.record(pod, 'Warning', 'FailedMount', message);
 }
 
-/** Gives a volume's files to the Pod's `fsGroup`. Source: pkg/volume/volume_linux.go, `SetVolumeOwnership`. */
-function setGroup(node: FileNode, group: number | undefined): void {
-  if (group === undefined) return;
-  node.gid = group;
-  if (node.kind === 'file') node.mode |= 0o440;
-  if (node.kind !== 'directory') return;
-  node.mode |= SETGID | 0o770;
-  for (const entry of node.entries.values()) setGroup(entry, group);
-}
-
 interface Source {
   readonly projection: DeepReadonly<VolumeProjection>;
   readonly mode: number;
@@ -135,7 +126,7 @@ async function filesOf(context: WorkerContext, pod: ReadonlyPod, sources: readon
       const at = context.sim.now;
       if (!source.issued || isOld(at - source.issued.at, serviceAccountToken.expirationSeconds))
         source.issued = { token: (await context.volumes.requestToken(pod, serviceAccountToken)).token, at };
-      add(serviceAccountToken.path, source.issued.token);
+      files.set(serviceAccountToken.path, tokenFile(pod, source.issued.token, mode));
     }
     for (const { path, fieldRef, resourceFieldRef, mode: own } of downwardAPI?.items ?? []) {
       const container = pod.spec.containers.find(({ name }) => name === resourceFieldRef?.containerName);
@@ -182,6 +173,7 @@ async function project(
 ): Promise<void> {
   const { sim, nodeName } = context;
   let files = await filesOf(context, pod, sources);
+  makeNestedMountPoints(pod, volume.name, target);
   writeAtomically(sim, target, files);
   const refresh = async (current: ReadonlyPod): Promise<boolean> => {
     try {

@@ -32,6 +32,9 @@ interface Sent {
 
 const NEEDS_TLS = { status: 400, headers: {}, body: 'Client sent an HTTP request to an HTTPS server.\n' };
 
+/** The server accepted the connection, but didn't answer in time. */
+class AnswerTimeout extends ConnectionError {}
+
 /** Sends an HTTP request. Rejects with a ConnectionError. */
 async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Promise<Fetched> {
   const { host, port, path, secure } = target;
@@ -47,17 +50,20 @@ async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Prom
   if (secure && !listener.tls) throw new ConnectionError('not TLS');
   if (listener.tls === true && secure && !sent.trusting) throw new ConnectionError('unknown authority');
   if (listener.tls === true && !secure) return { address, response: NEEDS_TLS };
-  const response = await listener.http(
-    {
-      method: sent.method,
-      path,
-      headers: { host: port === 80 ? host : `${host}:${port}`, ...sent.headers },
-      body: sent.body,
-      client: address.startsWith('127.') ? address : network.address,
-    },
-    wait,
-  );
-  return { address, response };
+  const request = {
+    method: sent.method,
+    path,
+    headers: { host: port === 80 ? host : `${host}:${port}`, ...sent.headers },
+    body: sent.body,
+    client: address.startsWith('127.') ? address : network.address,
+  };
+  try {
+    return { address, response: await listener.http(request, wait) };
+  } catch (error) {
+    throw error instanceof ConnectionError && error.reason === 'timeout'
+      ? new AnswerTimeout('timeout')
+      : error;
+  }
 }
 
 const REDIRECTS_MAX = 20;
@@ -238,7 +244,10 @@ async function showResponse(
   else await process.files.create(process.path(output), process.user).write(shown, process.wait);
 }
 
-function curlFailure({ reason }: ConnectionError, { host, port }: Target, millis: number): [number, string] {
+function curlFailure(error: ConnectionError, { host, port }: Target, millis: number): [number, string] {
+  const { reason } = error;
+  if (error instanceof AnswerTimeout)
+    return [28, `Operation timed out after ${millis + 1} milliseconds with 0 bytes received`];
   if (reason === 'unknown host') return [6, `Could not resolve host: ${host}`];
   if (reason === 'timeout') return [28, `Connection timed out after ${millis + 1} milliseconds`];
   if (reason === 'reset') return [52, 'Empty reply from server'];

@@ -13,15 +13,12 @@ export const shell: Program = async (process, args) => {
     (argument, at) => !/^--?[a-z]+$/.test(argument) && !/^-[a-z]*o$/.test(args[at - 1] ?? ''),
   );
   const options = (end < 0 ? args : args.slice(0, end)).filter((option) => !option.startsWith('--'));
-  const [first, ...rest] = end < 0 ? [] : args.slice(args[end] === '--' ? end + 1 : end);
+  const [first, ...rest] = end < 0 ? [] : args.slice(/^--?$/.test(args[end] ?? '') ? end + 1 : end);
   const name = process.name.split('/').pop() ?? 'sh';
   const isCommand = options.some((option) => /^-.*c/.test(option));
   const script =
     isCommand || first === undefined ? first : process.files.read(process.path(first), process.user);
-  const interpreter = /^(ba|da|a)?sh$/.test(name)
-    ? name
-    : (/^#!.*\b(\w*sh)\b/.exec(script ?? '')?.[1] ?? 'sh');
-  const runner = new Shell(process, (isCommand ? rest[0] : first) ?? name, dialectOf(process, interpreter));
+  const runner = new Shell(process, (isCommand ? rest[0] : first) ?? name, dialectOf(process, name));
   await builtins.set?.(runner, [...options, '--', ...rest.slice(Number(isCommand))]);
   if (script === undefined) return interact(process, runner, name);
   return runner.runScript(script, isCommand);

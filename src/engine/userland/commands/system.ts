@@ -12,6 +12,7 @@ import {
   forEachOperand,
   isBusybox,
   joined,
+  NotExecutable,
   type Program,
   reportErrno,
   userName,
@@ -45,7 +46,9 @@ export const sleep: Program = async (process, args) => {
 
 export const env: Program = async (process, args) => {
   const environment = new Map(args[0] === '-i' ? [] : process.environment);
-  const rest = args.filter((argument) => argument !== '-i');
+  // In `#!/usr/bin/env -S bash -e`, Linux passes on one argument, and `-S` splits it.
+  const words = args[0]?.startsWith('-S ') ? [...args[0].split(/ +/).slice(1), ...args.slice(1)] : args;
+  const rest = words.slice(words[0] === '-i' ? 1 : 0);
   while (/^\w+=/.test(rest[0] ?? '')) {
     const [name = '', value = ''] = (rest.shift() as string).split(/=(.*)/s);
     environment.set(name, value);
@@ -53,7 +56,11 @@ export const env: Program = async (process, args) => {
   if (rest.length === 0) return process.finish(joined([...environment].map((pair) => pair.join('='))));
   process.environment.clear();
   for (const [name, value] of environment) process.environment.set(name, value);
-  return process.exec(rest);
+  return process.exec(rest).catch((error: unknown) => {
+    if (!(error instanceof NotExecutable)) throw error;
+    const what = isBusybox(process) ? `can't execute '${rest[0]}'` : `'${rest[0]?.replace('\r', '\\r')}'`;
+    return process.fail(`env: ${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126);
+  });
 };
 
 export const printenv: Program = async (process, args) => {

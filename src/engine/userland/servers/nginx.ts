@@ -154,9 +154,9 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   await log('notice', 'start worker processes');
   process.argv = ['nginx:', 'master', 'process', ...process.argv];
   group.pids.skip(9);
-  const workers = Array.from(
-    { length: Number(valuesOf(initial.main, 'worker_processes')?.[0]) || WORKERS },
-    () => process.fork({ argv: ['nginx:', 'worker', 'process'], user: workerUser(process) }),
+  const count = Number(valuesOf(initial.main, 'worker_processes')?.[0]);
+  const workers = Array.from({ length: Number.isNaN(count) ? WORKERS : count }, () =>
+    process.fork({ argv: ['nginx:', 'worker', 'process'], user: workerUser(process) }),
   );
   for (const { pid } of workers) await log('notice', `start worker process ${pid}`);
   const fatal = switchUser(process);
@@ -168,7 +168,8 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
     }
   noteMemoryNeeds(process);
   const requests = new OpenRequests(process);
-  const handle = handler(process, workers[0] ?? process, requests);
+  const worker = fatal ? undefined : workers[0];
+  const handle = worker ? handler(process, worker, requests) : neverAnswer;
   const listening = new Set<number>();
   const listen = (): void => {
     for (const port of new Set(configuration.servers.map((server) => server.port))) {
@@ -177,11 +178,10 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
       const tls = servers.some(({ parameters }) => parameters.includes('ssl'));
       const http = requests.tie((request, wait) => handle({ process, configuration, port, request, wait }));
       listening.add(port);
-      // Without workers, the ports are open, but nothing answers.
       group.network.ports.set(port, {
         hostPid: process.hostPid,
         addresses,
-        ...(!fatal && { http }),
+        http,
         ...(tls && { tls }),
       });
     }
@@ -203,7 +203,7 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
       });
       const name = `SIG${signalNames[signal - 1]}`;
       await log('notice', `signal ${signal} (${name}) received from ${process.pid}, ${reactions[signal]}`);
-      if (signal === 3) {
+      if (signal === 3 && worker) {
         // A graceful shutdown: nginx accepts no new connections, and answers the requests that it has.
         close();
         const limit = parseSeconds(valuesOf(configuration.main, 'worker_shutdown_timeout')?.[0] ?? '');
@@ -224,6 +224,9 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
     requests.reset();
   }
 }
+
+/** Without workers, the master keeps the ports open. Linux completes a connection, and its request just waits. */
+const neverAnswer = ({ wait }: Exchange): Promise<HttpResponse> => wait('an answer', () => {});
 
 /** More than this many requests at once get a 500. That ends a proxy that leads back to itself. */
 const REQUESTS_MAX = 512;
