@@ -83,7 +83,7 @@ test.for<[string, string[], string]>([
   ],
 ])('a mistake in %s is named, and nothing is assumed', ([, documents, fix]) => {
   const objects = objectsIn(...documents);
-  expect(mismatchesOf(objects)).toMatchObject([{ fix: expect.stringContaining(fix) }]);
+  expect(mismatchesOf(objects)).toMatchObject([{ fixes: [expect.stringContaining(fix)] }]);
   expect(fitCluster(objects).assumptions).toEqual([]);
 });
 
@@ -94,7 +94,7 @@ test.for<[string, string, string, RegExp]>([
   ['has nearly that label', 'app: web, apps: web', 'patch', /select `app=web`/],
 ])('a Service that selects nothing, for an app that %s', ([, selector, verb, fix]) => {
   const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...rightsOnPods(verb));
-  expect(mismatchesOf(objects)).toMatchObject([{ fix: expect.stringMatching(fix) }]);
+  expect(mismatchesOf(objects)).toMatchObject([{ fixes: [expect.stringMatching(fix)] }]);
 });
 
 test('a headless Service can list a port that no container declares', () => {

@@ -32,12 +32,12 @@ const mayLabel = pasted(...rightsOnPods('patch')).manifest;
 
 const cases: readonly (readonly [name: string, manifest: string, endings: string, ids: string[]])[] = [
   ['nothing wrong', app() + one, 'ok ok ok ok', []],
-  ['a host port on every node', app({ container: hostPort }) + one, 'ok stuck ok ok', ['NodePorts']],
+  ['a host port on every node', app({ container: hostPort }) + one, 'ok stuck ok ok', ['ports']],
   [
     'more host ports than nodes',
     app({ container: hostPort, spec: { replicas: 4 } }),
     'stuck null null null',
-    ['NodePorts'],
+    ['ports'],
   ],
   ['a budget that rounds up to all', app() + budget({ minAvailable: '70%' }), 'ok ok blocked ok', ['budget']],
   ['a budget that leaves one', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
@@ -63,29 +63,24 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     'ok outage ok ok',
     ['strategy'],
   ],
-  [
-    'a wrong port',
-    app({ service: { ports: [{ port: 80 }] } }) + one,
-    'unreachable ok ok ok',
-    ['port `web` 0'],
-  ],
+  ['a wrong port', app({ service: { ports: [{ port: 80 }] } }) + one, 'ok ok ok ok', ['undeclared port `0`']],
   [
     'a second port that is not declared',
     app({ service: { ports: [8080, 8443].map((port) => ({ name: `p${port}`, port })) } }) + one,
     'ok ok ok ok',
-    [],
+    ['undeclared port `0`'],
   ],
   [
     'a port without a name',
     app({ service: { ports: [{ port: 80, targetPort: 'http' }] } }) + one,
     'unreachable ok ok ok',
-    ['port `web` 0'],
+    ['no port name'],
   ],
   [
     'a label that no Pod has',
     app({ service: { selector: leader } }) + one,
     'unreachable ok ok ok',
-    ['selector `web`'],
+    ['not selected'],
   ],
   [
     'a Service for a label that the app may add',
@@ -126,7 +121,7 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
       spec: { updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } },
     }),
     'ok stuck ok ok',
-    ['NodePorts'],
+    ['ports'],
   ],
   ['a bare Pod', object('v1', 'Pod', { containers: [server] }), 'ok null blocked never-recovers', ['bare']],
 ];

@@ -1,4 +1,4 @@
-/** A verdict depends on causes, and on no sentence. */
+/** A verdict depends on clues, and on no sentence. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoryInput } from '../../src/explain/story/input.ts';
 import { tellStory } from '../../src/explain/story/tell.ts';
@@ -22,22 +22,22 @@ test.for([
   const sentence = 'It is still running, exited with code 1, and secret "tls" not found.';
   const verdict = await verdictOf(input);
   vi.spyOn(words, 'stageWords').mockReturnValue([sentence, sentence, sentence]);
-  vi.spyOn(words, 'causeWords').mockReturnValue([sentence, sentence]);
+  vi.spyOn(words, 'clueWords').mockReturnValue([sentence, sentence]);
   onTestFinished(() => void vi.restoreAllMocks());
   const reworded = await verdictOf(input);
-  expect(reworded?.reason).toContain(sentence);
-  expect({ ...reworded, reason: verdict?.reason, fix: verdict?.fix }).toEqual(verdict);
+  expect(reworded?.text).toContain(sentence);
+  expect({ ...reworded, title: verdict?.title, text: verdict?.text, fixes: verdict?.fixes }).toEqual(verdict);
 });
 
 test("a word in a container's log doesn't change the verdict", async () => {
   const plain = await verdictOf(printing('oops'));
-  expect(plain).toMatchObject({ obstacle: 'crash', blame: 'mistake', message: 'oops' });
+  expect(plain).toMatchObject({ obstacle: 'crash', blame: 'mistake', quote: 'oops' });
   for (const message of ['simulate a crash', 'refused'])
-    expect({ ...(await verdictOf(printing(message))), at: plain?.at }).toEqual({ ...plain, message });
+    expect({ ...(await verdictOf(printing(message))), at: plain?.at }).toEqual({ ...plain, quote: message });
 });
 
 test("a tool's message in the log leads to a guess", async () => {
   const verdict = await verdictOf(pasted(pod(`restartPolicy: Never, containers: [${box('wget db')}]`)));
-  expect(verdict?.causes).toMatchObject([{ kind: 'needs a server', isGuess: true }]);
-  expect(verdict?.reason).toContain('It may need');
+  expect(verdict?.clues).toMatchObject([{ kind: 'needs a server', isGuess: true }]);
+  expect(verdict?.text).toContain('It may need');
 });

@@ -117,7 +117,7 @@ test('a Service waits for an app that starts slowly', async () => {
 test('a stand-in only listens on the declared ports', async () => {
   const declared = pod(`containers: [${app('ports: [{containerPort: 8080}]')}]`);
   const { verdict } = await tellStory(pasted(declared, service('app: web', 'port: 80')));
-  expect(verdict?.fix).toContain('Set `targetPort` to `8080`');
+  expect(verdict?.fixes[0]).toContain('Set `targetPort` to `8080`');
 });
 
 test('a Service gets no request if the app may still add the label that it selects', async () => {
@@ -132,7 +132,7 @@ test('a Service gets no request if the app may still add the label that it selec
 test('a policy that denies everything stops the request, and one that admits some Pods is named', async () => {
   const served = [deployment(`containers: [${NGINX}]`, 'replicas: 3'), service('app: web', 'port: 80')];
   const denied = await tellStory(pasted(...served, policy('policyTypes: [Ingress]')));
-  expect(denied.verdict?.reason).toContain('The NetworkPolicy `guard` covers the Pod');
+  expect(denied.verdict?.text).toContain('The NetworkPolicy `guard` covers the Pod');
   const limited = await tellStory(pasted(...served, policy('ingress: [{from: [{podSelector: {}}]}]')));
   expect(limited.verdict).toBeUndefined();
   expect(lastWords(limited)).toContain(

@@ -42,7 +42,7 @@ test("events of an earlier Pod with the same name don't count", async () => {
 
 test("a node that has stopped responding matters more than the Pod's status", async () => {
   const silent = { ...node('a'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
-  expect((await explain([silent, creating])).summary).toBe('Waiting for its node');
+  expect((await explain([silent, creating])).title).toBe('Waiting for its node');
 });
 
 test('times come from events, or else from conditions', async () => {
@@ -82,7 +82,7 @@ const warning = (reason: string, seconds: number, message: string) => ({
   metadata: { name: `${reason}.${seconds}` },
   type: 'Warning',
 });
-const kindsIn = async (objects: object[]) => (await explain(objects, web)).causes?.map(({ kind }) => kind);
+const kindsIn = async (objects: object[]) => (await explain(objects, web)).clues?.map(({ kind }) => kind);
 const inUse = 'for volume "disk" Volume is already used by pod(s) web-old';
 const timeout = warning(
   'FailedMount',
@@ -96,7 +96,7 @@ test.for([
   [warning('FailedAttachVolume', 1, `Waiting for detach ${inUse}`), timeout, 'attached elsewhere'],
   [warning('FailedMount', 1, 'secret "tls" not found'), timeout, 'no object'],
   [warning('FailedCreatePodSandBox', 1, 'no runtime for "kata" is configured'), late, 'no runtime'],
-] as const)("a later, vaguer event doesn't hide cause %#", async ([first, second, kind]) => {
+] as const)("a later, vaguer event doesn't hide clue %#", async ([first, second, kind]) => {
   expect(await kindsIn([creating, first, second])).toEqual([kind]);
   expect(await kindsIn([first, second])).toEqual([kind]);
 });
@@ -119,7 +119,7 @@ test("a Pod that isn't ready because its node isn't says so", async () => {
     [marked, nodeThatIs('False')],
     [warning('NodeNotReady', 1, 'Node is not ready')],
   ])
-    expect((await explain(objects, web)).summary).toBe("Not ready, because its node isn't");
+    expect((await explain(objects, web)).title).toBe("Not ready, because its node isn't");
 });
 
 test("a Pod that's being deleted says what holds it", async () => {

@@ -8,7 +8,7 @@ import { authorityIn, clientCertificate } from '../../src/cli/server/certificate
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../src/engine/api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../src/engine/api/object.ts';
 import { bindCompleted, selectedNode } from '../../src/engine/plugin-api/scheduling/persistent-volumes.ts';
-import { conditionOf } from '../../src/explain/why/pods.ts';
+import { conditionOf } from '../../src/explain/questions/pod-state.ts';
 import { readKinds } from '../../src/explain/why/read/fields.ts';
 import type { RunningApiServer } from '../interop/real-api-server.ts';
 

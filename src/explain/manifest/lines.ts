@@ -30,6 +30,9 @@ export function lineOf({ origins }: Manifest, { document, path }: Place): number
   return part.firstLine + part.text.slice(0, offset).split('\n').length - 1;
 }
 
+export const valueAt = (objects: readonly unknown[], { document, path }: Place): unknown =>
+  path.reduce((inner: unknown, key) => Object(inner)[key], objects[document]);
+
 /** `spec.ports[0].name` as a path. */
 export const pathOf = (field: string): Path =>
   (field.match(/[^.[\]]+/g) ?? []).map((step) => (/^\d+$/.test(step) ? Number(step) : step));

@@ -2,14 +2,13 @@
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, named } from '../words.ts';
 import type { Place } from './lines.ts';
+import { type Mismatch, mismatch } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { meantLabel, termsOf } from './node-labels.ts';
 import { meantBy, type Reference, referencesOf, refersTo } from './references.ts';
-import { type Mismatch, ofIngresses, ofSelectors, ofServices } from './service-mismatches.ts';
+import { ofIngresses, ofSelectors, ofServices } from './service-mismatches.ts';
 import { meantNamespace } from './stand-in-objects.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from './templates.ts';
-
-export type { Mismatch };
 
 export function mismatchesOf(objects: readonly KubeObject[]): Mismatch[] {
   const templates = templatesOf(objects);
@@ -23,7 +22,7 @@ export function mismatchesOf(objects: readonly KubeObject[]): Mismatch[] {
     ]),
     ...ofClasses(objects, templates),
     ...ofServices(objects, templates),
-    ...ofIngresses(objects),
+    ...ofIngresses(objects, templates),
     ...ofSelectors(objects, templates),
     ...ofAutoscalers(objects, templates),
   ];
@@ -42,7 +41,12 @@ function ofReference(
   all: readonly Reference[],
 ): Mismatch[] {
   const { kind, name, namespace, place, isOptional } = reference;
-  const about = { place, workload: document, ...(!isOptional && { blocks: name }) };
+  const wrong = (text: string, fix: string, key?: string): Mismatch[] => [
+    mismatch(key ? 'no key' : 'no object', text, fix, place, {
+      workload: document,
+      blocks: isOptional ? undefined : (key ?? name),
+    }),
+  ];
   const asks = `${subjectOf(workload)} asks for the ${kind} ${code(name)}`;
   const found = objects.find((object) => refersTo(reference, object));
   if (found) {
@@ -54,36 +58,20 @@ function ofReference(
       const meant = keys.find((each) => isNear(key, each.replaceAll('_', '-')) || isNear(key, each));
       if (keys.includes(key) || isFilled || (isOptional && !meant)) return [];
       const text = `${subjectOf(workload)} reads the key ${code(key)} of the ${kind} ${code(name)}, which has ${keys.length > 0 ? named('key', keys) : 'no keys'}.`;
-      return [
-        {
-          ...about,
-          ...(!isOptional && { blocks: key }),
-          text,
-          fix: meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.`,
-        },
-      ];
+      return wrong(text, meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.`, key);
     });
   }
   const meant = meantBy(reference, objects, all);
   if (!meant) return [];
-  if (meant.metadata.name !== name)
-    return [
-      {
-        ...about,
-        text: `${asks}, but the manifest has ${code(meant.metadata.name)}.`,
-        fix: change(name, meant.metadata.name),
-      },
-    ];
+  const other = meant.metadata.name;
+  if (other !== name) return wrong(`${asks}, but the manifest has ${code(other)}.`, change(name, other));
   if (meant.kind !== kind)
-    return [
-      {
-        ...about,
-        text: `${asks}, but the manifest has a ${meant.kind} with that name.`,
-        fix: `Refer to it as a ${meant.kind}, or make it a ${kind}.`,
-      },
-    ];
+    return wrong(
+      `${asks}, but the manifest has a ${meant.kind} with that name.`,
+      `Refer to it as a ${meant.kind}, or make it a ${kind}.`,
+    );
   const text = `${asks} in the namespace ${code(namespace)}, but that one goes to ${code(namespaceOf(meant))}.`;
-  return [{ ...about, text, fix: `Give both the same \`namespace\`.` }];
+  return wrong(text, 'Give both the same `namespace`.');
 }
 
 const ofNamespaces = (objects: readonly KubeObject[]): Mismatch[] =>
@@ -92,7 +80,9 @@ const ofNamespaces = (objects: readonly KubeObject[]): Mismatch[] =>
     const meant = meantNamespace(name, objects);
     const text = `${subjectOf(object)} is in the namespace ${code(name)}, but the manifest creates ${code(meant)}.`;
     const place = { document, path: ['metadata', 'namespace'] };
-    return meant ? [{ text, fix: change(name, meant), place, workload: document, blocks: name }] : [];
+    return meant
+      ? mismatch('no object', text, change(name, meant), place, { workload: document, blocks: name })
+      : [];
   });
 
 const ofLabels = (template: Template): Mismatch[] =>
@@ -101,13 +91,10 @@ const ofLabels = (template: Template): Mismatch[] =>
     .flatMap(({ key = '', values: [value] = [] }) => {
       const [meantKey, meant] = [meantLabel(key), meantLabel(key, value)];
       if (!meant) return [];
-      return {
-        text: `${subjectOf(template.workload)} asks for nodes with ${code(value ? `${key}=${value}` : key)}, but nodes spell that differently.`,
-        fix: change(meantKey ? key : String(value), meant),
-        place: template.at(template.spec.nodeSelector ? 'nodeSelector' : 'affinity'),
-        workload: template.document,
-        blocks: key,
-      };
+      const text = `${subjectOf(template.workload)} asks for nodes with ${code(value ? `${key}=${value}` : key)}, but nodes spell that differently.`;
+      const place = template.at(template.spec.nodeSelector ? 'nodeSelector' : 'affinity');
+      const fix = change(meantKey ? key : String(value), meant);
+      return mismatch('labels', text, fix, place, { workload: template.document, blocks: key });
     });
 
 function ofContainers({ containers, document: workload }: Template): Mismatch[] {
@@ -118,30 +105,15 @@ function ofContainers({ containers, document: workload }: Template): Mismatch[] 
       const { port } = container[probe]?.httpGet ?? container[probe]?.tcpSocket ?? {};
       if (typeof port !== 'string' || names.includes(port) || /^\d+$/.test(port)) return [];
       const text = `The ${code(probe)} of ${code(container.name)} asks for the port ${code(port)}, but the container has none with that name.`;
-      return [
-        {
-          text,
-          fix: names[0]
-            ? change(port, names.find((name) => isNear(name, port)) ?? names[0])
-            : "Use the port's number.",
-          place: at(probe),
-          workload,
-        },
-      ];
+      const meant = names.find((name) => isNear(name, port)) ?? names[0];
+      const fix = meant ? change(port, meant) : "Use the port's number.";
+      return mismatch('probe failed', text, fix, at(probe), { workload });
     });
     const cpu = String(container.resources?.requests?.['cpu'] ?? container.resources?.limits?.['cpu']);
     if (!/^\d{3,}$/.test(cpu)) return probes;
     const text = `The container ${code(container.name)} asks for ${cpu} whole CPUs.`;
-    return [
-      ...probes,
-      {
-        text,
-        fix: `${code(cpu)} should probably be ${code(`${cpu}m`)}.`,
-        place: at('resources'),
-        workload,
-        blocks: 'cpu',
-      },
-    ];
+    const fix = `${code(cpu)} should probably be ${code(`${cpu}m`)}.`;
+    return [...probes, mismatch('resources', text, fix, at('resources'), { workload, blocks: 'cpu' })];
   });
 }
 
@@ -169,7 +141,9 @@ function ofClasses(objects: readonly KubeObject[], templates: readonly Template[
     const meant = !classes.includes(name) && classes.find((each) => isNear(name, each));
     const text = `${subjectOf(owner)} asks for the StorageClass ${code(name)}, but the manifest has ${code(meant || '')}.`;
     const place = { document, path: [...path, 'spec', 'storageClassName'] };
-    return meant ? [{ text, fix: change(name, meant), place, workload: document, blocks: name }] : [];
+    return meant
+      ? mismatch('no object', text, change(name, meant), place, { workload: document, blocks: name })
+      : [];
   });
 }
 
@@ -181,10 +155,8 @@ function ofAutoscalers(objects: readonly KubeObject[], templates: readonly Templ
     const [first] = templates;
     if (!first || objects.some((object) => refersTo(target, object))) return [];
     const { workload } = templates.find((each) => isNear(String(each.workload.metadata.name), name)) ?? first;
-    return {
-      text: `${subjectOf(scaler)} scales the ${kind} ${code(name)}, which isn't in its namespace in this manifest.`,
-      fix: `If it's meant for the ${workload.kind} ${code(workload.metadata.name)}, name that in \`scaleTargetRef\`.`,
-      place: { document, path: ['spec', 'scaleTargetRef'] },
-    };
+    const text = `${subjectOf(scaler)} scales the ${kind} ${code(name)}, which isn't in its namespace in this manifest.`;
+    const fix = `If it's meant for the ${workload.kind} ${code(workload.metadata.name)}, name that in \`scaleTargetRef\`.`;
+    return mismatch('no object', text, fix, { document, path: ['spec', 'scaleTargetRef'] }, { step: 26 });
   });
 }

@@ -6,19 +6,10 @@ import type { KubeObject } from '../../engine/api/object.ts';
 import { code, series } from '../words.ts';
 import { lateLabels } from './late-labels.ts';
 import type { Place } from './lines.ts';
+import { type Mismatch, mismatch } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { namespaceOf, type Template, wellFormed } from './templates.ts';
-
-export interface Mismatch {
-  /** Sentences, with `code` in backticks. */
-  readonly text: string;
-  readonly fix: string;
-  readonly place: Place;
-  /** The document of the workload that it affects. */
-  readonly workload?: number | undefined;
-  /** If it keeps that workload's Pods from starting: the name or the key that leads nowhere. */
-  readonly blocks?: string;
-}
+import { templatePath } from './workloads.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -64,19 +55,23 @@ function selectsNothing(
   const late = templates
     .map((each) => lateLabels(owner, selector, each, objects))
     .find(({ length }) => length > 0);
-  if (late)
-    return {
-      text,
-      fix: `That's fine if your app adds ${labelText(late)} while it runs, which its ServiceAccount allows.`,
-      place,
-    };
-  if (!meant) return { text, fix: "That's fine if those Pods come from somewhere else.", place };
+  const excuse = late
+    ? `your app adds ${labelText(late)} while it runs, which its ServiceAccount allows`
+    : 'those Pods come from somewhere else';
+  if (late || !meant)
+    return mismatch('not selected', text, `That's fine if ${excuse}.`, place, { blame: 'missing' });
   const wrong = unmet(selector, meant);
   const has = Object.entries(meant.labels).filter(([key]) => wrong.some(([other]) => key === other));
   const labels = has.length === wrong.length ? has : Object.entries(meant.labels);
   const action = labels.length > 0 ? `select ${labelText(labels)}` : `give its Pods ${labelText(wrong)}`;
   const fix = `If it's meant for the ${meant.workload.kind} ${code(meant.workload.metadata.name)}, ${wrong.length > 0 ? action : `move it to the namespace ${code(meant.namespace)}`}.`;
-  return { text, fix, place, workload: meant.document };
+  const { document } = meant;
+  const places = [
+    place,
+    { document, path: [...templatePath(meant.workload), 'metadata', 'labels'] },
+  ] as const;
+  const effect = owner.kind === 'Service' ? { isDeadEnd: true } : ({ step: 28 } as const);
+  return mismatch('not selected', text, fix, place, { workload: document, places, ...effect });
 }
 
 export function ofServices(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
@@ -103,14 +98,11 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
       const otherwise = isName
         ? `give a port the name ${code(target)}`
         : `add ${target} to the container's \`ports\` if the app listens there`;
-      return [
-        {
-          text: `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`,
-          fix: `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}, or ${otherwise}.`,
-          place: { document, path: ['spec', 'ports', index, 'targetPort'] },
-          workload: selected[0]?.document,
-        },
-      ];
+      const text = `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`;
+      const fix = `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}, or ${otherwise}.`;
+      const place = { document, path: ['spec', 'ports', index] };
+      const effect = { workload: selected[0]?.document, isDeadEnd: isName };
+      return [mismatch(isName ? 'no port name' : 'undeclared port', text, fix, place, effect)];
     });
   });
 }
@@ -121,14 +113,11 @@ export function ofSelectors(objects: readonly KubeObject[], templates: readonly 
   return wellFormed<Budget>(objects, 'PodDisruptionBudget').flatMap(([budget, document]) => {
     const selector = budget.spec?.selector?.matchLabels;
     if (!selector || templates.length === 0 || selectedBy(budget, selector, templates).length > 0) return [];
-    return {
-      ...selectsNothing(budget, selector, { document, path: ['spec', 'selector'] }, templates, objects),
-      workload: undefined,
-    };
+    return selectsNothing(budget, selector, { document, path: ['spec', 'selector'] }, templates, objects);
   });
 }
 
-export function ofIngresses(objects: readonly KubeObject[]): Mismatch[] {
+export function ofIngresses(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
   const all = wellFormed<Service>(objects, 'Service').map(([service]) => service);
   return wellFormed<Ingress>(objects, 'Ingress').flatMap(([ingress, document]) => {
     const services = all.filter((service) => namespaceOf(service) === namespaceOf(ingress));
@@ -152,13 +141,8 @@ export function ofIngresses(objects: readonly KubeObject[]): Mismatch[] {
           const fix = meant
             ? `Change ${code(name)} to ${code(meant)}.`
             : "That's fine if the Service comes from somewhere else.";
-          return [
-            {
-              text: `${sends} the Service ${code(name)}, which isn't in its namespace in this manifest.`,
-              fix,
-              place,
-            },
-          ];
+          const text = `${sends} the Service ${code(name)}, which isn't in its namespace in this manifest.`;
+          return mismatch('wrong port', text, fix, place, { blame: meant ? 'mistake' : 'missing' });
         }
         const ports = service.spec?.ports ?? [];
         if (
@@ -168,16 +152,10 @@ export function ofIngresses(objects: readonly KubeObject[]): Mismatch[] {
         )
           return [];
         const text = `${sends} the port ${code(port.name ?? port.number)} of the Service ${code(name)}, which has no such port.`;
-        return [
-          {
-            text,
-            fix: `Use the Service's own \`port\`, ${series(
-              ports.map((each) => code(each.port)),
-              'or',
-            )}.`,
-            place,
-          },
-        ];
+        const numbers = ports.map((each) => code(each.port));
+        const fix = `Use the Service's own \`port\`, ${series(numbers, 'or')}.`;
+        const [target] = service.spec?.selector ? selectedBy(service, service.spec.selector, templates) : [];
+        return mismatch('wrong port', text, fix, place, { workload: target?.document, isDeadEnd: !!target });
       },
     );
   });

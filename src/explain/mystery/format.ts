@@ -143,7 +143,7 @@ export const mysterySchema = z
   .meta({ title: 'A One Pod mystery' });
 
 export type Mystery = z.output<typeof mysterySchema>;
-export type Cause = Mystery['causes'][number];
+export type MysteryCause = Mystery['causes'][number];
 export type Goal = Mystery['goal'][number];
 export type SetupStep = Mystery['setup'][number];
 

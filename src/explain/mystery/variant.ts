@@ -1,7 +1,7 @@
 /** One seed's version of a mystery: its causes are picked, and its names are filled in. */
-import type { Cause, Mystery } from './format.ts';
+import type { Mystery, MysteryCause } from './format.ts';
 
-export type PickedCause = Omit<Cause, 'names' | 'hints' | 'group'>;
+export type PickedCause = Omit<MysteryCause, 'names' | 'hints' | 'group'>;
 
 export interface Variant extends Omit<Mystery, 'names' | 'causes'> {
   readonly seed: number;
@@ -29,14 +29,14 @@ export function variantOf({ names, causes, ...mystery }: Mystery, seed: number):
 export const seedsToCover = ({ causes }: Mystery): number =>
   Math.max(...groupsOf(causes).map((group) => group.length));
 
-const groupsOf = (causes: readonly Cause[]): Cause[][] =>
+const groupsOf = (causes: readonly MysteryCause[]): MysteryCause[][] =>
   [...new Set(causes.map(({ group }) => group))].map((name) => causes.filter(({ group }) => group === name));
 
 /** Each group is shifted by its own digit of the seed, so that every combination comes up. */
-function causeIn(group: readonly Cause[], groupIndex: number, seed: number): Cause {
+function causeIn(group: readonly MysteryCause[], groupIndex: number, seed: number): MysteryCause {
   const turn = Math.abs(seed - 1);
   const shift = groupIndex === 0 ? 0 : Math.floor(turn / group.length ** groupIndex);
-  return group[(turn + shift) % group.length] as Cause;
+  return group[(turn + shift) % group.length] as MysteryCause;
 }
 
 /** A value can use the names that come before it. */

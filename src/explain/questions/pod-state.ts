@@ -1,7 +1,11 @@
 /** How a Pod is doing, according to its stored status. */
 
 import type { KubeObject, Pod } from '#engine';
-import type { ContainerStateWaiting, ContainerStatus } from '../../engine/api/generated/core-v1.ts';
+import type {
+  ContainerStateWaiting,
+  ContainerStatus,
+  PodCondition,
+} from '../../engine/api/generated/core-v1.ts';
 import type { Run } from './run.ts';
 import { writesOf } from './versions.ts';
 
@@ -21,18 +25,10 @@ const onItsWay = ['ContainerCreating', 'PodInitializing'];
 export const isPod = (object: KubeObject | undefined): object is Pod =>
   object?.kind === 'Pod' && object.apiVersion === 'v1';
 
-interface WithConditions {
-  readonly status?:
-    | { readonly conditions?: readonly { readonly type?: string; readonly status?: string }[] }
-    | undefined;
-}
+export const conditionOf = (object: unknown, type: string): PodCondition | undefined =>
+  (object as Partial<Pod> | undefined)?.status?.conditions?.find((condition) => condition.type === type);
 
-/** The status of one of an object's conditions: `True`, `False` or `Unknown`. */
-export const conditionOf = (object: unknown, type: string): string | undefined =>
-  (object as WithConditions | undefined)?.status?.conditions?.find((condition) => condition.type === type)
-    ?.status;
-
-export const isReady = (object: unknown): boolean => conditionOf(object, 'Ready') === 'True';
+export const isReady = (object: unknown): boolean => conditionOf(object, 'Ready')?.status === 'True';
 
 /** The init containers come first. */
 export const containerStatusesOf = (pod: Partial<Pod> | undefined): ContainerStatus[] => [
@@ -68,7 +64,8 @@ export function stateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'stopping';
   if (pod.status?.phase === 'Succeeded') return 'finished';
   if (troubleOf(pod)) return 'failing';
-  if (!pod.spec?.nodeName) return conditionOf(pod, 'PodScheduled') === 'False' ? 'unschedulable' : 'pending';
+  if (!pod.spec?.nodeName)
+    return conditionOf(pod, 'PodScheduled')?.status === 'False' ? 'unschedulable' : 'pending';
   if (isReady(pod)) return 'ready';
   return pod.status?.phase === 'Running' ? 'not ready' : 'starting';
 }

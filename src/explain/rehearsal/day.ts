@@ -1,8 +1,9 @@
 /** Runs the four events once, each on a new cluster. */
+
+import type { Cause } from '../why/causes/cause.ts';
 import { busiestNode } from './commands.ts';
 import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './events.ts';
-import { type Fault, faultOf, sideFaultOf } from './faults.ts';
-import { obstacleOf } from './obstacles.ts';
+import { type Fault, faultOf, sideFaultOf, warningsOf } from './faults.ts';
 import type { Plan, Subject } from './plan.ts';
 import { type EventName, type EventResult, eventNames, isFatal } from './report.ts';
 import { sentenceOf } from './sentences.ts';
@@ -28,8 +29,9 @@ export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}
     void day.entries.push({ key, result: { event, ending: null, sentence, shots: [] }, faults: [] });
   const play = async (event: EventName, act: typeof start, stage: Stage, subjects: readonly Subject[]) => {
     if (subjects.length > 0)
-      await act(stage, subjects, (subject, ending) => {
-        day.entries.push(entryOf({ stage, subject, event, ending, takes: stage.takesOf(subject) }));
+      await act(stage, subjects, async (subject, ending) => {
+        const cause = ending === 'ok' ? undefined : await stage.causeOf(subject);
+        day.entries.push(entryOf({ stage, subject, event, ending, cause, takes: stage.takesOf(subject) }));
       });
     onEvent(day);
   };
@@ -75,13 +77,15 @@ function entryOf(played: Played): Entry {
   const sentence = doubt ? `We can't tell. ${doubt}` : sentenceOf(played);
   const result = { event, ending: doubt ? null : played.ending, sentence, shots: shotsOf(played, sentence) };
   const faults = doubt ? [] : [faultOf(played), sideFaultOf(played)].flatMap((fault) => fault ?? []);
-  return { key: subject.key, result, faults };
+  return { key: subject.key, result, faults: [...faults, ...warningsOf(played)] };
 }
+
+const dependsOnCluster = ({ kind, blame }: Cause): boolean =>
+  blame === 'not simulated' || ['gated', 'other scheduler', 'readiness gate'].includes(kind);
 
 /** Why an ending may only be due to our stand-ins. */
 function doubtAbout(played: Played): string | undefined {
-  const obstacle = played.ending === 'stuck' ? obstacleOf(played) : undefined;
-  if (obstacle?.isOurs) return obstacle.text || obstacle.title;
+  if (played.ending === 'stuck' && played.cause && dependsOnCluster(played.cause)) return played.cause.text;
   const unknown = played.subject.unknowns[played.event];
   if (unknown && !isFatal(played.ending)) return unknown;
   const hasUnknownHook = played.subject.containers.some(({ container: { lifecycle } }) => {

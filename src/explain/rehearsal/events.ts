@@ -1,8 +1,5 @@
-/** The four events. Each one acts on a cluster whose workloads have started, and says how it ended for each of them. */
-import type { Pod } from '#engine';
-import type { Service } from '../../engine/api/generated/core-v1.ts';
-import { objectKey } from '../../engine/api/object.ts';
-import { selectedBy } from '../manifest/service-mismatches.ts';
+import type { Mismatch } from '../manifest/mismatch.ts';
+import type { Cause } from '../why/causes/cause.ts';
 import { busiestNode, drainTurn, rolloutCommand } from './commands.ts';
 import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
 import type { Subject } from './plan.ts';
@@ -16,9 +13,11 @@ export interface Played {
   readonly event: EventName;
   readonly ending: Ending;
   readonly takes: readonly Take[];
+  /** Why a Pod is waiting, if one is. */
+  readonly cause: Cause | undefined;
 }
 
-type Tell = (subject: Subject, ending: Ending) => void;
+type Tell = (subject: Subject, ending: Ending) => Promise<void> | void;
 type Play = (stage: Stage, subjects: readonly Subject[], tell: Tell) => Promise<void>;
 
 /** In seconds. Noticing a dead node takes 50, and a disk or a quota is released about 6 minutes after the eviction. */
@@ -34,40 +33,11 @@ export const start: Play = async (stage, subjects, tell) => {
   // An autoscaler says what it lacks once it has seen the Pods' metrics.
   if (subjects.some(({ autoscaler }) => autoscaler)) await stage.cluster.sleep('45s');
   for (const subject of subjects)
-    tell(subject, !stage.isWhole(subject) ? 'stuck' : deadEndOf(stage, subject) ? 'unreachable' : 'ok');
+    await tell(subject, !stage.isWhole(subject) ? 'stuck' : deadEndOf(stage, subject) ? 'unreachable' : 'ok');
 };
 
-/** The first of a workload's Services that leads nowhere, and the index of its port if it does select the Pods. */
-export function deadEndOf(
-  stage: Stage,
-  subject: Subject,
-): { service: Service; document: number; port?: number } | undefined {
-  const pods = new Map(stage.watch.list<Pod>('Pod').map((pod) => [objectKey(pod), pod]));
-  for (const [service, document] of subject.services) {
-    if (selectedBy(service, service.spec?.selector ?? {}, [subject]).length === 0)
-      return { service, document };
-    const rules = stage.watch.rules.filter(
-      (rule) => rule.service === `${subject.namespace}/${service.metadata.name}`,
-    );
-    const ports = service.spec?.ports ?? [];
-    const dead = ports.filter((each) => {
-      const own = rules.filter((rule) => rule.port === each.port && rule.protocol === 'TCP');
-      const answers = own
-        .flatMap(({ endpoints }) => endpoints)
-        .some((endpoint) => {
-          const pod = pods.get(endpoint.pod ?? '');
-          return pod && stage.watch.listens(pod, endpoint.port);
-        });
-      return own.length > 0 && !answers;
-    });
-    // An app may listen on a number that it doesn't declare, so that only counts if none of the Service's ports works.
-    const port = dead.find(
-      ({ targetPort }) => typeof targetPort === 'string' || dead.length === ports.length,
-    );
-    if (port) return { service, document, port: ports.indexOf(port) };
-  }
-  return undefined;
-}
+export const deadEndOf = ({ plan }: Stage, { document }: Subject): Mismatch | undefined =>
+  plan.mismatches.find(({ isDeadEnd, workload }) => isDeadEnd && workload === document);
 
 /** Why `rollout restart` wouldn't replace all of a workload's Pods. */
 export function withoutRollout({ kind, workload }: Subject): string | undefined {
@@ -98,7 +68,7 @@ export const rollout: Play = async (stage, subjects, tell) => {
     stage.isWhole(each) && !stage.fleetOf(each).pods.some(({ uid }) => old.has(uid));
   for (const { workload } of subjects) await stage.cluster.kubectl(rolloutCommand(workload));
   await stage.until(() => subjects.every(isDone));
-  for (const subject of subjects) tell(subject, isDone(subject) ? smoothness(stage, subject) : 'stuck');
+  for (const subject of subjects) await tell(subject, isDone(subject) ? smoothness(stage, subject) : 'stuck');
 };
 
 export const drain: Play = async (stage, subjects, tell) => {
@@ -112,26 +82,26 @@ export const drain: Play = async (stage, subjects, tell) => {
     const left = (each: Subject): number =>
       stage.fleetOf(each).pods.filter(({ uid }) => toEvict.has(uid)).length;
     const allLeft = (): number => [...open].reduce((sum, each) => sum + left(each), 0);
-    const block = (isBlocked: (subject: Subject) => boolean): void => {
+    const block = async (isBlocked: (subject: Subject) => boolean): Promise<void> => {
       for (const subject of open)
-        if (left(subject) > 0 && isBlocked(subject) && open.delete(subject)) tell(subject, 'blocked');
+        if (left(subject) > 0 && isBlocked(subject) && open.delete(subject)) await tell(subject, 'blocked');
     };
     // kubectl refuses to drain a node with a bare Pod. With `--force`, we learn what happens to the other workloads.
     if ([...open].some((each) => each.kind === 'Pod' && left(each) > 0)) {
       const { exitCode } = await stage.cluster.kubectl(turn.empty(1));
-      block(({ kind }) => kind === 'Pod' && exitCode !== 0);
+      await block(({ kind }) => kind === 'Pod' && exitCode !== 0);
     }
     for (let before = Number.POSITIVE_INFINITY; open.size > 0 && allLeft() < before; ) {
       before = allLeft();
       const { exitCode } = await stage.cluster.kubectl(`${turn.empty(stage.patience)} --force`);
       if (exitCode === 0 || allLeft() === 0) break;
     }
-    block(() => true);
+    await block(() => true);
     if (open.size === 0) return;
     await stage.cluster.kubectl(turn.reopen);
   }
   await stage.until(() => [...open].every((each) => stage.isWhole(each)));
-  for (const subject of open) tell(subject, smoothness(stage, subject));
+  for (const subject of open) await tell(subject, smoothness(stage, subject));
 };
 
 /** All the subjects have the same busiest node. */
@@ -155,7 +125,7 @@ export const nodeLoss: Play = async (stage, subjects, tell) => {
     Math.min(3_600, Math.max(USUAL_TOLERATION, ...tolerated)) + RELEASED,
   );
   for (const subject of subjects)
-    tell(
+    await tell(
       subject,
       !hasRecovered(subject)
         ? 'never-recovers'

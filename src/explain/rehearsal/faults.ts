@@ -5,10 +5,11 @@ import { timeWords } from '../../runtime/time-words.ts';
 import type { Place } from '../manifest/lines.ts';
 import { namespaceOf, wellFormed } from '../manifest/templates.ts';
 import { workloadKey } from '../questions/fleet.ts';
+import { type Cause, cause, withBestFix } from '../why/causes/cause.ts';
+import { missingRequestIn } from '../why/messages/clues.ts';
 import { code, count } from '../words.ts';
 import { deadEndOf, type Played } from './events.ts';
 import { hasDeadRoute, microsWhile } from './measures.ts';
-import { obstacleOf } from './obstacles.ts';
 import type { Autoscaler } from './plan.ts';
 import * as remedies from './remedies.ts';
 import { field, type Remedy, strategyOf } from './remedies.ts';
@@ -53,58 +54,49 @@ const quiet = (id: string, title: string): Fault => ({
   remedies: [],
 });
 
+/** Only a mistake's fix is passed on. Advice such as "add a node" is about our cluster. */
+function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
+  const { kind, title, step, places, blame, quote = '' } = cause;
+  const said = step < 12 ? ` The API server says: ${code(quote)}.` : '';
+  const text = blame === 'mistake' && kind !== 'attached elsewhere' ? withBestFix(cause) : cause.text;
+  return { id: kind, rank, title: `${title}.`, text: text + said, step, places, remedies: [] };
+}
+
 function unreachable({ stage, subject }: Played): Fault | undefined {
   const end = deadEndOf(stage, subject);
   if (!end) return undefined;
-  const { service, document, port } = end;
-  const name = code(service.metadata.name);
-  const common = { rank: 'fatal', step: 24 } as const;
-  if (port === undefined)
-    return {
-      ...common,
-      id: `selector ${name}`,
-      title: `The Service ${name} selects no Pod.`,
-      text: "A Pod has to be in the Service's namespace, and have every label in its selector.",
-      places: [
-        { ...subject.at(), path: [...subject.at().path.slice(0, -1), 'metadata', 'labels'] },
-        field(document, 'spec.selector'),
-      ],
-      remedies: [remedies.selectPods(subject, document, 'spec.selector')],
-    };
-  const { port: own, targetPort = own } = service.spec?.ports?.[port] ?? {};
-  return {
-    ...common,
-    id: `port ${name} ${port}`,
-    title: `The Service ${name} sends requests to the port ${code(targetPort)}, which no container declares.`,
-    text:
-      typeof targetPort === 'string'
-        ? "A port's name only works if a container has it."
-        : "If your app listens there anyway, add it to the container's `ports`.",
-    places: [
-      ...subject.containers.map(({ place }) => ({ ...place, path: [...place.path, 'ports'] })),
-      field(document, `spec.ports[${port}]`),
-    ],
-    remedies: remedies.declaredPort(subject, service, document, port),
-  };
+  const [{ document, path }] = end.places;
+  const [service] = subject.services.find(([, index]) => index === document) ?? [];
+  const ofPort = service ? remedies.declaredPort(subject, service, document, Number(path[2])) : [];
+  const own =
+    end.kind === 'not selected' ? [remedies.selectPods(subject, document, 'spec.selector')] : ofPort;
+  return { ...faultFrom(end, 'fatal'), remedies: own };
+}
+
+/** The mismatches that no ending is blamed on. The first workload also gets those that belong to none. */
+export function warningsOf({ stage, subject, event, ending, cause }: Played): Fault[] {
+  const { mismatches, subjects } = stage.plan;
+  const blamed = ending === 'unreachable' ? deadEndOf(stage, subject) : cause;
+  return mismatches.flatMap((each, index) => {
+    const owner = subjects.find(({ document }) => document === each.workload) ?? subjects[0];
+    // An outage in a drain already names a budget that selects nothing.
+    const isDue = each.step === 28 ? event === 'drain' && ending !== 'outage' : event === 'start';
+    if (owner !== subject || !isDue || each.blame !== 'mistake' || each.places === blamed?.places) return [];
+    return { ...faultFrom(each, 'depends'), id: `${each.kind} ${code(index)}` };
+  });
 }
 
 function stuck(played: Played): Fault {
   const { subject, event } = played;
-  const {
-    id = 'unknown',
-    title = "The Pods don't all get ready.",
-    text = '',
-    places = [],
-  } = obstacleOf(played) ?? {};
+  const found = played.cause ?? cause({ step: 23, title: "The Pods don't all get ready" });
+  const { text, places, ...fault } = faultFrom(found, 'fatal');
   const isRollout = event === 'rollout';
   const canReorder = isRollout && subject.kind !== 'StatefulSet';
   const isSingle = played.stage.wanted(subject) === 1;
   return {
-    id,
-    rank: 'fatal',
-    title,
+    ...fault,
     text: canReorder ? `An old Pod only goes once a new one is ready. ${text}` : text,
-    step: isRollout ? 27 : /leaves no node/.test(title) ? 13 : 23,
+    step: isRollout ? 27 : fault.step,
     places: [
       replicasOf(played),
       ...(isRollout ? [field(subject.document, strategyOf(subject))] : []),
@@ -157,7 +149,7 @@ function blocked(played: Played): Fault {
       remedies: [],
     };
   const { currentHealthy = 0, desiredHealthy = 0 } = first.budget.status ?? {};
-  const obstacle = obstacleOf(played);
+  const obstacle = played.cause && faultFrom(played.cause, 'fatal');
   const isSingle = stage.wanted(subject) === 1;
   const second = isSingle ? remedies.secondReplica(subject) : [];
   const looser = remedies.oneAtATime(first.document);
@@ -252,7 +244,8 @@ function lost(played: Played): Fault {
   if (subject.kind === 'StatefulSet')
     return quiet('stateful', "A StatefulSet's Pod on a dead node isn't replaced until you delete the node.");
   if (subject.kind === 'Pod') return quiet('bare', 'Nothing replaces a bare Pod.');
-  const obstacle = obstacleOf(played);
+  const obstacle =
+    played.cause && played.cause.kind !== 'node not ready' ? faultFrom(played.cause, 'outage') : undefined;
   if (obstacle && stage.wanted(subject) === 1)
     return quiet('stranded', `After a node dies, it stays down. ${obstacle.title}`);
   return {
@@ -307,7 +300,7 @@ function blindAutoscaler({ stage, subject: { autoscaler, containers } }: Played)
   const stored = stage.watch
     .list<Autoscaler>('HorizontalPodAutoscaler')
     .find((each) => workloadKey(each) === workloadKey(autoscaler[0]));
-  const [, resource] = /missing request for (\w+)/.exec(JSON.stringify(stored?.status ?? {})) ?? [];
+  const resource = missingRequestIn(JSON.stringify(stored?.status));
   if (!resource) return undefined;
   return {
     id: 'autoscaler',

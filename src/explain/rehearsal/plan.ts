@@ -5,6 +5,8 @@ import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
 import { type Fit, fitCluster } from '../manifest/fit.ts';
 import { lateLabels } from '../manifest/late-labels.ts';
+import type { Mismatch } from '../manifest/mismatch.ts';
+import { mismatchesOf } from '../manifest/mismatches.ts';
 import { isWorker } from '../manifest/node-labels.ts';
 import { type Manifest, readManifest } from '../manifest/read.ts';
 import { type Budget, labelText, meantWorkload, selectedBy } from '../manifest/service-mismatches.ts';
@@ -39,6 +41,7 @@ export interface Plan {
   readonly setup: Setup;
   readonly subjects: readonly Subject[];
   readonly fit: Fit;
+  readonly mismatches: readonly Mismatch[];
   readonly assumptions: readonly string[];
 }
 
@@ -96,7 +99,15 @@ export function planOf(text: string, setup: Setup): Plan {
       : []),
     ...(needsControlPlane ? ["Besides the workers, there's one control-plane node."] : []),
   ];
-  return { manifest, setup, subjects, assumptions, fit: { ...fit, options: { nodes, standIns } } };
+  const mismatches = mismatchesOf(objects);
+  return {
+    manifest,
+    setup,
+    subjects,
+    mismatches,
+    assumptions,
+    fit: { ...fit, options: { nodes, standIns } },
+  };
 }
 
 function subjectOf(

@@ -1,5 +1,5 @@
 /** The reader's own lines for a finding. */
-import { lineOf, type Place } from '../manifest/lines.ts';
+import { lineOf, type Place, valueAt } from '../manifest/lines.ts';
 import type { Manifest } from '../manifest/read.ts';
 import type { Line } from './report.ts';
 
@@ -9,11 +9,7 @@ const LINES_OF_A_FIELD = 6;
 export function quotedLines(manifest: Manifest, places: readonly Place[]): Line[] {
   const lines = manifest.text.split('\n');
   const numbers = places.flatMap((place) => {
-    const value = place.path.reduce(
-      (inner: unknown, key) => Object(inner)[key],
-      manifest.objects[place.document],
-    );
-    const first = value === undefined ? undefined : lineOf(manifest, place);
+    const first = valueAt(manifest.objects, place) === undefined ? undefined : lineOf(manifest, place);
     if (first === undefined) return [];
     const own = lines[first - 1] ?? '';
     // A list's dashes may be in its key's column.

@@ -1,9 +1,10 @@
 /** A report as Markdown, which also reads well in a terminal. */
+
+import { stepPaths } from '../why/steps.ts';
 import { count } from '../words.ts';
 import {
   appWords,
   eventTitles,
-  explainingSteps,
   type Finding,
   quietLine,
   type Report,
@@ -61,7 +62,7 @@ function findingText(
 ): string[] {
   const scope = results.find(({ event, ending }) => event === events[0] && ending !== 'ok')?.scope;
   const width = Math.max(0, ...lines.map(({ number }) => nameLine(number).length));
-  const explains = site ? `[Step ${step}](${site}${explainingSteps[step]})` : `Step ${step} of the book`;
+  const explains = site ? `[Step ${step}](${site}${stepPaths[step]})` : `Step ${step} of the book`;
   return [
     `### ${title}`,
     [text, scope, `${explains} explains it.`].filter(Boolean).join(' '),

@@ -1,5 +1,6 @@
 /** What a rehearsal is asked, and what it answers. All of it is plain JSON. Sentences have `code` in backticks. */
 import type { Fleet } from '../questions/fleet.ts';
+import type { ExplainingStep } from '../why/steps.ts';
 
 export const eventTitles = {
   start: 'First start',
@@ -102,19 +103,9 @@ export interface Finding {
   readonly title: string;
   readonly text: string;
   readonly lines: readonly Line[];
-  readonly step: keyof typeof explainingSteps;
+  readonly step: ExplainingStep;
   readonly fix?: Fix;
 }
-
-export const explainingSteps = {
-  13: '3-handoff/filter/',
-  23: '5-first-breath/status-patch/',
-  24: '7-life/first-request/',
-  25: '7-life/deleting/',
-  26: '7-life/coming-back/',
-  27: '7-life/rollout/',
-  28: '7-life/node-dies/',
-} as const;
 
 export interface WorkloadReport {
   readonly key: string;

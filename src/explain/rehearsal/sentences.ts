@@ -12,8 +12,8 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
   switch (ending) {
     case 'unreachable':
       return wanted === 1
-        ? "The Pod runs, but the Service doesn't reach it."
-        : "The Pods run, but the Service doesn't reach them.";
+        ? "The Pod runs, but requests don't reach it."
+        : "The Pods run, but requests don't reach them.";
     case 'stuck':
       if (event === 'rollout') return 'The rollout never finishes.';
       return ready > 0 ? `Only ${ready} of ${wanted} Pods ever get ready.` : 'No Pod ever gets ready.';

@@ -1,9 +1,13 @@
 /** A new cluster with the manifest on it. It records how each workload's fleet changes. */
 import { Cluster, type Pod } from '#engine';
 import { BadInput } from '../manifest/bad-input.ts';
+import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../manifest/diagnosis.ts';
 import { prepare } from '../manifest/fit.ts';
 import { type Workload, wantedBy } from '../manifest/workloads.ts';
 import { type Fleet, type FleetPod, FleetWatch, workloadKey } from '../questions/fleet.ts';
+import { stateOf } from '../questions/pod-state.ts';
+import type { Cause } from '../why/causes/cause.ts';
+import { readKinds } from '../why/read/fields.ts';
 import type { Plan, Subject } from './plan.ts';
 
 export interface Take {
@@ -89,6 +93,16 @@ export class Stage {
 
   podsOf({ key }: Subject): Pod[] {
     return this.watch.list<Pod>('Pod').filter((pod) => this.watch.workloadOf(pod) === key);
+  }
+
+  /** What keeps the workload's next Pod from getting ready, going by the cluster's present state. */
+  async causeOf(subject: Subject): Promise<Cause | undefined> {
+    const { rejection } = this.fleetOf(subject);
+    const pod = this.podsOf(subject).find((each) => !['ready', 'stopping'].includes(stateOf(each)));
+    const stored = [...readKinds.keys()].flatMap((kind) => this.watch.list(kind));
+    const found = pod ? await causeOfPod(exportOf(stored), pod) : rejection && causeOfRejection(rejection);
+    const { manifest, mismatches } = this.plan;
+    return found ? inManifest(found, manifest.objects, subject.document, mismatches) : undefined;
   }
 
   stored<T extends Workload = Workload>({ kind, key }: Subject): T | undefined {

@@ -1,7 +1,7 @@
 /** What a reader should know about a run besides its story: what didn't work, and what we only imitate. */
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
 import { wantedBy } from '../manifest/workloads.ts';
-import { causeWords } from '../why/causes/words.ts';
+import { clueWords } from '../why/causes/words.ts';
 import { code, series } from '../words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
@@ -37,9 +37,9 @@ async function onSkippedKinds(outcome: Outcome): Promise<string[]> {
   const notes: string[] = [];
   const missing: string[] = [];
   for (const [name, document] of skipped) {
-    const cause = await ofUnknownKind(outcome, document);
-    if (cause.blame === 'missing') missing.push(name);
-    else notes.push(causeWords(cause).join(' '));
+    const clue = await ofUnknownKind(outcome, document);
+    if (clue.blame === 'missing') missing.push(name);
+    else notes.push(clueWords(clue).join(' '));
   }
   if (missing.length > 0)
     notes.push(

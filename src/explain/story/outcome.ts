@@ -1,6 +1,6 @@
 import type { Cluster } from '#engine';
 import type { Service } from '../../engine/api/generated/core-v1.ts';
-import type { Mismatch } from '../manifest/mismatches.ts';
+import type { Mismatch } from '../manifest/mismatch.ts';
 import type { Workload } from '../manifest/workloads.ts';
 import type { Attempt } from './read/documents.ts';
 import { type Family, familyOf, hasArrived } from './read/family.ts';

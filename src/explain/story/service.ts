@@ -5,7 +5,7 @@ import type { NetworkPolicy } from '../../engine/api/generated/networking-v1.ts'
 import { objectKey } from '../../engine/api/object.ts';
 import { labelSelector } from '../../engine/api/selectors.ts';
 import { isPort } from '../../engine/cni/network-policies.ts';
-import type { Mismatch } from '../manifest/mismatches.ts';
+import type { Mismatch } from '../manifest/mismatch.ts';
 import { type PodTemplate, templateOf } from '../manifest/workloads.ts';
 import type { Attempt } from './read/documents.ts';
 import { definedOnly } from './read/pods.ts';
@@ -34,7 +34,7 @@ export function serviceFor(
   });
   const isMeant = (document: number): boolean =>
     mismatches.some(
-      ({ place, workload = -1 }) => place.document === document && attempts[workload] === followed,
+      ({ places: [place], workload = -1 }) => place.document === document && attempts[workload] === followed,
     );
   const found =
     services.find(({ service }) => template && selects(service, template)) ??

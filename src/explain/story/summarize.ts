@@ -4,13 +4,10 @@ import { timeWords } from '../../runtime/time-words.ts';
 import { exportedAnswers } from '../manifest/exported-pods.ts';
 import type { Fit } from '../manifest/fit.ts';
 import { lineOf, type Place, pathOf } from '../manifest/lines.ts';
-import type { Mismatch } from '../manifest/mismatches.ts';
 import type { Manifest } from '../manifest/read.ts';
-import { referencesOf } from '../manifest/references.ts';
-import { templatesOf } from '../manifest/templates.ts';
 import { templatePath, wantedBy } from '../manifest/workloads.ts';
 import type { Answer } from '../why/answer.ts';
-import { agreeing } from '../why/words.ts';
+import { rowSentence } from '../why/rows.ts';
 import { code, count } from '../words.ts';
 import type { Outcome } from './outcome.ts';
 import type { Attempt } from './read/documents.ts';
@@ -73,13 +70,8 @@ export async function summarize(
       });
     const ending = await endingOf(attempt);
     // The reader's cluster probably has the definition, and a note says that ours doesn't.
-    if (ending.verdict?.causes[0]?.kind === 'custom kind' && attempt !== followed) continue;
-    const {
-      text,
-      isWell,
-      scene,
-      place = { document, path: ['kind'] },
-    } = resultOf(ending, document, mismatches);
+    if (ending.verdict?.kind === 'custom kind' && attempt !== followed) continue;
+    const { text, isWell, scene, place = { document, path: ['kind'] } } = resultOf(ending);
     if (ending.outcome.request) requests.add(document);
     results.push({
       ...lineAt(text, place, document, scene),
@@ -107,7 +99,7 @@ export async function summarize(
   return {
     results: results.toSorted((a, b) => Number(a.isWell) - Number(b.isWell)),
     warnings: [...warned.map(({ line }) => line), ...others],
-    mismatches: mismatches.map(({ text, fix, place, workload = -1, blocks }) => {
+    mismatches: mismatches.map(({ text, fixes: [fix], places: [place], workload = -1, blocks }) => {
       const result = results.find(({ scene }) => scene?.follow === workload);
       const isService = attempts[place.document]?.kind === 'Service';
       const id = isService
@@ -126,22 +118,21 @@ export async function summarize(
 const quoted = (message: string): string => message.replaceAll('`', '"');
 
 const exportedWords = ({ headline, notes = [], rows = [] }: Answer): string =>
-  [
-    `Its exported status says that ${headline.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`,
-    ...rows.map((row) => `${count(row.count, 'node')} ${agreeing(row.count, row.text)}.`),
-    ...notes.map(({ text }) => text),
-  ].join(' ');
+  [`Its exported status says: ${headline}`, ...rows.map(rowSentence), ...notes.map(({ text }) => text)].join(
+    ' ',
+  );
 
-function resultOf({ outcome, verdict }: Ending, document: number, mismatches: readonly Mismatch[]): Result {
+function resultOf({ outcome, verdict }: Ending): Result {
   const { run, family, request, followed } = outcome;
   const owner = family.owners.at(-1)?.last;
   const pods = family.pods.map(({ last }) => last);
   const arrived = pods.filter(hasArrived).length;
   const wanted = Math.max((owner && wantedBy(owner)) ?? 1, arrived);
   const isDone = pods[0]?.status?.phase === 'Succeeded';
-  const state = isDone ? 'Completed.' : owner ? `${arrived} of ${count(wanted, 'Pod')} ready.` : 'Ready.';
+  const progress = isDone ? 'Completed' : owner ? `${arrived} of ${count(wanted, 'Pod')} ready` : 'Ready';
+  const state = `${progress}.`;
   if (verdict) {
-    const { obstacle, label, reason, fix, message, causes } = verdict;
+    const { obstacle, label, kind, text, fixes, quote = '' } = verdict;
     const isRejected = obstacle === 'input' || obstacle === 'rejection';
     const start =
       obstacle === 'service'
@@ -158,19 +149,19 @@ function resultOf({ outcome, verdict }: Ending, document: number, mismatches: re
       'quota',
       'pod security',
       'wrong type',
-    ].includes(causes.at(-1)?.kind ?? '');
+    ].includes(kind);
     return {
       text: [
         start,
-        causes.find(({ kind }) => kind === 'mismatch')?.value ?? reason,
-        needsMessage && `Kubernetes says: ${quoted(message).slice(0, 400).replace(/\.?$/, '.')}`,
-        fix,
+        text,
+        needsMessage && `Kubernetes says: ${quoted(quote).slice(0, 400).replace(/\.?$/, '.')}`,
+        fixes[0],
       ]
         .filter(Boolean)
         .join(' '),
-      isWell: causes[0]?.kind === 'no pod wanted',
+      isWell: kind === 'no pod wanted',
       scene: obstacle === 'no pod' ? `owners-${owner?.kind}` : sceneOfObstacle[obstacle],
-      place: placeOf(outcome, verdict, document, mismatches),
+      place: verdict.places[0],
     };
   }
   if (!followed.stored) return { text: 'It was already there.', isWell: true, scene: 'send' };
@@ -194,37 +185,7 @@ function resultOf({ outcome, verdict }: Ending, document: number, mismatches: re
   const text = isJob
     ? "Running. It hadn't finished when we stopped watching."
     : hasStandIn
-      ? state.replace(/\.$/, ', with a stand-in.')
+      ? `${progress}, with a stand-in.`
       : state;
   return { text, isWell: true, scene: 'report' };
-}
-
-/** The field that a verdict is about. */
-function placeOf(
-  { attempts, followed, service }: Outcome,
-  { causes, container, obstacle }: StoryVerdict,
-  document: number,
-  mismatches: readonly Mismatch[],
-): Place | undefined {
-  const mismatch = mismatches.find(({ text }) => causes.some(({ value }) => value === text));
-  if (mismatch) return mismatch.place;
-  const { field = '', object } = causes.findLast((each) => each.field) ?? {};
-  const policy = attempts.findIndex(({ kind, name }) => kind === 'NetworkPolicy' && name === causes[0]?.name);
-  if (obstacle === 'service' && policy >= 0) return { document: policy, path: pathOf(field) };
-  if (object === 'Service')
-    return {
-      document: attempts.findIndex(({ stored }) => stored?.last.metadata.uid === service?.metadata.uid),
-      path: pathOf(field),
-    };
-  if (obstacle === 'input' || obstacle === 'rejection' || causes[0]?.kind === 'no pod wanted')
-    return { document, path: field ? pathOf(field) : ['kind'] };
-  const [template] = templatesOf([followed.object]);
-  if (!template || obstacle === 'service') return undefined;
-  const reference = referencesOf(template).find(({ name }) => causes.some((each) => each.name === name));
-  const own =
-    template.containers.find((each) => each.container.name === (container ?? causes[0]?.name)) ??
-    template.containers.find(({ isInit }) => !isInit);
-  const inContainer = own && (field || container) && [...own.place.path, ...pathOf(field)];
-  const inPod = /^(?:spec|metadata)\./.test(field) && [...templatePath(followed.object), ...pathOf(field)];
-  return { document, path: reference?.place.path || inPod || inContainer || template.at().path };
 }

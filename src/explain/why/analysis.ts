@@ -1,6 +1,7 @@
 /** "Why is my Pod pending?" for one cluster: which Pods are waiting, and the answer for each. */
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { conditionOf } from '../questions/pod-state.ts';
 import type { Answer } from './answer.ts';
 import { beingDeleted } from './being-deleted.ts';
 import type { ClusterExport } from './cluster-export.ts';
@@ -8,7 +9,7 @@ import { DryRun } from './dry-run.ts';
 import { fromEvents, showsNode } from './from-events.ts';
 import { groupBy } from './group-by.ts';
 import { onNode } from './on-node.ts';
-import { conditionOf, controllerOf, hasFinished } from './pods.ts';
+import { controllerOf, hasFinished } from './pods.ts';
 import { withoutNode } from './without-node.ts';
 
 export interface ListedPod {

@@ -4,16 +4,12 @@ import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-po
 import type { Cause } from './causes/cause.ts';
 import type { AnswerStep } from './steps.ts';
 
-export interface Answer {
+export interface Answer extends Cause {
   readonly headline: string;
-  /** The cause in a few words, for a list of Pods. */
-  readonly summary: string;
   /** The step that the Pod is at. */
   readonly step: AnswerStep;
   /** Whether the Pod is ready without a restart, or has succeeded. */
   readonly isWell?: boolean;
-  /** What the sentences say, as data. */
-  readonly causes?: readonly Cause[];
   readonly notes?: readonly Note[];
   readonly rows?: readonly Row[];
   /** The first sentence of the FailedScheduling event that our scheduler would write. */
@@ -32,7 +28,6 @@ export interface Note {
   /** A message from the reader's cluster. */
   readonly quote?: string | undefined;
   readonly command?: string | undefined;
-  readonly cause?: Cause;
 }
 
 /** Nodes that can't run the Pod for the same reason. */

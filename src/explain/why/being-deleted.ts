@@ -3,8 +3,9 @@ import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import type { Answer, Note } from './answer.ts';
-import { type Cause, cause } from './causes/cause.ts';
-import { causeWords } from './causes/words.ts';
+import { cause } from './causes/cause.ts';
+import { type Clue, clue } from './causes/clue.ts';
+import { clueWords } from './causes/words.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { hasFinished, readinessOf } from './pods.ts';
 import { exportTime } from './timings.ts';
@@ -12,42 +13,37 @@ import { kubectl } from './words.ts';
 
 export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const { name, finalizers = [] } = pod.metadata;
-  const causes = [
+  const clues = [
     ...onItsNode(cluster, pod),
-    ...(finalizers.length > 0 ? [cause('finalizers', { value: finalizers.join() })] : []),
+    ...(finalizers.length > 0 ? [clue('finalizers', { value: finalizers.join() })] : []),
   ];
   const failure = cluster.eventsOf(pod).findLast(({ reason = '' }) => /^Failed(?:Kill|PreStop)/.test(reason));
-  const notes = causes.map(
+  const notes = clues.map(
     (each, index): Note => ({
-      text: causeWords(each).join(' ').trim(),
+      text: clueWords(each).join(' ').trim(),
       quote: index === 0 ? failure?.message : undefined,
     }),
   );
   // `kubectl describe` doesn't show finalizers.
-  if (cluster.sources.has(objectKey(pod)) || causes.length === 0)
+  if (cluster.sources.has(objectKey(pod)) || clues.length === 0)
     notes.push({
       text: "If it doesn't go away, check whether it has finalizers:",
       command: `${kubectl('get pod', pod)} -o jsonpath={.metadata.finalizers}`,
     });
-  return {
-    headline: `${code(name)} is being deleted.`,
-    summary: 'Being deleted',
-    step: pod.spec.nodeName ? 16 : 13,
-    causes,
-    notes,
-  };
+  const step = pod.spec.nodeName ? 16 : 13;
+  return cause({ headline: `${code(name)} is being deleted.`, title: 'Being deleted', step, clues, notes });
 }
 
 /** The kubelet sets the grace period to 0 once it's done with the Pod. */
-function onItsNode(cluster: ClusterExport, pod: ReadonlyPod): Cause[] {
+function onItsNode(cluster: ClusterExport, pod: ReadonlyPod): Clue[] {
   const { deletionGracePeriodSeconds: seconds, deletionTimestamp } = pod.metadata;
   const { nodeName: name } = pod.spec;
   if (!name || seconds === 0) return [];
   const node = cluster.get('nodes', name);
   const value = readinessOf(node);
   if (value === 'Unknown' || (!node && !cluster.lacks('nodes')))
-    return [cause('unconfirmed', { object: 'Node', name, value })];
+    return [clue('unconfirmed', { object: 'Node', name, value })];
   // The timestamp is the end of the grace period.
-  if (Date.parse(deletionTimestamp ?? '') / 1000 < exportTime(cluster)) return [cause('not stopped')];
-  return hasFinished(pod) ? [] : [cause('grace period', { value: seconds?.toString() })];
+  if (Date.parse(deletionTimestamp ?? '') / 1000 < exportTime(cluster)) return [clue('not stopped')];
+  return hasFinished(pod) ? [] : [clue('grace period', { value: seconds?.toString() })];
 }

@@ -2,10 +2,10 @@
 import { isFullyBound } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { claimNameOf, classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
-import { cause, type Evidence } from './causes/cause.ts';
+import { clue, type Evidence } from './causes/clue.ts';
 import type { ClaimProblem, Remark } from './causes/unscheduled.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
-import type { Requirement } from './obstacle.ts';
+import type { Requirement } from './pods.ts';
 
 export interface PodClaim {
   readonly name: string;
@@ -75,7 +75,7 @@ export const claimRemarks = (pod: ReadonlyPod, cluster: ClusterExport): Remark[]
       claim,
       problem,
       quote,
-      cause: cause('unusable claim', lackingPart(podClaim)),
+      clue: clue('unusable claim', lackingPart(podClaim)),
     };
   });
 

@@ -7,14 +7,14 @@ import type {
   PersistentVolumeClaim,
   Pod,
 } from '../../engine/api/generated/core-v1.ts';
-import { type DeepReadonly, type KubeObject, objectKey } from '../../engine/api/object.ts';
+import { type DeepReadonly, isJsonObject, type KubeObject, objectKey } from '../../engine/api/object.ts';
 import type { PodDisruptionBudget } from '../../engine/api/types/policy-v1.ts';
 import type { PriorityClass } from '../../engine/api/types/scheduling-v1.ts';
 import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
 import { type ReadConfiguration, readConfiguration } from './read/configuration.ts';
 import { setDefaults } from './read/defaults.ts';
 import { type Resource, readKinds } from './read/fields.ts';
-import { FieldError, InputError, isRecord, pick } from './read/shape.ts';
+import { FieldError, InputError, pick } from './read/shape.ts';
 
 interface Types {
   pods: Pod;
@@ -44,8 +44,8 @@ export class ClusterExport {
 
   /** Adds an object or a list of them. Kinds that no answer needs are dropped. */
   add(value: unknown, itemKind?: string): void {
-    if (Array.isArray(value)) for (const item of value) if (isRecord(item)) this.add(item, itemKind);
-    if (!isRecord(value)) return;
+    if (Array.isArray(value)) for (const item of value) if (isJsonObject(item)) this.add(item, itemKind);
+    if (!isJsonObject(value)) return;
     const kind = typeof value['kind'] === 'string' ? value['kind'] : itemKind;
     if ('items' in value) {
       this.isCutOff ||= kind === undefined && 'apiVersion' in value;
@@ -57,7 +57,7 @@ export class ClusterExport {
   #addObject(kind: string, value: Record<string, unknown>): void {
     const read = readKinds.get(kind);
     if (!read) return rejectMisspelled(kind);
-    const name = isRecord(value['metadata']) ? value['metadata']['name'] : undefined;
+    const name = isJsonObject(value['metadata']) ? value['metadata']['name'] : undefined;
     if (!name) throw new InputError(`One ${kind} doesn't have a name. Was the file edited or cut off?`);
     try {
       const object = Object.assign(pick(value, read.fields) as KubeObject, { kind });

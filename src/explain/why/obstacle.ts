@@ -1,7 +1,3 @@
-/** What exactly keeps a Pod off a node. The scheduler decides that something does; this finds the names. */
-
-import type { NodeSelectorRequirement } from '../../engine/api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../engine/api/object.ts';
 import {
   type AffinityTerm,
   affinityTermsOf,
@@ -12,7 +8,7 @@ import { HostPorts, hostPortsOf, type NodeInfo } from '../../engine/plugin-api/s
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { findUntoleratedTaint } from '../../engine/plugin-api/scheduling/taints.ts';
 import type { DryRun } from './dry-run.ts';
-import { nodeAffinityTerms } from './pods.ts';
+import { nodeAffinityTerms, type Requirement } from './pods.ts';
 
 export interface Obstacle {
   readonly run: DryRun;
@@ -21,8 +17,6 @@ export interface Obstacle {
   /** The scheduler's reasons. The first one is the obstacle. */
   readonly reasons: readonly string[];
 }
-
-export type Requirement = DeepReadonly<NodeSelectorRequirement>;
 
 export const untoleratedTaints = ({ pod, node }: Obstacle) =>
   node.taints.filter((taint) => findUntoleratedTaint([taint], pod.spec.tolerations));

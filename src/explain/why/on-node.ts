@@ -1,10 +1,11 @@
 /** The answer for a Pod that has a node. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { capitalized, code } from '../words.ts';
+import { code } from '../words.ts';
 import type { Answer } from './answer.ts';
+import { causeOnNode, withBestFix } from './causes/cause.ts';
 import { diagnose } from './causes/diagnose.ts';
 import { type Diagnosis, stages } from './causes/stages.ts';
-import { explanation, stageWords } from './causes/words.ts';
+import { stageWords } from './causes/words.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { hasFinished } from './pods.ts';
 import { timingsOf } from './timings.ts';
@@ -12,8 +13,9 @@ import { argument, kubectl } from './words.ts';
 
 export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const found = diagnose(cluster, pod);
-  const { stage, cause, quote } = found;
-  const [step] = stages[stage];
+  const { stage, quote } = found;
+  const cause = causeOnNode(found, pod);
+  const { step } = cause;
   const [state] = stageWords(found, pod);
   const isGuess = stage === 'before sandbox' || stage === 'before image';
   const isUp =
@@ -26,11 +28,9 @@ export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const text = "The export has no events from the Pod's kubelet. They would show the exact step:";
   return {
     headline: `${code(pod.metadata.name)} is ${state}.`,
-    summary: capitalized(state),
-    step,
+    ...cause,
     ...((stage === 'ready' || stage === 'succeeded') && { isWell: true }),
-    causes: cause ? [cause] : [],
-    notes: [{ text: `${where} ${explanation(found, pod)}`, quote, command: commandFor(found, pod) }],
+    notes: [{ text: `${where} ${withBestFix(cause)}`, quote, command: commandFor(found, pod) }],
     timings: timingsOf(cluster, pod, cluster.eventsOf(pod), isDone ? undefined : step),
     doubts: isGuess ? [{ text, command: kubectl('describe pod', pod) }] : [],
   };

@@ -1,7 +1,9 @@
 /** Facts about a Pod that several answers need. */
-import type { Node } from '../../engine/api/generated/core-v1.ts';
+import type { Node, NodeSelectorRequirement } from '../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+
+export type Requirement = DeepReadonly<NodeSelectorRequirement>;
 
 export const DEFAULT_SCHEDULER = 'default-scheduler';
 /** The name of a Pod whose events were pasted without it. */
@@ -15,9 +17,6 @@ export const priorityOf = ({ spec }: ReadonlyPod): number => spec.priority ?? 0;
 
 export const hasFinished = ({ status }: ReadonlyPod): boolean =>
   status?.phase === 'Succeeded' || status?.phase === 'Failed';
-
-export const conditionOf = ({ status }: ReadonlyPod, type: string) =>
-  status?.conditions?.find((condition) => condition.type === type);
 
 export const readinessOf = (node: DeepReadonly<Node> | undefined): string | undefined =>
   node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;

@@ -4,6 +4,7 @@ import type { NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
 import { podRequests, type Resource } from '../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
+import { insufficientResources } from './messages/refusals.ts';
 
 export interface Shortage {
   readonly resource: string;
@@ -13,9 +14,6 @@ export interface Shortage {
 }
 
 const MEBIBYTE = 1_048_576;
-
-export const insufficientResources = (reasons: readonly string[]): string[] =>
-  reasons.flatMap((reason) => /^Insufficient (.+)/.exec(reason)?.[1] ?? []);
 
 export const shortagesOf = (pod: ReadonlyPod, node: NodeInfo, reasons: readonly string[]): Shortage[] =>
   insufficientResources(reasons).map((resource) => ({

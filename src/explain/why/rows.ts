@@ -3,12 +3,24 @@ import type { PodAffinityTerm } from '../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../engine/api/object.ts';
 import { selectorText } from '../../engine/api/selector-text.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { count } from '../words.ts';
 import type { Row } from './answer.ts';
 import { alsoWords, detailWords, objectionWords } from './causes/node-words.ts';
 import type { NodeDetail, Objection, PodGroup } from './causes/unscheduled.ts';
 import { claimsOf, placeOf } from './claims.ts';
 import type { Attempt, DryRun } from './dry-run.ts';
 import { groupBy } from './group-by.ts';
+import {
+  CORDON_TAINT,
+  insufficientResources,
+  isControlPlaneTaint,
+  isProblemTaint,
+  progressOf,
+  type Refusal,
+  refusalOf,
+  taintIn,
+} from './messages/refusals.ts';
+import type { CountedReason } from './messages/scheduler.ts';
 import {
   type Obstacle,
   portUsers,
@@ -20,16 +32,7 @@ import {
   untoleratedTaints,
 } from './obstacle.ts';
 import { hardSpreadConstraints, podAffinityTerms } from './pods.ts';
-import {
-  CORDON_TAINT,
-  isControlPlaneTaint,
-  isProblemTaint,
-  progressOf,
-  type Refusal,
-  refusalOf,
-} from './reasons.ts';
-import type { CountedReason } from './reported.ts';
-import { insufficientResources, missingShare, shortagesOf } from './resources.ts';
+import { missingShare, shortagesOf } from './resources.ts';
 import { agreeing, requirementText, taintText } from './words.ts';
 
 /** One reason gets at most this many rows, such as one for each taint. If there are more, they share a row. */
@@ -106,8 +109,8 @@ const details: ByRefusal<NodeDetail> = {
 /** All that one plugin's reasons show without the node. */
 function objectionIn(reasons: readonly string[]): Objection {
   const [refusal, resources] = [refusalOf(reasons[0]), insufficientResources(reasons)];
-  const [, key, value] = /taint \{(.*?): (.*?)\}/.exec(reasons[0] ?? '') ?? [];
-  if (key !== undefined) return { kind: 'taints', taints: [value ? `${key}=${value}` : key] };
+  const taint = taintIn(reasons[0]);
+  if (taint) return { kind: 'taints', taints: [taint] };
   if (refusal === 'other') return { kind: 'unknown', reasons };
   if (refusal === 'podCount' && reasons.length > 1) return { kind: 'pods and resources', resources };
   return refusal === 'resources' ? { kind: 'resources', resources } : { kind: 'general', refusal };
@@ -151,7 +154,7 @@ export function rowsOf(
     .sort((a, b) => a.missing - b.missing || byName(a.name, b.name));
   const groups = [...groupBy(nodes, ({ reasons }) => reasons.join()).values()]
     .flatMap((sameReason) => {
-      const variants = [...groupBy(sameReason, ({ objection }) => objectionWords(objection)).values()];
+      const variants = [...groupBy(sameReason, ({ objection }) => JSON.stringify(objection)).values()];
       const [{ reasons }] = sameReason;
       return variants.length > VARIANTS_MAX
         ? [{ group: sameReason, reasons, objection: objectionIn(reasons), isShared: true }]
@@ -179,6 +182,8 @@ export function rowsOf(
     };
   });
 }
+
+export const rowSentence = (row: Row): string => `${count(row.count, 'node')} ${row.text}.`;
 
 /** A row for a count in the scheduler's message, which names no nodes. */
 export const reportedRow = ({ count, reasons }: CountedReason): Row => ({

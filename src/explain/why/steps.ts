@@ -1,5 +1,8 @@
-/** The steps that a Pod can be at, and their pages in the book. */
+/** The steps that explain a cause, and their pages in the book. */
 export const stepPaths = {
+  1: '1-client/command-line/',
+  8: '2-gate/defaulting-and-validation/',
+  9: '2-gate/validating-admission/',
   12: '3-handoff/watch-fan-out/',
   13: '3-handoff/filter/',
   15: '3-handoff/bind/',
@@ -11,12 +14,18 @@ export const stepPaths = {
   21: '5-first-breath/runc/',
   22: '5-first-breath/pleg/',
   23: '5-first-breath/status-patch/',
+  24: '7-life/first-request/',
+  25: '7-life/deleting/',
+  26: '7-life/coming-back/',
+  27: '7-life/rollout/',
+  28: '7-life/node-dies/',
 } as const;
 
-export type AnswerStep = keyof typeof stepPaths;
+export type ExplainingStep = keyof typeof stepPaths;
+export type AnswerStep = keyof typeof stepTopics;
 
 /** What follows "Step 13 explains". */
-export const stepTopics: Readonly<Record<AnswerStep, string>> = {
+export const stepTopics = {
   12: 'how the scheduler learns about a Pod',
   13: 'how the scheduler rules out nodes',
   15: 'how a Pod is bound to its node',

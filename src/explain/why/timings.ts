@@ -1,10 +1,10 @@
 /** How long a Pod's steps took. Kubernetes rounds these times to seconds, and most events expire after an hour. */
 import { humanDuration } from '../../engine/api/tables.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { conditionOf } from '../questions/pod-state.ts';
 import { capitalized, series } from '../words.ts';
 import type { Timing } from './answer.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
-import { conditionOf } from './pods.ts';
 import type { AnswerStep } from './steps.ts';
 
 const secondsOf = (time: string | null | undefined): number => Math.floor(Date.parse(time ?? '') / 1000);

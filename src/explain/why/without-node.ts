@@ -2,7 +2,8 @@
 import { objectKey } from '../../engine/api/object.ts';
 import { selectedNode } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { Answer, Row } from './answer.ts';
+import { conditionOf } from '../questions/pod-state.ts';
+import type { Answer } from './answer.ts';
 import { type Cause, cause } from './causes/cause.ts';
 import { gatesOf, noteOf, waitWords, whereToEdit } from './causes/scheduler-words.ts';
 import type { Remark, Scaling, Wait } from './causes/unscheduled.ts';
@@ -12,10 +13,17 @@ import { claimRemarks, claimsOf, distantVolumes } from './claims.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import type { Attempt, DryRun } from './dry-run.ts';
 import { gapsOf, hasUnknownScheduler, lacksVolumes } from './gaps.ts';
-import { conditionOf, DEFAULT_SCHEDULER, isTiedToNode, schedulerNameOf } from './pods.ts';
-import { type Refusal, refusalOf } from './reasons.ts';
-import { agree, isFromKarpenter, parseMessage, reportedMessage } from './reported.ts';
-import { reportedRow, rowsOf } from './rows.ts';
+import { type Refusal, refusalOf } from './messages/refusals.ts';
+import {
+  agree,
+  hasTriedPreemption,
+  isFromKarpenter,
+  parseMessage,
+  reportedMessage,
+  withoutPreemption,
+} from './messages/scheduler.ts';
+import { DEFAULT_SCHEDULER, isTiedToNode, REQUIRED } from './pods.ts';
+import { reportedRow, rowSentence, rowsOf } from './rows.ts';
 
 interface Found extends Pick<Answer, 'step' | 'message' | 'rows' | 'suggestions'> {
   readonly wait: Wait;
@@ -52,27 +60,44 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
     const kind = isRefusal ? 'karpenter failed' : autoscalerEvents.get(reason);
     return kind ? [{ kind, quote: message }] : [];
   });
-  const [headline, summary] = waitWords(wait, pod, run.cluster.sources.get(objectKey(pod)) === 'message');
-  return {
-    headline,
-    summary,
+  const [headline, title] = waitWords(wait, pod, run.cluster.sources.get(objectKey(pod)) === 'message');
+  const kind = 'reasons' in wait ? refusalOf(wait.reasons[0]) : wait.kind;
+  const ofClaims = remarks.filter((each) => each.kind === 'claim' || each.kind === 'provisioning');
+  const text =
+    ofClaims.map((each) => noteOf(each, pod).text).join(' ') || rest.rows?.map(rowSentence).join(' ');
+  return cause({
     ...rest,
+    kind,
+    headline,
+    title,
+    text: text || headline,
+    // Other nodes or volumes would solve all but these.
+    blame: ['conflict', 'claimInUse', 'disk'].includes(kind) ? 'mistake' : 'missing',
+    fixes: rest.suggestions?.map((each) => `${each.text}.`) ?? [],
+    fields: fields[kind] ?? [],
+    clues: remarks.flatMap((remark) => remark.clue ?? []),
+    quote: withoutPreemption(reportedMessage(pod, run.cluster)),
     ...(needsPodEdit && { whereToEdit: whereToEdit(pod) }),
-    causes: causesOf(remarks, rest.rows),
     notes: [...remarks, ...scaling.slice(-1)].map((remark) => noteOf(remark, pod)),
     doubts: [...doubts.map((doubt) => noteOf(doubt, pod)), ...gaps],
-  };
+  });
 }
 
-/** On another cluster, other nodes or volumes would do for all refusals but these. */
-const onAnyCluster: readonly Refusal[] = ['conflict', 'claimInUse', 'disk'];
-
-function causesOf(remarks: readonly Remark[], rows: readonly Row[] = []): Cause[] {
-  const noted = remarks.flatMap((remark) => remark.cause ?? []);
-  const refusals = rows.map(({ reasons }) => refusalOf(reasons[0]));
-  const kind = refusals.some((each) => onAnyCluster.includes(each)) ? 'no fit anywhere' : 'no fit';
-  return noted.length > 0 ? noted : refusals.map((value) => cause(kind, { value }));
-}
+const fields: Partial<Record<Cause['kind'], readonly string[]>> = {
+  gated: ['spec.schedulingGates'],
+  'other scheduler': ['spec.schedulerName'],
+  labels: ['spec.nodeSelector', `spec.affinity.nodeAffinity.${REQUIRED}`],
+  ports: ['ports', 'spec.hostNetwork'],
+  resources: ['resources'],
+  disk: ['spec.volumes'],
+  claimInUse: ['spec.volumes'],
+  volumePlace: ['spec.volumes'],
+  noVolume: ['spec.volumes'],
+  spreadLabel: ['spec.topologySpreadConstraints'],
+  spread: ['spec.topologySpreadConstraints'],
+  affinity: [`spec.affinity.podAffinity.${REQUIRED}`],
+  antiAffinity: [`spec.affinity.podAntiAffinity.${REQUIRED}`],
+};
 
 /** A manifest that hasn't been through admission only has the name of its priority class. */
 function withPriority(cluster: ClusterExport, pod: ReadonlyPod): ReadonlyPod {
@@ -201,14 +226,11 @@ async function unfit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<F
   };
 }
 
-/**
- * `kubectl describe` shows neither a Pod's preemption policy nor the priorities of a node's Pods. And a scheduler that
- * mentions preemption in its message has tried it without success.
- */
+/** `kubectl describe` shows neither a Pod's preemption policy nor the priorities of a node's Pods. */
 const isCertain = (cluster: ClusterExport, pod: ReadonlyPod, victims: readonly ReadonlyPod[]): boolean =>
   [pod, ...victims].every((each) => !cluster.sources.has(objectKey(each))) &&
   victims.every(({ spec }) => spec.priority !== undefined || !spec.priorityClassName) &&
-  !/preemption: (?:0\/|not eligible due to preemptionPolicy)/.test(reportedMessage(pod, cluster) ?? '');
+  !hasTriedPreemption(reportedMessage(pod, cluster));
 
 async function preemptionRemarks(run: DryRun, pod: ReadonlyPod): Promise<Remark[]> {
   const eviction = await run.preemption(pod);
@@ -263,7 +285,7 @@ async function gated(run: DryRun, pod: ReadonlyPod): Promise<Found> {
   return {
     wait: { kind: 'gated' },
     step: 13,
-    remarks: [{ kind: 'gates', cause: cause('scheduling gate') }],
+    remarks: [{ kind: 'gates' }],
     suggestions: await suggestAfter(
       run,
       withSpec(pod, (spec) => delete spec.schedulingGates),
@@ -277,9 +299,7 @@ async function otherScheduler(run: DryRun, pod: ReadonlyPod): Promise<Found> {
   return {
     wait: { kind: 'other scheduler' },
     step: 12,
-    remarks: [
-      { kind: 'unknown scheduler', cause: cause('other scheduler', { value: schedulerNameOf(pod) }) },
-    ],
+    remarks: [{ kind: 'unknown scheduler' }],
     suggestions: await suggestAfter(run, changed, { kind: 'scheduler', text: 'use the default scheduler' }),
   };
 }

@@ -4,11 +4,11 @@ import {
   type EventName,
   eventNames,
   eventTitles,
-  explainingSteps,
   type Finding,
   quietLine,
   type WorkloadReport,
 } from '../../../explain/rehearsal/report.ts';
+import { stepPaths } from '../../../explain/why/steps.ts';
 import { Badge } from '../../pictures/shapes/process.tsx';
 import { Sentence } from '../why/sentence.tsx';
 import { CopyButton } from './copy-button.tsx';
@@ -100,7 +100,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
           </h2>
           <p class="label">
             <Sentence text={`${finding.text} ${result?.ending === 'ok' ? '' : scope}`} />{' '}
-            <a href={root + explainingSteps[finding.step]}>Step {finding.step} explains</a>
+            <a href={root + stepPaths[finding.step]}>Step {finding.step} explains</a>
           </p>
           <Code finding={finding} />
           {finding.fix ? (

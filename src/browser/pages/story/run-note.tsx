@@ -69,9 +69,9 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
       <p>
         <b>{blameWords(verdict).replace("'", '’')}</b>
       </p>
-      {verdict.message && <pre>{verdict.message}</pre>}
+      {verdict.quote && <pre>{verdict.quote}</pre>}
       <p>
-        <Words text={`${verdict.reason} ${verdict.fix}`} />
+        <Words text={`${verdict.text} ${verdict.fixes[0] ?? ''}`} />
       </p>
       <p class="actions">
         {mend && (

@@ -88,7 +88,7 @@ function PodButton(props: {
         </small>
       </span>{' '}
       <span>
-        <Sentence text={answer.value?.summary ?? '…'} />
+        <Sentence text={answer.value?.title ?? '…'} />
       </span>
     </button>
   );

@@ -123,7 +123,8 @@ async function listPods(session: RemoteSession, search: string): Promise<PodList
 
 const noAnswer = ({ message }: Error): Answer => ({
   headline: "There's no answer for this Pod.",
-  summary: 'No answer',
+  title: 'No answer',
+  ...{ kind: 'unexplained', blame: 'not simulated', text: '', fixes: [], clues: [], fields: [], places: [] },
   step: 13,
   notes: [{ text: message }],
 });

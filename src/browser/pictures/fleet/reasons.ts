@@ -1,23 +1,27 @@
 /** A few words for each "no" in a fleet's picture. */
 import type { Fleet, FleetNode, Refusal } from '../../../explain/questions/fleet.ts';
+import type { Cause } from '../../../explain/why/causes/cause.ts';
+import { FULL_QUOTA, refusalOf } from '../../../explain/why/messages/refusals.ts';
 import type { Tone } from '../shapes/tone.ts';
 
-const refusalWords: Readonly<Record<string, string>> = {
-  NodePorts: 'Host port is taken',
-  PodTopologySpread: 'Would be uneven',
-  NodeAffinity: 'Wrong labels',
-  TaintToleration: 'Has a taint',
-  NodeUnschedulable: 'Cordoned',
-  VolumeBinding: 'The disk is elsewhere',
-  VolumeZone: 'The disk is elsewhere',
-  VolumeRestrictions: 'The disk is in use',
+/** A cause's title is about the whole cluster. These say the same about one node. */
+const labels: Partial<Record<Cause['kind'], string>> = {
+  ports: 'Host port is taken',
+  spread: 'Would be uneven',
+  spreadLabel: 'Wrong labels',
+  labels: 'Wrong labels',
+  taint: 'Has a taint',
+  cordoned: 'Cordoned',
+  volumePlace: 'The disk is elsewhere',
+  noVolume: 'No disk fits',
+  disk: 'The disk is in use',
+  claimInUse: 'The disk is in use',
+  affinity: 'Affinity: lacks a partner',
+  antiAffinity: 'Anti-affinity forbids another',
+  avoided: 'Anti-affinity forbids another',
 };
 
-function wordsOf({ plugin, reason }: Refusal): string {
-  if (plugin === 'InterPodAffinity')
-    return /anti/.test(reason) ? 'Anti-affinity forbids another' : 'Affinity: lacks a partner';
-  return refusalWords[plugin] ?? reason;
-}
+const wordsOf = ({ reason }: Refusal): string => labels[refusalOf(reason)] ?? reason;
 
 const troubleWords: Readonly<Record<string, string>> = {
   FailedAttachVolume: 'Its disk is on another node',
@@ -66,6 +70,4 @@ function emptyReason({ name, lastTime }: FleetNode, { pods }: Fleet): string | u
 }
 
 export const rejectionWords = (rejection: string): string =>
-  /exceeded quota/.test(rejection)
-    ? 'Next Pod rejected: the quota is full'
-    : 'The API server rejects the next Pod';
+  FULL_QUOTA.test(rejection) ? 'Next Pod rejected: the quota is full' : 'The API server rejects the next Pod';

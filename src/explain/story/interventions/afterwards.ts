@@ -76,7 +76,7 @@ async function cut(
     at,
     noticedAt: run
       .find<Node>('Node', node, '')
-      ?.versions.find(({ object }) => conditionOf(object, 'Ready') === 'Unknown')?.at,
+      ?.versions.find(({ object }) => conditionOf(object, 'Ready')?.status === 'Unknown')?.at,
     evictedAt: pod.versions.find(({ object }) => object.metadata.deletionTimestamp)?.at,
     replacedOn: replacement?.last.spec.nodeName,
     status: columnsOf(pod.last, cluster.now).status,

@@ -1,4 +1,6 @@
 /** The verdict for a story that stops because of an intervention. The judge would look for a mistake in the input. */
+
+import { cause } from '../../why/causes/cause.ts';
 import type { Outcome } from '../outcome.ts';
 import type { Story } from '../story.ts';
 import type { StoryVerdict } from '../verdict.ts';
@@ -12,17 +14,17 @@ export async function verdictAfter(
   printed: Story['printed'],
   judge: () => Promise<StoryVerdict | undefined>,
 ): Promise<StoryVerdict | undefined> {
-  const own = { causes: [], blame: 'missing', reason: '', fix: '', isIntended: true } as const;
+  const own = cause({ step: 12, title: 'Stopped on purpose', blame: 'missing', isIntended: true });
   if (meddler.isApiDown) {
     const message = printed.text.split('\n').at(-1) ?? '';
     const label = /refused/.test(message) ? 'Connection refused' : 'Timeout';
-    return { ...own, obstacle: followed.sent ? 'storage' : 'input', label, message, at: printed.at };
+    return { ...own, obstacle: followed.sent ? 'storage' : 'input', label, quote: message, at: printed.at };
   }
   const verdict = await judge();
   if (!verdict) return undefined;
   const stopped = meddler.targets('stop');
   const [pod] = family.pods;
-  const waits = { ...own, message: '', at: Math.max(printed.at, pod?.first.at ?? 0) };
+  const waits = { ...own, at: Math.max(printed.at, pod?.first.at ?? 0) };
   if (stopped.includes(CONTROLLERS) && family.owners.length > 0 && !pod)
     return { ...waits, obstacle: 'no watcher', label: 'No Pod' };
   if (stopped.includes(SCHEDULER) && pod && !pod.last.spec.nodeName)

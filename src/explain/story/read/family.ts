@@ -28,7 +28,8 @@ export function familyOf(run: RunIndex, root: Stored<Workload> | undefined): Fam
 /** Whether a Pod has done what it's for: it's ready, or it has finished without an error. */
 export const hasArrived = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || isReady(pod);
 
-export const isComplete = (workload: Workload): boolean => conditionOf(workload, 'Complete') === 'True';
+export const isComplete = (workload: Workload): boolean =>
+  conditionOf(workload, 'Complete')?.status === 'True';
 
 /** A stuck Pod is the news, unless its Job has succeeded with another one. */
 function inOrderOfInterest(pods: readonly Stored<Pod>[], owner: Stored<Workload>): Stored<Pod>[] {

@@ -2,7 +2,7 @@
 
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import { cyclesOf } from '../../questions/scheduling.ts';
-import { isControlPlaneTaint } from '../../why/reasons.ts';
+import { isControlPlaneTaint } from '../../why/messages/refusals.ts';
 import type { StoryNode } from '../story.ts';
 import type { RunIndex } from './run.ts';
 

@@ -3,9 +3,8 @@
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { ownerKinds, type Workload } from '../../manifest/workloads.ts';
-import { containerStatusesOf, isReady } from '../../questions/pod-state.ts';
+import { conditionOf, containerStatusesOf, isReady } from '../../questions/pod-state.ts';
 import { clientOf, type Author as VersionAuthor } from '../../questions/versions.ts';
-import { conditionOf } from '../../why/pods.ts';
 import type { Author, StoryNode, Watcher, Write } from '../story.ts';
 import { requestOf } from './passage.ts';
 import type { RunIndex, Stored, Version } from './run.ts';

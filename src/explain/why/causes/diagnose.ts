@@ -2,11 +2,12 @@
 import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { conditionOf } from '../../questions/pod-state.ts';
 import type { ClusterExport, Stored } from '../cluster-export.ts';
-import { conditionOf, hasFinished, readinessOf } from '../pods.ts';
-import { type Cause, cause } from './cause.ts';
-import { mostTelling, openWarning, stageAfter } from './events.ts';
-import { causeIn } from './messages.ts';
+import { clueIn } from '../messages/clues.ts';
+import { mostTelling, openWarning, stageAfter } from '../messages/events.ts';
+import { hasFinished, readinessOf } from '../pods.ts';
+import { type Clue, clue } from './clue.ts';
 import { type Diagnosis, type Stage, stepOf } from './stages.ts';
 
 type Events = readonly Stored<'events'>[];
@@ -19,27 +20,27 @@ export function diagnose(cluster: ClusterExport, pod: ReadonlyPod): Diagnosis {
     : (ofNode(cluster, pod) ?? ofContainers(pod, events));
   return {
     ...found,
-    cause: found.cause ?? memoryUnit(pod, found) ?? causeIn(found.quote) ?? causeOfExit(found),
+    clue: found.clue ?? memoryUnit(pod, found) ?? clueIn(found.quote) ?? clueOfExit(found),
   };
 }
 
 /** `256m` is a quarter of a byte, and `256` is 256 bytes. The API server stores `2000m` as `2`. */
-function memoryUnit({ spec }: ReadonlyPod, { stage, container }: Diagnosis): Cause | undefined {
+function memoryUnit({ spec }: ReadonlyPod, { stage, container }: Diagnosis): Clue | undefined {
   if (!['sandbox', 'not created', 'not started', 'exited', 'backing off', 'failed'].includes(stage))
     return undefined;
   for (const { name, resources } of [...(spec.initContainers ?? []), ...spec.containers]) {
     const [value, amount, milli] = /^([1-9]\d{0,4})(m?)$/.exec(String(resources?.limits?.['memory'])) ?? [];
     const to = `${amount}${milli || Number(amount) > 32 ? 'Mi' : 'Gi'}`;
     if (value && name === (container ?? name))
-      return cause('memory unit', { object: 'container', name, value, to });
+      return clue('memory unit', { object: 'container', name, value, to });
   }
   return undefined;
 }
 
-function causeOfExit({ exit }: Diagnosis): Cause | undefined {
-  if (exit?.reason === 'OOMKilled') return cause('out of memory');
-  if (exit?.exitCode === 127) return cause('no command');
-  return exit?.exitCode === 0 ? cause('program ended') : undefined;
+function clueOfExit({ exit }: Diagnosis): Clue | undefined {
+  if (exit?.reason === 'OOMKilled') return clue('out of memory');
+  if (exit?.exitCode === 127) return clue('no command');
+  return exit?.exitCode === 0 ? clue('program ended') : undefined;
 }
 
 const lastMessage = (events: Events, wanted: RegExp): string | undefined =>
@@ -70,11 +71,12 @@ function ofNode(cluster: ClusterExport, { status = {}, spec }: ReadonlyPod): Dia
   const node = cluster.get('nodes', spec.nodeName ?? '');
   const isReady = readinessOf(node);
   if (isReady === 'Unknown' || status.reason === 'NodeLost')
-    return { stage: 'silent node', cause: cause('node not ready') };
+    return { stage: 'silent node', clue: clue('node not ready') };
   if (status.containerStatuses?.length || status.initContainerStatuses?.length || status.phase === 'Running')
     return undefined;
-  if (isReady === 'False') return { stage: 'unready node', cause: cause('node not ready') };
-  return { stage: node || cluster.lacks('nodes') ? 'unreported' : 'no node' };
+  if (isReady === 'False') return { stage: 'unready node', clue: clue('node not ready') };
+  if (node || cluster.lacks('nodes')) return { stage: 'unreported' };
+  return { stage: 'no node', clue: clue('no node', { name: spec.nodeName }) };
 }
 
 const isStarting = ({ state }: Status): boolean =>
@@ -114,7 +116,7 @@ function running(pod: ReadonlyPod, events: Events): Diagnosis {
     return {
       stage: 'unready',
       quote: ready?.message,
-      cause: cause('readiness gate', { value: gate.conditionType }),
+      clue: clue('readiness gate', { value: gate.conditionType }),
     };
   // The kubelet gives a message for a Pod that isn't ready. The node controller doesn't.
   if (ready?.status === 'False' && ready.message) return { stage: 'unready', quote: ready.message };
@@ -122,7 +124,7 @@ function running(pod: ReadonlyPod, events: Events): Diagnosis {
     return {
       stage: 'unready node',
       quote: lastMessage(events, /NodeNotReady/),
-      cause: cause('node not ready'),
+      clue: clue('node not ready'),
     };
   const status = pod.status?.containerStatuses?.find((each) => each.restartCount > 0);
   const exit = status?.lastState?.terminated;
@@ -134,8 +136,8 @@ function running(pod: ReadonlyPod, events: Events): Diagnosis {
 function notRunning({ state, lastState }: Status, events: Events): Diagnosis {
   const { reason = '', message } = state?.waiting ?? {};
   const quote = lastFailure(events) ?? message;
-  if (reason === 'ErrImageNeverPull') return { stage: 'not pulled', quote, cause: cause('never pulled') };
-  if (reason === 'InvalidImageName') return { stage: 'not pulled', quote, cause: cause('invalid image') };
+  if (reason === 'ErrImageNeverPull') return { stage: 'not pulled', quote, clue: clue('never pulled') };
+  if (reason === 'InvalidImageName') return { stage: 'not pulled', quote, clue: clue('invalid image') };
   if (/Image|Registry|Signature/.test(reason)) return { stage: 'not pulled', quote };
   if (/Create/.test(reason)) return { stage: 'not created', quote: message ?? quote };
   const exit = state?.terminated ?? lastState?.terminated;

@@ -1,13 +1,13 @@
 /** The sentences about nodes that can't run a Pod. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, named, series } from '../../words.ts';
-import { type ProblemTaint, type Refusal, refusalOf } from '../reasons.ts';
-import { amountText, insufficientResources, quantityText, resourceName, roundedDown } from '../resources.ts';
+import { insufficientResources, type ProblemTaint, type Refusal, refusalOf } from '../messages/refusals.ts';
+import { amountText, quantityText, resourceName, roundedDown } from '../resources.ts';
 import { agreeing, domainName, podNames, requirementText } from '../words.ts';
 import type { NodeDetail, Objection, PodGroup } from './unscheduled.ts';
 
-/** What follows "3 nodes", and the summary. */
-const refusals: Record<Refusal, readonly [text: string, summary: string]> = {
+/** What follows "3 nodes", and the title. */
+const refusals: Record<Refusal, readonly [text: string, title: string]> = {
   excluded: ["aren't among the nodes that the Pod asks for by name", 'Asks for a node by name'],
   cordoned: ['are cordoned', 'Cordoned nodes'],
   notReady: ["aren't ready", "Nodes that aren't ready"],
@@ -21,14 +21,14 @@ const refusals: Record<Refusal, readonly [text: string, summary: string]> = {
   disk: ['have another Pod that uses the same disk', 'Its disk is in use'],
   claimInUse: ["can't mount a ReadWriteOncePod volume that another Pod is using", 'Its volume is in use'],
   volumeCount: ["can't attach any more volumes", 'Too many volumes'],
-  volumePlace: ["can't reach the Pod's volume", 'No available node can reach its volume'],
+  volumePlace: ["can't reach the Pod's volume", "No working node can reach its disk, so the Pod can't start"],
   noVolume: ["have no volume that fits the Pod's claim", 'No volume fits its claim'],
   storage: ["don't have enough storage for a new volume", 'Not enough storage'],
-  spreadLabel: ["lack a label that the Pod's spread constraints need", 'Its topology spread constraints'],
-  spread: ['would spread the Pods too unevenly', 'Its topology spread constraints'],
+  spreadLabel: ["lack a label that the Pod's spread constraints need", 'A spread constraint leaves no node'],
+  spread: ['would spread the Pods too unevenly', 'A spread constraint leaves no node'],
   eitherAffinity: ['are ruled out by Pod affinity or anti-affinity', 'Pod affinity or anti-affinity'],
-  affinity: ["aren't near the Pods that this one has to run with", 'Its Pod affinity'],
-  antiAffinity: ['are too close to a Pod that this one has to avoid', 'Its Pod anti-affinity'],
+  affinity: ["aren't near the Pods that this one has to run with", 'Pod affinity leaves no node'],
+  antiAffinity: ['are too close to a Pod that this one has to avoid', 'Anti-affinity leaves no node'],
   avoided: ["are ruled out by another Pod's anti-affinity", "Another Pod's anti-affinity"],
   features: ['lack a kubelet feature that the Pod needs', 'A missing kubelet feature'],
   devices: ["can't provide the devices that the Pod claims", 'No free device'],
@@ -116,8 +116,8 @@ export function detailWords(detail: NodeDetail, pod: ReadonlyPod): string | unde
   return texts.join('; ');
 }
 
-export function reasonSummary(reasons: readonly string[]): string {
+export function refusalTitle(reasons: readonly string[]): string {
   const refusal = refusalOf(reasons[0]);
-  const [, summary] = refusals[refusal];
-  return refusal === 'resources' ? `${summary} ${anyOf(insufficientResources(reasons))}` : summary;
+  const [, title] = refusals[refusal];
+  return refusal === 'resources' ? `${title} ${anyOf(insufficientResources(reasons))}` : title;
 }

@@ -4,7 +4,7 @@ import { code, count, named, series } from '../../words.ts';
 import type { Note } from '../answer.ts';
 import { controllerOf, schedulerNameOf } from '../pods.ts';
 import { kubectl, podName, podNames, requirementText, someNode } from '../words.ts';
-import { reasonSummary } from './node-words.ts';
+import { refusalTitle } from './node-words.ts';
 import type { ClaimProblem, Remark, Wait } from './unscheduled.ts';
 
 /** With `isPartial`, we only have messages about the Pod, which may not name it. */
@@ -12,7 +12,7 @@ export function waitWords(
   wait: Wait,
   pod: ReadonlyPod,
   isPartial: boolean,
-): readonly [headline: string, summary: string] {
+): readonly [headline: string, title: string] {
   const name = isPartial ? podName(pod) : code(pod.metadata.name);
   const [unseen, unclear] = ['Waiting for the scheduler', 'Needs more information'];
   switch (wait.kind) {
@@ -34,9 +34,9 @@ export function waitWords(
     case 'no nodes':
       return [noNodeCanRun(0, name), 'No nodes'];
     case 'no fit':
-      return [noNodeCanRun(wait.nodeCount, name), reasonSummary(wait.reasons)];
+      return [noNodeCanRun(wait.nodeCount, name), refusalTitle(wait.reasons)];
     case 'refused':
-      return [`The scheduler couldn't place ${name}.`, reasonSummary(wait.reasons)];
+      return [`The scheduler couldn't place ${name}.`, refusalTitle(wait.reasons)];
     case 'fits':
     case 'fits now':
       return [
@@ -59,14 +59,9 @@ function noNodeCanRun(nodeCount: number | undefined, name: string): string {
 }
 
 export function noteOf(remark: Remark, pod: ReadonlyPod): Note {
-  const { quote, cause } = remark;
+  const { quote } = remark;
   const [text, command] = remarkWords(remark, pod);
-  return {
-    text,
-    ...(quote !== undefined && { quote }),
-    ...(command && { command }),
-    ...(cause && { cause }),
-  };
+  return { text, ...(quote !== undefined && { quote }), ...(command && { command }) };
 }
 
 const SHOW_LEASE = 'kubectl get lease kube-scheduler -n kube-system -o yaml';

@@ -1,7 +1,7 @@
 /** Where a Pod that has a node can be. */
 import type { ContainerStateTerminated } from '../../../engine/api/generated/core-v1.ts';
 import type { AnswerStep } from '../steps.ts';
-import type { Cause } from './cause.ts';
+import type { Clue } from './clue.ts';
 
 export type NodeObstacle = 'volume' | 'sandbox' | 'pull' | 'config' | 'init' | 'crash' | 'probe';
 
@@ -46,7 +46,7 @@ export type Stage = keyof typeof stages;
 
 export interface Diagnosis {
   readonly stage: Stage;
-  readonly cause?: Cause | undefined;
+  readonly clue?: Clue | undefined;
   /** The message from the cluster that shows it. */
   readonly quote?: string | undefined;
   readonly container?: string | undefined;

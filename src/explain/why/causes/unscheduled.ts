@@ -1,10 +1,10 @@
 /** Why a Pod has no node, as data. scheduler-words.ts and node-words.ts describe it. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Stored } from '../cluster-export.ts';
-import type { Requirement } from '../obstacle.ts';
-import type { ProblemTaint, Refusal } from '../reasons.ts';
+import type { ProblemTaint, Refusal } from '../messages/refusals.ts';
+import type { Requirement } from '../pods.ts';
 import type { Shortage } from '../resources.ts';
-import type { Cause } from './cause.ts';
+import type { Clue } from './clue.ts';
 
 /** What the Pod is waiting for. `reasons` are the scheduler's, for the nodes that came closest. */
 export type Wait =
@@ -18,7 +18,7 @@ export type Wait =
 export type Scaling = 'scaling up' | 'node picked' | 'no scale-up' | 'scale-up failed' | 'karpenter failed';
 
 /** Something that an answer points out, with the cluster's message if there is one. */
-export type Remark = { quote?: string | undefined; cause?: Cause } & (
+export type Remark = { quote?: string | undefined; clue?: Clue } & (
   | { kind: Scaling }
   | { kind: 'no condition' | 'scheduler name' | 'scheduler down' | 'unknown scheduler' | 'gates' }
   | { kind: 'tied to a node' | 'needs its volume' | 'no usual fix' | 'disagreement' }

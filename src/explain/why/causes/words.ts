@@ -1,11 +1,11 @@
-/** The sentences about stages and causes. They're made last, and no code reads them. */
+/** The sentences about stages and clues. They're made last, and no code reads them. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, named } from '../../words.ts';
 import { containerOf } from '../pods.ts';
-import type { Cause, CauseKind } from './cause.ts';
+import type { Clue, ClueKind } from './clue.ts';
 import type { Diagnosis, Stage } from './stages.ts';
 
-/** What follows "The Pod is", what's going on, and what to try if the cause is unknown. */
+/** What follows "The Pod is", what's going on, and what to try if the clue is unknown. */
 type StageWords = readonly [state: string, text: string, hint?: string];
 
 export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
@@ -18,7 +18,7 @@ export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
   const program = 'Its log may say why. Check its `command`, `args` and `env`.';
   const final = "and the Pod won't be restarted.";
   const words: Record<Stage, StageWords> = {
-    'no node': [node, "But there's no node with that name in the export."],
+    'no node': [node, 'No kubelet watches for this Pod.'],
     'silent node': [
       node,
       "The node's kubelet has stopped responding, so the Pod's status may be out of date.",
@@ -82,14 +82,14 @@ export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
   return words[stage];
 }
 
-export function causeWords(cause: Cause): readonly [text: string, fix: string | undefined] {
-  const { kind, object, value: raw } = cause;
-  const [name, value, field, to] = [cause.name, raw, cause.field, cause.to].map((each) => each && code(each));
-  const probe = cause.field?.replace(/Probe$/, '');
+export function clueWords(clue: Clue): readonly [text: string, fix: string | undefined] {
+  const { kind, object, value: raw } = clue;
+  const [name, value, field, to] = [clue.name, raw, clue.field, clue.to].map((each) => each && code(each));
+  const probe = clue.field?.replace(/Probe$/, '');
   const root = 'The Pod forbids root, and the container would run as root.';
   const rest = 'to see the rest.';
   const real = 'Try it on a real cluster.';
-  const texts: Record<CauseKind, string> = {
+  const texts: Record<ClueKind, string> = {
     'no object': `It needs the ${object} ${name}, which isn't in its namespace.`,
     'no key': `${name ? `The ${object} ${name}` : "The volume's source"} has no key ${value}.`,
     'no host path': `The node doesn't have ${value}, or it's another type of file.`,
@@ -131,11 +131,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'not stopped': "Its grace period is over, but the kubelet hasn't finished stopping it.",
     unconfirmed: `Only the kubelet can confirm that its containers have stopped, and the node ${name} ${raw ? 'has stopped responding' : "isn't in the export"}.`,
     finalizers: `It's held by ${named('finalizer', raw?.split(',') ?? [])}. A Pod stays until it has none.`,
-    // scheduler-words.ts and node-words.ts describe these.
-    'no fit': '',
-    'no fit anywhere': '',
-    'scheduling gate': '',
-    'other scheduler': '',
+    // scheduler-words.ts describes the claim.
     'unusable claim': '',
     'invalid document': "kubectl found a mistake in the document, and didn't send it.",
     'wrong version': `Kubernetes 1.36 has no ${name} in ${value}.`,
@@ -164,7 +160,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     required: `Validation requires ${field}, so nothing was stored.`,
     invalid: 'Validation found a mistake, so nothing was stored.',
     rejected: 'The API server rejected the request, so nothing was stored.',
-    'no pod wanted': `The ${object} says ${code(`${cause.field?.split('.').at(-1)}: ${raw}`)}, so there's no Pod to write. That may be what you want.`,
+    'no pod wanted': `The ${object} says ${code(`${clue.field?.split('.').at(-1)}: ${raw}`)}, so there's no Pod to write. That may be what you want.`,
     'no node matches': `A DaemonSet only makes Pods for the nodes that match it, and none of ours ${value ? `has ${value}` : 'does'}.`,
     'not selected': `The Service selects Pods with ${value}, and this Pod doesn't have that.`,
     'no server': 'The Pod has finished, so the Service has nowhere to send the request.',
@@ -173,8 +169,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'not listening': `The Pod counts as ready, but two minutes later, nothing listens on port ${raw} yet.`,
     'undeclared port': `The request went to port ${raw}, which no container declares, so the stand-in doesn't listen there.`,
     'network policy': `The NetworkPolicy ${name} covers the Pod, and no rule lets a client reach port ${raw}.`,
-    mismatch: raw ?? '',
-    'no node': `This cluster has no node ${name}, so no kubelet watches for this Pod.`,
+    'no node': `We can find no node ${name}.`,
     'own image': 'Our simulated registry only accepts names that look like those of published images.',
     'no values': `It reads the ${object} ${name}, which has no values.`,
     'no cert-manager': `cert-manager would create it from the ${object} ${name}, but doesn't run on this cluster.`,
@@ -191,13 +186,13 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'engine gap': `This may be why: ${raw}`,
     unexplained: object ? `No controller here has acted on the ${object}.` : 'The request got no answer.',
   };
-  const fixes: Partial<Record<CauseKind, string | undefined>> = {
+  const fixes: Partial<Record<ClueKind, string | undefined>> = {
     'no object': 'Create it, and the kubelet will go on by itself.',
     'no key': 'Add the key, or correct its name in the Pod.',
     'no host path': "Create it on the node, or change the volume's `type`.",
     'removed volume': "Use that storage's CSI driver, with a claim.",
     'attached elsewhere':
-      'Stop the other Pod that uses it. For a Deployment, set `strategy.type` to `Recreate` and run one replica. If the other node is down, its volumes stay attached for six minutes after its Pods are deleted.',
+      'Stop the other Pod that uses it. For a Deployment, set `strategy.type` to `Recreate` and run one replica. If the other node is off for good, delete its Node, or give it the taint `node.kubernetes.io/out-of-service`.',
     'mount failed': "Check that volume's source, and its driver on the node.",
     'no runtime': 'Install it, or remove `runtimeClassName`.',
     'no address': 'Run fewer Pods on it, or give it a larger range.',
@@ -240,7 +235,7 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'unusable claim': `Add ${name ? `the ${object} ${name}` : `a volume for ${value}`}, or take the claim out of the Pod's \`volumes\`.`,
     'invalid document': 'Every document needs an `apiVersion`, a `kind` and a `metadata.name`.',
     'wrong version': to
-      ? `Write ${code(`apiVersion: ${cause.to}`)} and ${code(`kind: ${object}`)}. Some fields may have changed, too.`
+      ? `Write ${code(`apiVersion: ${clue.to}`)} and ${code(`kind: ${object}`)}. Some fields may have changed, too.`
       : 'Check the spelling. If it’s right, the kind has been removed.',
     'custom kind':
       "Your own cluster may have one. It would also need the program that acts on this kind, which can't run here.",
@@ -284,9 +279,8 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
       : 'Set `targetPort` to the port that the program listens on. `containerPort` alone opens nothing.',
     'not listening': `Add a ${field} for that port, so that the Pod only gets requests once it listens.`,
     'undeclared port': `Set \`targetPort\` to ${to}, or add ${raw} to the container's \`ports\` if your app listens there.`,
-    mismatch: cause.to,
     'network policy': `That may be what you want. If not, add an \`ingress\` rule for port ${raw}.`,
-    'no node': 'Remove `nodeName`, or write `node-1`.',
+    'no node': 'Remove `nodeName`, or name a node that exists.',
     'own image':
       'Check the name and the tag. For an image of your own, put its registry or your user name in front.',
     'no values': 'Fill in the values that the program needs.',
@@ -295,15 +289,9 @@ export function causeWords(cause: Cause): readonly [text: string, fix: string | 
     'no webhook server': `Leave out the webhook configuration ${rest}`,
     'no driver': `Replace it with an \`emptyDir\` ${rest}`,
     'no device': `Remove ${field} ${rest}`,
-    'stand-in': field ? `Remove that ${probe === cause.field ? 'init container' : 'probe'} ${rest}` : real,
+    'stand-in': field ? `Remove that ${probe === clue.field ? 'init container' : 'probe'} ${rest}` : real,
     'stand-in user': `Set \`runAsUser\` to a number other than 0 ${rest}`,
     unexplained: real,
   };
   return [texts[kind], fixes[kind]];
-}
-
-/** A stage's text, and then its cause with the fix. Without a cause, the general hint has to do. */
-export function explanation(found: Diagnosis, pod: ReadonlyPod): string {
-  const [, text, hint] = stageWords(found, pod);
-  return [text, ...(found.cause ? causeWords(found.cause) : [hint])].filter(Boolean).join(' ');
 }

@@ -7,9 +7,9 @@ import { code, series } from '../../words.ts';
 import type { Change } from '../answer.ts';
 import { claimNames, claimsOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
+import { refusalOf } from '../messages/refusals.ts';
 import { type Obstacle, repellingPods } from '../obstacle.ts';
 import { controllerOf, isTiedToNode, priorityOf } from '../pods.ts';
-import { refusalOf } from '../reasons.ts';
 import { shortagesOf } from '../resources.ts';
 import { podNames } from '../words.ts';
 import { type Fix, withSpec } from './fix.ts';
@@ -65,8 +65,8 @@ const isReplicaOf = (pod: ReadonlyPod, other: ReadonlyPod): boolean =>
 /** Takes all Pods off the node, and puts back as many as it can. The order decides which ones stay, so it tries several. */
 export async function makeRoom(obstacle: Obstacle): Promise<Fix[]> {
   const { run, pod, node, reasons } = obstacle;
-  const causes = [refusalOf(reasons[0]), 'podCount', 'resources'];
-  const isEnough = await run.withoutPods(pod, node.name, (reason) => causes.includes(refusalOf(reason)));
+  const clues = [refusalOf(reasons[0]), 'podCount', 'resources'];
+  const isEnough = await run.withoutPods(pod, node.name, (reason) => clues.includes(refusalOf(reason)));
   const movable = node.pods.filter((other) => canMove(run, other) && !isReplicaOf(pod, other));
   if (!(await isEnough(movable))) return [];
   const shortages = shortagesOf(pod, node, reasons);

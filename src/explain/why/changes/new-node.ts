@@ -10,7 +10,8 @@ import type { Suggestion } from '../answer.ts';
 import { claimsOf, placeOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
 import { groupBy } from '../group-by.ts';
-import { type Requirement, selectorRequirements, unmet } from '../obstacle.ts';
+import { type Refusal, refusalOf } from '../messages/refusals.ts';
+import { selectorRequirements, unmet } from '../obstacle.ts';
 import {
   HOSTNAME,
   hardSpreadConstraints,
@@ -18,14 +19,15 @@ import {
   nodeAffinityTerms,
   podAffinityTerms,
   REQUIRED,
+  type Requirement,
 } from '../pods.ts';
-import { refusalOf } from '../reasons.ts';
 import { amountText, quantityText } from '../resources.ts';
 
 /** The name of the node, and of a zone that doesn't exist yet. */
 const NEW = 'one-pod-new';
 /** How many existing zones, or other domains, are tried. */
 const PLACES_MAX = 6;
+const podRules: readonly Refusal[] = ['spreadLabel', 'spread', 'affinity', 'antiAffinity', 'avoided'];
 
 export async function newNode(
   run: DryRun,
@@ -54,7 +56,7 @@ export async function newNode(
     const room = series(requests.map(([resource, amount]) => amountText(resource, amount)));
     const needs = [...labelTexts(labels), ...(room ? [`room for ${room}`] : [])];
     return {
-      text: needs.length > 0 ? `Add a node with ${needs.join(', and with ')}` : 'Add a node',
+      text: needs.length > 0 ? `add a node with ${needs.join(', and with ')}` : 'add a node',
       outcome: feasible.length === 1 ? 'runs on the new node' : `runs on one of ${feasible.length} nodes`,
       caveat: room && "That's on top of what the system and your DaemonSets need.",
       nodes: feasible,
@@ -114,7 +116,7 @@ function places(run: DryRun, pod: ReadonlyPod, obstacles: ReadonlyMap<string, re
   const placeIn = (labels: Labels): Labels =>
     Object.fromEntries(keys.map((key) => [key, labels[key] ?? NEW]));
   const brokenRules = (name: string): number =>
-    (obstacles.get(name) ?? []).filter((reason) => /spread| rules$/.test(reason)).length;
+    (obstacles.get(name) ?? []).filter((reason) => podRules.includes(refusalOf(reason))).length;
   const best = run.nodes
     .toSorted((a, b) => brokenRules(a.name) - brokenRules(b.name))
     .map(({ labels }) => placeIn(labels));

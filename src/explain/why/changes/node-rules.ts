@@ -2,9 +2,9 @@
 import { matchesNodeSelectorTerm } from '../../../engine/plugin-api/scheduling/node-affinity.ts';
 import { code, named, series } from '../../words.ts';
 import { objectionWords } from '../causes/node-words.ts';
+import { CORDON_TAINT, isControlPlaneTaint, isProblemTaint } from '../messages/refusals.ts';
 import { type Obstacle, selectorRequirements, unmet, unmetAffinity, untoleratedTaints } from '../obstacle.ts';
 import { isTiedToNode, nodeAffinityTerms, REQUIRED } from '../pods.ts';
-import { CORDON_TAINT, isControlPlaneTaint, isProblemTaint } from '../reasons.ts';
 import { agreeing, requirementText, taintText } from '../words.ts';
 import { type Fix, LARGE, withSpec } from './fix.ts';
 

@@ -7,8 +7,8 @@ import { capitalized } from '../../words.ts';
 import type { Change, Suggestion } from '../answer.ts';
 import type { DryRun } from '../dry-run.ts';
 import { groupBy } from '../group-by.ts';
+import { type Refusal, refusalOf } from '../messages/refusals.ts';
 import { type Obstacle, untoleratedTaints } from '../obstacle.ts';
-import { type Refusal, refusalOf } from '../reasons.ts';
 import { amountIn, missingShare, shortagesOf } from '../resources.ts';
 import { podNames, someNode } from '../words.ts';
 import { type Fix, LARGE, sizes } from './fix.ts';
@@ -88,9 +88,7 @@ export async function suggest(
   }
   const best = smallest(found());
   const node = hasSmall() ? undefined : await newNode(run, pod, obstacles);
-  if (!node) return best;
-  const text = first ? `${textOf([first])}, and ${node.text.replace('Add', 'add')}` : node.text;
-  return [...best, { ...node, text }];
+  return node ? [...best, { ...node, text: textOf([...start.fixes, node]) }] : best;
 }
 
 /** A few nodes for each combination of problems. The best node of each combination comes before any second best. */
@@ -186,7 +184,7 @@ function smallest(found: readonly Tested[]): Suggestion[] {
 const sizeOf = (fixes: readonly Fix[]): number =>
   fixes.reduce((sum, { kind, extra = 0 }) => sum + sizes[kind] + extra, 0);
 
-const textOf = (fixes: readonly Fix[]): string =>
+const textOf = (fixes: readonly Pick<Fix, 'text'>[]): string =>
   capitalized(
     fixes
       .map(({ text }, index) => (index > 0 && index === fixes.length - 1 ? `and ${text}` : text))

@@ -6,8 +6,8 @@ import { bindCompleted } from '../../../engine/plugin-api/scheduling/persistent-
 import { classOfClaim } from '../../../engine/plugin-api/scheduling/volume-claims.ts';
 import { code } from '../../words.ts';
 import { claimsOf, type PodClaim, waitsForPod } from '../claims.ts';
+import { refusalOf } from '../messages/refusals.ts';
 import type { Obstacle } from '../obstacle.ts';
-import { refusalOf } from '../reasons.ts';
 import type { Fix } from './fix.ts';
 
 export function provideVolume(obstacle: Obstacle): Fix[] {

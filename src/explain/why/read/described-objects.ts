@@ -1,7 +1,8 @@
 /** Turns the output of `kubectl describe pod` and `kubectl describe node` back into objects, as far as it shows them. */
 import type { ClusterExport } from '../cluster-export.ts';
-import { assignmentIn, showsNode } from '../from-events.ts';
+import { showsNode } from '../from-events.ts';
 import { groupBy } from '../group-by.ts';
+import { assignmentIn } from '../messages/events.ts';
 import { UNNAMED } from '../pods.ts';
 import { Description } from './description.ts';
 import { type EventRow, eventRows, quotedEvents } from './event-rows.ts';

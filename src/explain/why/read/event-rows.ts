@@ -1,5 +1,5 @@
 /** Reads the rows that `kubectl describe`, `kubectl get events` and `kubectl events` print, in old versions too. */
-import { isFromKarpenter } from '../reported.ts';
+import { isFromKarpenter, messageStart } from '../messages/scheduler.ts';
 
 export interface EventRow {
   readonly type: string;
@@ -75,10 +75,6 @@ const secondsOf = (age: string): number =>
     (sum, [, amount, unit = '']) => sum + Number(amount) * (unitSeconds[unit] ?? 0),
     0,
   );
-
-/** How the messages of the scheduler and Karpenter begin. */
-const messageStart =
-  /(?<!preemption: ?|\d)0\/\d+ nodes (?:are )?available|no nodes available to schedule pods|No nodes are available that match|pod has unbound (?:immediate )?PersistentVolumeClaims|persistentvolumeclaim "[^"]*" not found|Failed to schedule pod, |Successfully assigned \S+ to /;
 
 /** The events whose messages are somewhere in a text, such as a sentence, a log or a piece of YAML. */
 export function quotedEvents(text: string): EventRow[] {

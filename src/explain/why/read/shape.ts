@@ -1,4 +1,6 @@
 /** Copies the fields of an object that a shape lists, and checks their types. */
+
+import { isJsonObject } from '../../../engine/api/object.ts';
 import { isQuantity } from '../../../engine/api/quantities.ts';
 
 /** A kind of value, a list of one shape, or an object's fields. The field `*` stands for any key. */
@@ -17,9 +19,6 @@ export class FieldError extends Error {
 
 export const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
 
-export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 export function shapeOfField(fields: Fields, key: string): Shape | undefined {
   if (key === '__proto__') return undefined;
   return Object.hasOwn(fields, key) ? fields[key] : fields['*'];
@@ -31,7 +30,7 @@ export function pick(value: unknown, shape: Shape): unknown {
     if (!Array.isArray(value)) throw new FieldError('should be a list');
     return value.map((item) => pick(item, shape[0]));
   }
-  if (!isRecord(value)) throw new FieldError('should be an object');
+  if (!isJsonObject(value)) throw new FieldError('should be an object');
   const picked: Record<string, unknown> = {};
   for (const key in value) {
     const inner = shapeOfField(shape, key);

@@ -42,7 +42,7 @@ export function resultIn(story: Story, scene: StoryScene): Result {
   const words = stopsEarlier
     ? `Now the story stops before it gets here, with ${code(verdict?.label)}.`
     : (results[scene.kind]?.(story) ?? '');
-  return { words, quote: (verdict?.isIntended && verdict.message) || undefined };
+  return { words, quote: (verdict?.isIntended && verdict.quote) || undefined };
 }
 
 const statusOf = ({ pods: [pod] }: Story): string => code(pod?.statuses.at(-1)?.status);

@@ -23,8 +23,8 @@ const tellers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => s
 export const runWords = (story: Story, scene: StoryScene): string => tellers[scene.kind](story, scene);
 
 /** Whose problem it is. */
-export const blameWords = ({ blame, causes }: StoryVerdict): string =>
-  causes.at(-1)?.isGuess ? 'Your run stops here, and we can only guess why.' : byBlame[blame];
+export const blameWords = ({ blame, clues }: StoryVerdict): string =>
+  clues.at(-1)?.isGuess ? 'Your run stops here, and we can only guess why.' : byBlame[blame];
 
 const byBlame: Readonly<Record<StoryVerdict['blame'], string>> = {
   mistake: 'Your run stops here. The cause is in what you wrote.',

@@ -66,8 +66,8 @@ function wordsFor(before: Compared | undefined, after: Compared | undefined, by:
     return is.spec?.unschedulable
       ? { does: 'cordons #', name: 'Cordoned' }
       : { does: 'uncordons #', name: 'Uncordoned' };
-  if (is.kind === 'Node' && conditionOf(was, 'Ready') !== conditionOf(is, 'Ready'))
-    return conditionOf(is, 'Ready') === 'True'
+  if (is.kind === 'Node' && conditionOf(was, 'Ready')?.status !== conditionOf(is, 'Ready')?.status)
+    return conditionOf(is, 'Ready')?.status === 'True'
       ? { does: 'marks # Ready', name: 'Ready' }
       : { does: 'marks # NotReady', name: 'NotReady', isBad: true };
   if (typeof is.spec?.replicas === 'number' && was.spec?.replicas !== is.spec.replicas)

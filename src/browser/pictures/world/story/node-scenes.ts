@@ -58,7 +58,7 @@ export function sandbox(take: Take, plot: Plot): Direction {
   const volumes = cast.pod ? volumesOf(cast.pod) : [];
   const unmounted = volumes.filter(({ mountedAt }) => mountedAt === undefined);
   const missing =
-    unmounted.find(({ name }) => cast.story.verdict?.message.includes(`"${name}"`)) ?? unmounted[0];
+    unmounted.find(({ name }) => cast.story.verdict?.quote?.includes(`"${name}"`)) ?? unmounted[0];
   const isStopped = take.state.nodes[cast.pod?.node ?? '']?.isRuntimeDown;
   const hasCable = !cast.pod?.usesHostNetwork && share('cable') >= 1;
   const volume = inPlot(plot, shifted(volumeAt(0), 9, 2, 6));

@@ -1,5 +1,5 @@
 /** What a Pod's events say about its stage. */
-import { type Stage, stepOf } from './stages.ts';
+import { type Stage, stepOf } from '../causes/stages.ts';
 
 export interface EventText {
   readonly type?: string | undefined;
@@ -60,4 +60,14 @@ export function openWarning<E extends EventText>(events: readonly E[]): E | unde
         event.type === 'Warning' && !events.slice(index + 1).some((later) => ends(event, later)),
     ),
   );
+}
+
+/** What the `Scheduled` event says. Old versions leave out the namespace. */
+export function assignmentIn(
+  events: readonly EventText[],
+): Partial<Record<'namespace' | 'name' | 'node', string>> {
+  const { message = '' } = events.findLast(({ reason }) => reason === 'Scheduled') ?? {};
+  return {
+    .../assigned (?:(?<namespace>[\w-]+)\/)?(?<name>[\w.-]+) to (?<node>[\w.-]*\w)/.exec(message)?.groups,
+  };
 }

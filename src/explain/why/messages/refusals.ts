@@ -39,6 +39,13 @@ const order = Object.keys(refusals) as Refusal[];
 export const refusalOf = (reason = ''): Refusal =>
   order.find((refusal) => refusals[refusal].test(reason)) ?? 'other';
 
+export const insufficientResources = (reasons: readonly string[]): string[] =>
+  reasons.flatMap((reason) => /^Insufficient (.+)/.exec(reason)?.[1] ?? []);
+
+/** The taint that a reason names, as `key` or `key=value`. */
+export const taintIn = (reason = ''): string | undefined =>
+  /taint \{(.*?): (.*?)\}/.exec(reason)?.slice(1).filter(Boolean).join('=');
+
 /** How far a node got through the Filter plugins. */
 export const progressOf = (reasons: readonly string[]): number => order.indexOf(refusalOf(reasons[0]));
 
@@ -58,6 +65,9 @@ export type ProblemTaint = (typeof problemTaints)[number];
 
 export const isProblemTaint = (key: string): key is ProblemTaint =>
   problemTaints.some((each) => each === key);
+
+/** The API server's message for a Pod that a ResourceQuota has no room for. */
+export const FULL_QUOTA = /(?:exceeded|insufficient|unknown for) quota/;
 
 export const CORDON_TAINT = 'node.kubernetes.io/unschedulable';
 

@@ -1,9 +1,10 @@
-/** Reads causes from Kubernetes' messages, and guesses them from a container's log. A named group is evidence. */
+/** Reads clues from Kubernetes' messages, and guesses them from a container's log. A named group is evidence. */
 import { unsimulated } from '../../../engine/userland/unsimulated.ts';
-import { type Cause, type CauseKind, cause } from './cause.ts';
+import { type Clue, type ClueKind, clue } from '../causes/clue.ts';
+import { FULL_QUOTA } from './refusals.ts';
 
 /** The first pattern that matches wins. */
-type Patterns = Partial<Record<CauseKind, RegExp>>;
+type Patterns = Partial<Record<ClueKind, RegExp>>;
 
 const onNodes: Patterns = {
   'no object': /(?<object>configmap|secret)s? "(?<name>.+?)" not found/i,
@@ -55,7 +56,7 @@ const rejections: Patterns = {
   'wrong type': /cannot unmarshal|cannot be handled as/,
   'pod security': /violates PodSecurity(?:.*?must set (?<value>[^ )]+))?/,
   'quota needs': /failed quota.*must specify (?<value>[\w.-]+)/,
-  quota: /quota/,
+  quota: FULL_QUOTA,
   'name taken': /already exists$/,
   forbidden: /is forbidden: User/,
   'too large to apply': /metadata\.annotations: Too long/,
@@ -83,7 +84,7 @@ const spellings: Readonly<Record<string, string>> = {
   serviceaccount: 'ServiceAccount',
 };
 
-function match(patterns: Patterns, message: string): Cause | undefined {
+function match(patterns: Patterns, message: string): Clue | undefined {
   for (const [kind, pattern] of Object.entries(patterns)) {
     const found = pattern.exec(message);
     if (!found) continue;
@@ -92,7 +93,7 @@ function match(patterns: Patterns, message: string): Cause | undefined {
     const { object, probe, ...rest } = Object.fromEntries(
       groups.map(([key, text]) => [key.replace(/\d/, ''), text]),
     );
-    return cause(kind as CauseKind, {
+    return clue(kind as ClueKind, {
       ...rest,
       ...(object && { object: spellings[object.toLowerCase()] ?? object }),
       ...(probe && { field: `${probe.toLowerCase()}Probe` }),
@@ -102,11 +103,17 @@ function match(patterns: Patterns, message: string): Cause | undefined {
 }
 
 /** For the message of an event or a status. */
-export const causeIn = (message = ''): Cause | undefined => match(onNodes, message);
+export const clueIn = (message = ''): Clue | undefined => match(onNodes, message);
 
-export const causeOfRejection = (message: string): Cause => match(rejections, message) ?? cause('rejected');
+export const clueOfRejection = (message: string): Clue => match(rejections, message) ?? clue('rejected');
 
-export function guessFromLog(line: string): Cause | undefined {
+export const isFromAdmission = (message: string): boolean => /is forbidden: |webhook "/.test(message);
+
+/** The resource that an autoscaler can't measure, such as `cpu`. */
+export const missingRequestIn = (message = ''): string | undefined =>
+  /missing request for (\w+)/.exec(message)?.[1];
+
+export function guessFromLog(line: string): Clue | undefined {
   const found = match(logLines, line);
   return found && { ...found, isGuess: true };
 }

@@ -1,9 +1,9 @@
 /** What the reader's own scheduler said about a Pod. */
-import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { ClusterExport } from './cluster-export.ts';
-import { groupBy } from './group-by.ts';
-import { conditionOf } from './pods.ts';
-import { progressOf, refusalOf } from './reasons.ts';
+import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
+import { conditionOf } from '../../questions/pod-state.ts';
+import type { ClusterExport } from '../cluster-export.ts';
+import { groupBy } from '../group-by.ts';
+import { progressOf, refusalOf } from './refusals.ts';
 
 interface Reported {
   readonly message?: string | undefined;
@@ -21,6 +21,16 @@ export const reportedMessage = (pod: ReadonlyPod, cluster: ClusterExport): strin
   conditionOf(pod, 'PodScheduled')?.message ??
   cluster.eventsOf(pod).findLast((event) => event.reason === 'FailedScheduling' && !isFromKarpenter(event))
     ?.message;
+
+/** How the messages of the scheduler and Karpenter begin. */
+export const messageStart =
+  /(?<!preemption: ?|\d)0\/\d+ nodes (?:are )?available|no nodes available to schedule pods|No nodes are available that match|pod has unbound (?:immediate )?PersistentVolumeClaims|persistentvolumeclaim "[^"]*" not found|Failed to schedule pod, |Successfully assigned \S+ to /;
+
+export const withoutPreemption = (message = ''): string =>
+  message.replace(/ (?:no new claims|preemption:).*/, '');
+
+export const hasTriedPreemption = (message = ''): boolean =>
+  /preemption: (?:0\/|not eligible due to preemptionPolicy)/.test(message);
 
 interface Counts {
   /** Old versions don't say how many nodes there are. */
@@ -68,7 +78,7 @@ function gist(message: string): string {
     ['resources', 'claim', 'other'].includes(refusalOf(reason)) ? reason : refusalOf(reason),
   );
   return [...groups]
-    .map(([cause, same]) => `${cause} ${same.reduce((sum, row) => sum + row.count, 0)}`)
+    .map(([reason, same]) => `${reason} ${same.reduce((sum, row) => sum + row.count, 0)}`)
     .sort()
     .join();
 }

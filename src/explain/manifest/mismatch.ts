@@ -1,0 +1,37 @@
+import { type Cause, cause } from '../why/causes/cause.ts';
+import type { Place } from './lines.ts';
+
+interface Effect {
+  /** The document of the workload that it affects. */
+  readonly workload?: number | undefined;
+  /** If it keeps that workload's Pods from starting: the name or the key that leads nowhere. */
+  readonly blocks?: string | undefined;
+  /** Requests can't reach that workload, whatever its app does. */
+  readonly isDeadEnd?: boolean;
+}
+
+/** A reference that leads nowhere. Its first place is the reference itself. */
+export type Mismatch = Cause & Effect & { readonly places: readonly [Place, ...Place[]] };
+
+const kinds = {
+  'no object': [16, "A name doesn't match"],
+  'no key': [20, "A key doesn't match"],
+  labels: [13, "A node's label is misspelled"],
+  resources: [13, 'A CPU request has no unit'],
+  'probe failed': [23, "A probe's port doesn't match"],
+  'not selected': [24, 'A selector matches no Pod'],
+  'no port name': [24, "A Service's port doesn't match"],
+  'undeclared port': [24, "No container declares a Service's port"],
+  'wrong port': [24, "An Ingress doesn't match its Service"],
+} as const;
+
+export function mismatch(
+  kind: keyof typeof kinds,
+  text: string,
+  fix: string,
+  place: Place,
+  rest: Partial<Mismatch> = {},
+): Mismatch {
+  const [step, title] = kinds[kind];
+  return cause({ kind, step, title, text, fixes: [fix], places: [place] as const, ...rest });
+}
