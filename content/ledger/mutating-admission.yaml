@@ -15,6 +15,8 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go, function: mutatingDispatcher.Dispatch }
   second-round:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/reinvocation.go, function: reinvoker.Admit }
+  reinvocation:
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go, function: mutatingDispatcher.Dispatch }
   hook-of-your-own:
     - { cell: gate/add-team.ts, holds: team }
   price:

@@ -4,8 +4,6 @@ import { closeUp } from '../../src/browser/pictures/close-ups/steps/coming-back.
 import { runCell } from '../content/run-cell.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
-const [remove, relabel] = ['delete POD', 'label POD app=debug --overwrite'];
-
 const itemsOf = ({ items }: Facts): string[] =>
   items.map(({ name, earlier, change, write }) =>
     [shortName(name), earlier && `was ${earlier}`, change, write].filter(Boolean).join(' '),
@@ -37,7 +35,7 @@ test('the calls of the reader’s reconcile play in the picture', async () => {
 
 test.each([
   ['count < 1', 'Your controller creates nothing, so no Pod comes back.', 0],
-  ['count < 4', 'With 3 Pods left, your ReplicaSet controller created another.', 1],
+  ['count < 4', 'Your controller created another, which makes 4 Pods. The ReplicaSet asks for 2.', 1],
 ])('with %s in reconcile, it draws what that does', async (condition, caption, created) => {
   const drawn = draw(closeUp, await runText(programOf(closeUp).replace('count < wanted', condition)));
   expect(drawn.caption).toBe(caption);
@@ -47,7 +45,7 @@ test.each([
 test.each([true, false])(
   'changes that pile up during a pause lead to one turn (yours: %s)',
   async (isYours) => {
-    const { facts } = await play(closeUp, { right: relabel, isPaused: true, isYours });
+    const { facts } = await play(closeUp, { secondPod: 'relabel', isPaused: true, isYours });
     expect(facts).toMatchObject({ wasStopped: true, count: { wanted: 2, found: [] } });
     expect(facts.items.map(({ change, write }) => change ?? write)).toEqual([
       'gone',
@@ -61,7 +59,7 @@ test.each([true, false])(
 test.each([true, false])(
   'a Pod that was relabeled earlier stays in the picture (yours: %s)',
   async (isYours) => {
-    const { at, facts } = await play(closeUp, { left: relabel, right: relabel, isYours });
+    const { at, facts } = await play(closeUp, { firstPod: 'relabel', secondPod: 'relabel', isYours });
     expect(itemsOf(facts)[0]).toBe('9bbr2 was relabeled');
     expect(facts.items).toHaveLength(4);
     expect(at('Start').text.match(/debug/g)).toHaveLength(1);
@@ -71,9 +69,9 @@ test.each([true, false])(
 );
 
 test.each([
-  [{ right: relabel }, 'It replaced the left Pod too quickly.'],
-  [{ right: remove, isPaused: true }, 'It finds 0, but no old Pod still runs.'],
-  [{ left: relabel, isPaused: true }, 'One Pod still counts.'],
+  [{ secondPod: 'relabel' }, 'It replaced Pod 1 too quickly.'],
+  [{ secondPod: 'delete', isPaused: true }, 'It finds 0, but no old Pod still runs.'],
+  [{ firstPod: 'relabel', isPaused: true }, 'One Pod still counts.'],
 ])('%j misses the second goal', async (settings, hint) => {
   expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
 });

@@ -3,8 +3,10 @@ import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/s
 import {
   embedAddress,
   iframeFor,
+  programOfFragment,
   settingsOfFragment,
 } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
+import { play } from './play.ts';
 
 const page = 'https://example.org/embed/score/';
 const original = "const weight = 3;\nconst image = 'nginx';\nconst flags = ['-a'];\nconst probe = false;\n";
@@ -30,6 +32,15 @@ test('a fragment can only give values of the types that the book has', () => {
     expect(settingsOfFragment(fragment, original, 1)).toEqual({});
   const image = "'; loop(); '$&";
   expect(settingsIn(withSettings(original, read({ image })))).toEqual({ ...settingsIn(original), image });
+});
+
+test.each([
+  ['mutating-admission', '{"unmount":true,"optOut":true}', 'Your webhook removed the token’s mount.'],
+  ['coming-back', '{"left":"label POD app=debug --overwrite"}', 'A relabeled Pod gets replaced.'],
+])('the retired settings of %s still work', async (step, json, finding) => {
+  const { closeUp } = await import(`../../src/browser/pictures/close-ups/steps/${step}.tsx`);
+  const open = (text: string): string => programOfFragment(`#v=2&settings=${json}`, text, 2, closeUp.retired);
+  expect((await play(closeUp, open)).finding).toBe(finding);
 });
 
 test('a title stays text in the iframe', () => {

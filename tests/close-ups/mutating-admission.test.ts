@@ -3,6 +3,7 @@ import type { Facts } from '../../src/browser/pictures/close-ups/steps/mutating-
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
 import { draw, play, runWith } from './play.ts';
+import { code } from './solutions.ts';
 
 const stationsOf = ({ mutators }: Facts): string[] =>
   mutators.map(({ name, outcome, written }) => `${name} ${outcome} ${written}`);
@@ -23,7 +24,10 @@ test('a sidecar gets its token in the second round', async () => {
 });
 
 test('each stop shows the Pod as it was then', async () => {
-  const { at, stops, hint } = await play(closeUp, { unmount: true });
+  const { at, stops, hint } = await play(
+    closeUp,
+    code({}, ["'web' };", "'web' }; delete spec.containers[0].volumeMounts;"]),
+  );
   expect(stops.map((stop) => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1])).toEqual([
     '14',
     '22',

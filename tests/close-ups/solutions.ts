@@ -41,9 +41,21 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   ],
 
   // The API server: the object
-  'mutating-admission': [{ disabled: ['ServiceAccount'] }, { unmount: true, optOut: true }],
+  'mutating-admission': [
+    { disabled: ['ServiceAccount'] },
+    code({ busyDay: true }, [
+      /metadata.labels = .*/,
+      "if (!spec.containers.some(({ name }) => name === 'log')) spec.containers.push({ name: 'log', image: 'busybox' });",
+    ]),
+  ],
   'defaulting-and-validation': [{ cpuRequest: '500m' }, { memoryLimit: '1Gi' }],
-  'validating-admission': [{ lists: ['containers', 'initContainers'] }, { level: 'baseline' }],
+  'validating-admission': [
+    { lists: ['containers', 'initContainers'] },
+    code({ busyDay: true, lists: ['containers', 'initContainers'] }, [
+      'object.spec',
+      "request.namespace == 'kube-system' || object.spec",
+    ]),
+  ],
 
   // etcd, the answer, and watches
   'etcd-and-raft': [{ backAfter: 3 }, { backAfter: 10 }],
@@ -87,10 +99,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
     { handler: 'sleep 10; exit 0', graceSeconds: 5 },
     { handler: 'sleep 10; exit 0', preStopSeconds: 25, graceSeconds: 40 },
   ],
-  'coming-back': [
-    { left: 'label POD app=debug --overwrite' },
-    { right: 'label POD app=debug --overwrite', isPaused: true },
-  ],
+  'coming-back': [{ firstPod: 'relabel' }, { secondPod: 'relabel', isPaused: true }],
   rollout: [{ preStopSeconds: 2 }, { startSeconds: 2, preStopSeconds: 3 }],
   'node-dies': [{ downSeconds: 240 }, { failure: 'network', downSeconds: 380 }],
 };

@@ -13,11 +13,11 @@ test('the policy only reads the main containers, so a privileged init container 
   const { facts, caption, at } = await play(closeUp);
   expect(facts.gates).toEqual([
     { name: 'PodSecurity', kind: 'plugin', outcome: 'allowed', reads: [] },
-    { name: 'no-privileged', kind: 'policy', outcome: 'allowed', reads: ['containers'] },
+    { name: 'your-policy', kind: 'policy', outcome: 'allowed', reads: ['containers'] },
   ]);
   expect(facts.lists.initContainers).toEqual([{ name: 'sysctl', isPrivileged: true }]);
   expect([facts.isStored, facts.earlier]).toEqual([true, { pod: 'nginx' }]);
-  expect(at('Policy').caption).toBe('no-privileged reads only “containers”, and opens.');
+  expect(at('Policy').caption).toBe('your-policy reads only “containers”, and allows risky.');
   expect(caption).toBe('The policy only read “containers”. The privileged one was in “initContainers”.');
   expect(at('First').text).toContain('nginx → allowed');
   expect(at('Policy').text).toContain('risky → allowed');
@@ -26,7 +26,7 @@ test('the policy only reads the main containers, so a privileged init container 
 test('a rule for both lists stops only the risky Pod', async () => {
   const { facts, caption, text } = await play(closeUp, { lists: ['containers', 'initContainers'] });
   expect(facts.earlier).toEqual({ pod: 'nginx' });
-  expect(caption).toBe('no-privileged reads “initContainers”, and rejects risky.');
+  expect(caption).toBe('your-policy reads “initContainers”, and rejects risky.');
   expect(text).toContain('risky → rejected No privileged containers.');
 });
 
@@ -38,14 +38,14 @@ test('a policy that names no list reads none', async () => {
 test('typing in the rule changes the picture, and its error is shown in full', async () => {
   const program = programOf(closeUp).replace('?privileged.orValue(false)', '?privileged.value()');
   const { facts, text, hint } = draw(closeUp, await runText(program), { program });
-  expect([facts.earlier?.stoppedBy, hint]).toEqual(['no-privileged', 'Your rule rejects plain nginx, too.']);
+  expect([facts.earlier?.stoppedBy, hint]).toEqual(['your-policy', 'Your rule rejects plain nginx, too.']);
   expect(text).toContain('resulted in error');
   expect(text).not.toContain('…');
 });
 
 test('the gates after a closed one are never reached, and the error only appears at that gate', async () => {
   const { facts, text, at } = await play(closeUp, { level: 'baseline' });
-  expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'no-privileged not reached']);
+  expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'your-policy not reached']);
   expect(facts.isStored).toBe(false);
   expect([at('First').text, text].map((each) => each.includes('violates'))).toEqual([false, true]);
 });
@@ -145,7 +145,7 @@ test.each([
       'ResourceQuota allowed',
       'Last allowed',
     ],
-    caption: 'Every gate is open, so nginx is stored.',
+    caption: 'Every check passes, so nginx is stored.',
   },
   {
     what: 'two hooks that reject',

@@ -1,11 +1,6 @@
 import type { ControllerApi, ReplicaSet } from '#engine';
 import { Cluster, type Controller, display } from '#engine';
 
-const left = 'delete POD';
-const right = 'get POD';
-const isPaused = false;
-const isYours = true; // Or the built-in controller
-
 async function reconcile(set: ReplicaSet, api: ControllerApi) {
   const pods = api.list('Pod').filter(({ metadata }) => {
     const { labels, deletionTimestamp } = metadata;
@@ -16,6 +11,11 @@ async function reconcile(set: ReplicaSet, api: ControllerApi) {
     await api.create(podFor(set), { owner: set });
 }
 
+const firstPod = 'delete'; // What you do to each Pod:
+const secondPod = 'keep'; // keep, delete or relabel
+const isPaused = false; // No controller runs meanwhile
+const isYours = true; // Or the built-in controller
+
 function podFor(set: ReplicaSet) {
   const { metadata, spec } = set.spec?.template ?? {};
   const generateName = `${set.metadata.name}-`;
@@ -25,6 +25,16 @@ function podFor(set: ReplicaSet) {
     metadata: { ...metadata, generateName },
     spec,
   };
+}
+
+function commandFor(action: string, pod: string) {
+  const commands: Record<string, string> = {
+    keep: `get ${pod}`,
+    delete: `delete ${pod}`,
+    relabel: `label ${pod} app=debug --overwrite`,
+  };
+  // Any kubectl command works, too: 'delete POD --force'.
+  return commands[action] ?? action.replace('POD', pod);
 }
 
 const controller: Controller<ReplicaSet> = {
@@ -53,8 +63,8 @@ await cluster.setFaults([other]);
 const { stdout } = await cluster.kubectl('get pods -o name');
 const [first = '', second = ''] = stdout.split('\n');
 if (isPaused) await cluster.setFaults([yours, builtIn]);
-await cluster.kubectl(left.replace('POD', first));
-await cluster.kubectl(right.replace('POD', second));
+await cluster.kubectl(commandFor(firstPod, first));
+await cluster.kubectl(commandFor(secondPod, second));
 await cluster.setFaults([other]);
 await cluster.sleep('2s');
 display(await cluster.kubectl('get pods -L app'));

@@ -22,11 +22,14 @@ export interface Call {
   readonly event: number;
 }
 
-type Found = Omit<Call, 'id'>;
-type Answer = Pick<Call, 'result' | 'isRefusal' | 'detail'>;
+type UnnumberedCall = Omit<Call, 'id'>;
+type CallResult = Pick<Call, 'result' | 'isRefusal' | 'detail'>;
 
 /** A plugin is called for each node of each Pod, so a big run is cut off here. */
 export const CALLS_MAX = 200;
+
+/** On step 7's busy day, this webhook runs after the reader's. It isn't theirs, so its calls aren't listed. */
+export const OTHER_WEBHOOK = 'other.example.com';
 
 export function callsOf(run: Run): Call[] {
   return [...pluginCalls(run), ...admissionCalls(run), ...reconciles(run)]
@@ -35,19 +38,22 @@ export function callsOf(run: Run): Call[] {
     .map((call, id) => ({ id, ...call }));
 }
 
-function pluginCalls({ events }: Run): Found[] {
+function pluginCalls({ events }: Run): UnnumberedCall[] {
   let own: readonly string[] = [];
-  return ofKind(events, 'cycle.started', 'nodes.filtered', 'nodes.scored').flatMap((event): Found[] => {
-    if (event.kind === 'nodes.filtered') return own.flatMap((plugin) => filterCalls(event, plugin));
-    if (event.kind === 'nodes.scored') return own.flatMap((plugin) => scoreCalls(event, plugin));
-    own = event.data.custom ?? [];
-    return [];
-  });
+  return ofKind(events, 'cycle.started', 'nodes.filtered', 'nodes.scored').flatMap(
+    (event): UnnumberedCall[] => {
+      if (event.kind === 'nodes.filtered') return own.flatMap((plugin) => filterCalls(event, plugin));
+      if (event.kind === 'nodes.scored') return own.flatMap((plugin) => scoreCalls(event, plugin));
+      own = event.data.custom ?? [];
+      return [];
+    },
+  );
 }
 
-const byInput = (a: Found, b: Found): number => a.input.localeCompare(b.input, 'en', { numeric: true });
+const byInput = (a: UnnumberedCall, b: UnnumberedCall): number =>
+  a.input.localeCompare(b.input, 'en', { numeric: true });
 
-function scoreCalls({ id, data }: TraceEvent<'nodes.scored'>, callee: string): Found[] {
+function scoreCalls({ id, data }: TraceEvent<'nodes.scored'>, callee: string): UnnumberedCall[] {
   const { raw = [] } = data.plugins.find(({ plugin }) => plugin === callee) ?? {};
   const common = { kind: 'score', callee, object: nameOf(data.pod), event: id } as const;
   return raw
@@ -57,7 +63,7 @@ function scoreCalls({ id, data }: TraceEvent<'nodes.scored'>, callee: string): F
 }
 
 /** A node that an earlier plugin has refused never gets to this one. */
-function filterCalls({ id, data }: TraceEvent<'nodes.filtered'>, callee: string): Found[] {
+function filterCalls({ id, data }: TraceEvent<'nodes.filtered'>, callee: string): UnnumberedCall[] {
   const position = data.plugins.indexOf(callee);
   if (position < 0 || data.skipped.includes(callee)) return [];
   const common = { kind: 'filter', callee, object: nameOf(data.pod), event: id } as const;
@@ -70,17 +76,17 @@ function filterCalls({ id, data }: TraceEvent<'nodes.filtered'>, callee: string)
   ].sort(byInput);
 }
 
-const refusal = (result: string, detail: string | undefined): Answer => ({
+const refusal = (result: string, detail: string | undefined): CallResult => ({
   result,
   isRefusal: true,
   ...(detail && { detail }),
 });
 
 /** A webhook's call has an event of its own, and its answer may have one. A policy only has the answer. */
-function admissionCalls({ events }: Run): Found[] {
-  const calls: Found[] = [];
+function admissionCalls({ events }: Run): UnnumberedCall[] {
+  const calls: UnnumberedCall[] = [];
   const names = new Map<number, string>();
-  const lastCalls = new Map<string, Found>();
+  const lastCalls = new Map<string, UnnumberedCall>();
   const kinds = ['hook.called', 'admission.mutated', 'admission.validated', 'admission.failed'] as const;
   for (const event of ofKind(events, 'object.decoded', ...kinds)) {
     if (event.kind === 'object.decoded') {
@@ -89,29 +95,29 @@ function admissionCalls({ events }: Run): Found[] {
       continue;
     }
     const { request, hook } = event.data;
-    if (hook === undefined) continue;
+    if (hook === undefined || hook === OTHER_WEBHOOK) continue;
     const object = names.get(request) ?? (event.kind === 'hook.called' ? reviewedName(event) : 'request');
     const call = { callee: hook, object, input: object, event: event.id, result: 'allowed' };
     const key = `${request} ${hook}`;
     if (event.kind === 'hook.called') {
-      const called: Found = { ...call, kind: 'webhook' };
+      const called: UnnumberedCall = { ...call, kind: 'webhook' };
       lastCalls.set(key, called);
       calls.push(called);
       continue;
     }
     const called = lastCalls.get(key);
-    if (called) Object.assign(called, answerIn(event));
-    else calls.push({ ...call, kind: 'policy', ...answerIn(event) });
+    if (called) Object.assign(called, resultIn(event));
+    else calls.push({ ...call, kind: 'policy', ...resultIn(event) });
   }
   return calls;
 }
 
 const reviewedName = ({ data }: TraceEvent<'hook.called'>): string => (data.review as { name: string }).name;
 
-function answerIn({
+function resultIn({
   kind,
   data,
-}: TraceEvent<'admission.mutated' | 'admission.validated' | 'admission.failed'>): Answer {
+}: TraceEvent<'admission.mutated' | 'admission.validated' | 'admission.failed'>): CallResult {
   if (kind === 'admission.failed') return refusal('error', data.message);
   if (kind === 'admission.validated')
     return data.allowed ? { result: 'allowed' } : refusal('rejected', data.message);
@@ -132,8 +138,8 @@ const verbs: Readonly<Record<string, string>> = {
 };
 
 /** What a reconcile "returns" is what it writes. */
-function reconciles({ events }: Run): Found[] {
-  const calls: Found[] = [];
+function reconciles({ events }: Run): UnnumberedCall[] {
+  const calls: UnnumberedCall[] = [];
   const writes = new Map<string, { verb: string; path: string }[]>();
   for (const event of ofKind(
     events,

@@ -3,7 +3,9 @@
  * `embed/score/v2/#v=2&settings={"weight":3}`. Other people's pages hold these addresses, so version 1, at
  * `embed/score/`, has to keep working.
  */
-import { isSameSetting, type Setting, type Settings, settingsIn } from '../settings.ts';
+
+import type { CloseUp } from '../close-up.ts';
+import { isSameSetting, type Setting, type Settings, settingsIn, withSettings } from '../settings.ts';
 
 export type EmbedVersion = 1 | 2;
 
@@ -37,6 +39,19 @@ export function settingsOfFragment(fragment: string, original: string, version: 
       return canReplace(value, usual) ? [[name, value]] : [];
     }),
   );
+}
+
+/** The program that an embed runs. */
+export function programOfFragment(
+  fragment: string,
+  original: string,
+  version: EmbedVersion,
+  retired: CloseUp['retired'],
+): string {
+  const program = withSettings(original, settingsOfFragment(fragment, original, version));
+  const old =
+    retired && version === VERSION ? settingsOfFragment(fragment, retired.declarations, version) : {};
+  return retired && Object.keys(old).length > 0 ? retired.apply(program, old) : program;
 }
 
 function parseObject(json: string): Readonly<Record<string, unknown>> {

@@ -10,7 +10,7 @@ import { CloseUpState } from '../close-up-state.ts';
 import { showLive } from '../live-close-up.tsx';
 import type { Scene } from '../scene.ts';
 import { settingsIn } from '../settings.ts';
-import { type EmbedVersion, settingsOfFragment } from './embed-link.ts';
+import { type EmbedVersion, programOfFragment } from './embed-link.ts';
 
 export function startEmbed(
   figure: HTMLElement,
@@ -39,8 +39,10 @@ export function startEmbed(
 
   // If this fails, the first run says why.
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
-  const readFragment = (): void =>
-    void state.set({ ...settingsIn(original), ...settingsOfFragment(location.hash, original, version) });
+  const readFragment = (): void => {
+    code = programOfFragment(location.hash, original, version, closeUp.retired);
+    void state.set(settingsIn(code));
+  };
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();
 }

@@ -1,15 +1,20 @@
 /** Step 26: a control loop. A change comes down the watch, the controller compares, and its write goes back up. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { type Setting, withSettings } from '../settings.ts';
 import { Drawing } from './coming-back/drawing.tsx';
 import { type Facts, isDeleted, read, subjects } from './coming-back/facts.ts';
 import { stops } from './coming-back/stops.tsx';
 
-const actions: readonly Option[] = [
+const actions = ['keep', 'delete', 'relabel'].map((action): Option => [action, action]);
+/** The values of the retired settings `left` and `right`, which saved programs and embeds may have. */
+const commands: readonly Option[] = [
   ['get POD', 'keep'],
   ['delete POD', 'delete'],
   ['label POD app=debug --overwrite', 'relabel'],
 ];
+
+const actionOf = (command: Setting): Setting => commands.find(([each]) => each === command)?.[1] ?? command;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/coming-back.ts',
@@ -22,31 +27,39 @@ export const closeUp: CloseUp<Facts> = {
     'A loop leads from the API server through a pipe, the watch, to a controller, and back along a road for its writes.',
   Controls: () => (
     <>
-      <Choice setting="left" label="left" options={actions.slice(1)} />
+      <Choice setting="firstPod" label="Pod 1" options={actions.slice(1)} />
+      <Choice setting="left" label="Pod 1" options={commands.slice(1)} />
       <Switch setting="isPaused" label="pause" />
-      <Choice setting="right" label="right" options={actions} />
+      <Choice setting="secondPod" label="Pod 2" options={actions} />
+      <Choice setting="right" label="Pod 2" options={commands} />
       <Switch setting="isYours" label="built-in" inverted />
     </>
   ),
   Drawing,
+  retired: {
+    declarations: "const left = '';\nconst right = '';",
+    apply: (program, { left = 'delete', right = 'keep' }) =>
+      withSettings(program, { firstPod: actionOf(left), secondPod: actionOf(right) }),
+  },
   goals: [
     {
       text: 'Get three Pods, with replicas at 2.',
       isMet: (facts) => facts.count?.wanted === 2 && remainingIn(facts) >= 3,
-      finding: 'A Pod that isn’t counted gets replaced.',
+      finding: (facts) =>
+        hasRelabeled(facts) && (facts.next ?? facts).count?.found.length === 2
+          ? 'A relabeled Pod gets replaced.'
+          : `There are ${remainingIn(facts)} Pods, although replicas is 2.`,
       hint: ({ items }) =>
         items.filter(isDeleted).length > 1 ? 'Two again. Could a Pod run, but not count?' : undefined,
     },
     {
-      text: 'Make it find 0 while an old Pod runs.',
+      text: 'Make the controller find 0 while an old Pod runs.',
       isMet: (facts) => facts.count?.found.length === 0 && hasRelabeled(facts),
-      finding: 'It only counts Pods with the right label.',
+      finding: 'The relabeled Pod runs, but doesn’t match the selector.',
       hint(facts) {
         if (facts.count?.found.length === 0) return 'It finds 0, but no old Pod still runs.';
         if (facts.wasStopped) return 'One Pod still counts.';
-        return facts.items.some(({ earlier }) => earlier)
-          ? 'It replaced the left Pod too quickly.'
-          : undefined;
+        return facts.items.some(({ earlier }) => earlier) ? 'It replaced Pod 1 too quickly.' : undefined;
       },
     },
   ],

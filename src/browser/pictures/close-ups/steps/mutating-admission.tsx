@@ -1,9 +1,14 @@
 /** Step 7: the Pod passes a row of plugins and webhooks, and each one writes lines into it. */
 import type { CloseUp } from '../close-up.ts';
-import { Group, Switch } from '../kit/controls.tsx';
+import { BusyDaySwitch, Switch, useSettings } from '../kit/controls.tsx';
+import { withSettings } from '../settings.ts';
+import { isInKubeSystem, type PodRow, titleOf } from './admission/day.ts';
+import { withBusyDay } from './admission/with-busy-day.tsx';
 import { Drawing } from './mutating-admission/drawing.tsx';
 import { type Facts, hasNoToken, read } from './mutating-admission/facts.ts';
 import { stops } from './mutating-admission/stops.tsx';
+
+const RETIRED = 'const unmount = false;\nconst optOut = false;\n';
 
 const optsOut = ({ text }: { text: string }): boolean => text.includes('automountServiceAccountToken: false');
 const podOptsOut = ({ lines }: Facts): boolean => lines.some((line) => line.added === 0 && optsOut(line));
@@ -12,36 +17,63 @@ const hadToken = ({ lines }: Facts): boolean => lines.some(({ tokenOf }) => toke
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/mutating-admission.ts',
   subject: 'nginx',
-  read,
-  stops,
+  ...withBusyDay('mutating', { read, stops, Drawing }),
   ground: 'server',
   description: 'The Pod passes a row of plugins. Below them is its YAML, with the author of each new line.',
   Controls: () => (
     <>
-      <Switch setting="automount" label="Pod: automount" />
+      <BusyDaySwitch />
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
-      <Group label="Webhook">
-        <Switch setting="unmount" label="unmounts" />
-        <Switch setting="optOut" label="opts out" />
-      </Group>
+      {!useSettings()['busyDay'] && <Switch setting="automount" label="automount" />}
+      {/* Only programs with the retired settings have these two. */}
+      <Switch setting="unmount" label="webhook unmounts" />
+      <Switch setting="optOut" label="webhook opts out" />
     </>
   ),
-  Drawing,
+  retired: {
+    declarations: RETIRED,
+    apply: (program, settings) =>
+      withSettings(RETIRED, settings) +
+      program.replace(
+        "team: 'web' };",
+        `$&
+    if (unmount) delete spec.containers[0]?.volumeMounts;
+    if (optOut) spec.automountServiceAccountToken = false;`,
+      ),
+  },
   goals: [
     {
-      text: 'Lose the token, but keep automount on.',
+      text: 'Get a Pod without a token, but leave automount on.',
       isMet: (facts) => hasNoToken(facts) && !podOptsOut(facts),
-      finding: 'One plugin adds the token.',
+      finding: (facts) =>
+        hadToken(facts) ? 'Your webhook removed the token’s mount.' : 'One plugin adds the token.',
       hint: (facts) => (podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts)),
     },
     {
-      text: 'Let the plugin add it, and still lose it.',
-      isMet: (facts) => hasNoToken(facts) && hadToken(facts),
-      finding: 'Plugins run again after a webhook.',
-      hint: webhookHint,
+      text: 'On the busy day, give every Pod one sidecar called log.',
+      isMet: ({ day }) => day?.rows.every(isDone) ?? false,
+      finding: ({ day }) =>
+        `Every Pod ${day?.rows.every(hasSidecar) ? '' : 'outside kube-system '}has exactly one log sidecar.`,
+      hint: sidecarHint,
     },
   ],
 };
+
+const logsIn = ({ containers }: PodRow) => containers[2].filter(({ name }) => name === 'log');
+const keepsContainers = ({ containers: [sent, , admitted] }: PodRow): boolean =>
+  sent.every(({ name }) => admitted.some((each) => each.name === name));
+const hasSidecar = (row: PodRow): boolean => logsIn(row).some(({ isInit }) => !isInit);
+/** A Pod with two is never stored. Careful webhooks leave kube-system alone, so that counts, too. */
+const isDone = (row: PodRow): boolean =>
+  row.isStored && keepsContainers(row) && (hasSidecar(row) || isInKubeSystem(row));
+
+function sidecarHint({ day }: Facts): string | undefined {
+  const row = day?.rows.find((each) => !isDone(each));
+  if (!row) return undefined;
+  if (logsIn(row).length > 1) return `The Pod ${titleOf(row)} has several. Check before you add one.`;
+  if (!row.isStored) return `The Pod ${titleOf(row)} is rejected. Select it to see why.`;
+  return `The Pod ${titleOf(row)} ${keepsContainers(row) ? 'has none yet' : 'lost a container'}.`;
+}
 
 function webhookHint({ lines, rejection }: Facts): string | undefined {
   if (rejection !== undefined) return undefined;

@@ -1,6 +1,8 @@
 /** Step 9: Pods ride through gates. Each gate is wired to the part of the Pod that it reads. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { BusyDaySwitch, Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { isInKubeSystem, type PodRow, titleOf } from './admission/day.ts';
+import { withBusyDay } from './admission/with-busy-day.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
 import { type Facts, type Gate, isClosed, read } from './validating-admission/facts.ts';
 import { stops } from './validating-admission/stops.tsx';
@@ -14,12 +16,12 @@ const levels: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/validating-admission.ts',
   subject: 'risky',
-  read,
-  stops,
+  ...withBusyDay('validating', { read, stops, Drawing }),
   ground: 'server',
   description: 'Two Pods ride through gates to etcd. Each gate is wired to the containers that it checks.',
   Controls: () => (
     <>
+      <BusyDaySwitch />
       <Group label="Policy reads">
         <Switch setting="lists" item="containers" label="containers" />
         <Switch setting="lists" item="initContainers" label="initContainers" />
@@ -27,12 +29,14 @@ export const closeUp: CloseUp<Facts> = {
       <Choice setting="level" label="PodSecurity" options={levels} />
     </>
   ),
-  Drawing,
   goals: [
     {
       text: 'Make your policy stop only risky.',
       isMet: (facts) => stopsOnlyRisky(facts, 'policy'),
-      finding: 'A rule only checks the lists it names.',
+      finding: ({ gates }) =>
+        gates.find(isClosed)?.reads?.includes('initContainers')
+          ? 'Your rule reads initContainers now.'
+          : 'Your rule rejects risky, but still skips initContainers.',
       hint: (facts) =>
         nginxHint(facts) ??
         (stopsOnlyRisky(facts, 'plugin')
@@ -40,13 +44,22 @@ export const closeUp: CloseUp<Facts> = {
           : undefined),
     },
     {
-      text: 'Stop only risky, without your policy.',
-      isMet: (facts) => stopsOnlyRisky(facts, 'plugin'),
-      finding: 'baseline checks init containers, too.',
-      hint: nginxHint,
+      text: 'On the busy day, reject privileged Pods, except in kube-system.',
+      isMet: ({ day }) => day?.rows.every((row) => !mistakeIn(row)) ?? false,
+      finding: 'Only kube-system’s privileged Pod got in.',
+      hint: ({ day }) => day?.rows.map(mistakeIn).find(Boolean),
     },
   ],
 };
+
+function mistakeIn(row: PodRow): string | undefined {
+  const [podSecurity, policy] = row.checks;
+  if (podSecurity.result === 'rejected') return 'That was PodSecurity. Can your rule do it?';
+  if (policy.result === 'failed') return `Your rule has an error for ${titleOf(row)}.`;
+  if (isInKubeSystem(row)) return row.isStored ? undefined : 'Your rule can read request.namespace.';
+  if (row.isStored !== row.containers[0].some(({ isPrivileged }) => isPrivileged)) return undefined;
+  return `The Pod ${titleOf(row)} ${row.isStored ? 'still gets in' : 'isn’t privileged'}.`;
+}
 
 function stopsOnlyRisky({ gates, earlier }: Facts, kind: Gate['kind']): boolean {
   return gates.find(isClosed)?.kind === kind && earlier !== undefined && earlier.stoppedBy === undefined;

@@ -78,6 +78,13 @@ function summaryOf(facts: Facts, now: number): ComponentChildren {
   const [found, wanted] = [count.found.length, counted(count.wanted, 'Pod')];
   const did =
     created > 0 ? `created ${created === 1 && found > 0 ? 'another' : created}` : `deleted ${deleted}`;
+  if (isOwn && now !== count.wanted)
+    return (
+      <>
+        <Name tone="reader">Your controller</Name> {did}, which makes {counted(now, 'Pod')}. The ReplicaSet
+        asks for {count.wanted}.
+      </>
+    );
   return isOwn ? (
     <>
       With {leftOf(count)}, <Name tone="reader">your ReplicaSet controller</Name> {did}.

@@ -7,7 +7,7 @@ import { POD_BARS } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { CallPill, PassOrFail, Reason, Stamp, Station } from '../../kit/things.tsx';
-import { type Facts, FIRST_MUTATOR_STOP } from './facts.ts';
+import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
 import { type GrowingLine, linesAt } from './growing-lines.ts';
 import { ARRIVED, PodSheet } from './pod-sheet.tsx';
 import { againOf, hasStopped, isOnlyWebhook, toneOf } from './stops.tsx';
@@ -18,7 +18,7 @@ const WAY = 98;
 const SHEET = 116;
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
-  const { pod, mutators, lines, hasSecondRound, rejection } = facts;
+  const { pod, mutators, lines, hasSecondRound, rejection, invalid } = facts;
   const count = mutators.length + 1;
   const [left, right] = width === WIDE ? [8, width - 8] : [2, width - 2];
   const xOf = (stop: number): number => slot(stop - 1, count, left, right);
@@ -28,9 +28,18 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const x = track(time, way, 0, ARRIVED);
   const refused = mutators.findIndex(hasStopped);
   const end = hasSecondRound ? count + 1 : FIRST_MUTATOR_STOP + refused;
-  const rejected = rejection === undefined ? 0 : during(arrival(time, end), 0.6, 1);
+  const rejected = during(
+    rejection !== undefined ? arrival(time, end) : invalid ? progress('Done') : 0,
+    0.6,
+    1,
+  );
   const authorOf = ({ author }: GrowingLine): string =>
     mutators.some((each) => each.name === author && isOnlyWebhook(each, facts)) ? 'your webhook' : author;
+  const titleOf = (mutator: Mutator): string => {
+    const hook = width < WIDE && facts.day ? 'hook' : 'webhook';
+    if (mutator.kind === 'other webhook') return `other ${hook}`;
+    return isOnlyWebhook(mutator, facts) ? `your ${hook}` : mutator.name;
+  };
 
   return (
     <>
@@ -51,7 +60,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           <g key={own}>
             <At spot={[xOf(own), STATIONS]}>
               <Station
-                title={!mutator ? 'defaults' : isOnlyWebhook(mutator, facts) ? 'your webhook' : mutator.name}
+                title={mutator ? titleOf(mutator) : 'defaults'}
                 tone={tone}
                 width={(right - left) / count - (width === WIDE ? 6 : 2)}
                 height={52}
@@ -84,7 +93,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         <Document bars={POD_BARS} />
       </At>
       <At spot={[width - 34, WAY - 10]} scale={0.8}>
-        <PassOrFail isGood shown={during(progress('Done'), ARRIVED, 1)} />
+        <PassOrFail isGood={!invalid} shown={during(progress('Done'), ARRIVED, 1)} />
       </At>
       <At spot={[10, SHEET]}>
         <PodSheet
@@ -98,7 +107,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         />
       </At>
       <At spot={[clamp(x - 92, 80, width - 100), WAY]}>
-        <CallPill call={call} width={160} />
+        <CallPill call={call && facts.day ? { ...call, input: 'Pod' } : call} width={160} />
       </At>
       <At spot={[width - 80, SHEET + 24]}>
         <Stamp tone="bad" shown={rejected}>
@@ -106,7 +115,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         </Stamp>
       </At>
       <At spot={[width / 2, HEIGHT - 14]} opacity={rejected}>
-        <Reason width={width - 36}>{rejection ?? ''}</Reason>
+        <Reason width={width - 36}>{rejection ?? invalid ?? ''}</Reason>
       </At>
     </>
   );

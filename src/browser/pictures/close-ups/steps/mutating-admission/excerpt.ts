@@ -32,7 +32,8 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
     mounts.length > 0 ? mounts : lines.filter(({ text }) => /^[ -]*(?:image|automount\w+):/.test(text));
   const wanted =
     changed.length > 0 ? changed : [...evidence, ...lines.filter(({ tone }) => tone === 'reader')];
-  const rank = ({ tokenOf, text }: GrowingLine): number => (tokenOf ? 0 : text.endsWith(':') ? 2 : 1);
+  const rank = ({ tokenOf, text, tone }: GrowingLine): number =>
+    text.endsWith(':') ? 3 : tone === 'reader' ? 0 : tokenOf ? 1 : 2;
   let shown = new Set<number>();
   for (const line of wanted.toSorted((a, b) => rank(a) - rank(b))) {
     const more = new Set([...shown, ...withParents(lines, lines.indexOf(line))]);

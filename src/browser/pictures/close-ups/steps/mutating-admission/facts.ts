@@ -6,10 +6,13 @@ import {
   MUTATING_WEBHOOKS,
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
+import { OTHER_WEBHOOK } from '../../../../../explain/questions/calls.ts';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
 import { createRequestOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions } from '../../../../../explain/questions/versions.ts';
+import { changesIn, type PodChange } from '../admission/changes.ts';
+import type { DayFacts } from '../admission/with-busy-day.tsx';
 import { type GrowingLine, growingLines, TOKEN_PATH } from './growing-lines.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */
@@ -17,15 +20,17 @@ const usualPlugins = ['ServiceAccount', 'Priority', 'DefaultTolerationSeconds'] 
 
 export interface Mutator {
   readonly name: string;
-  readonly kind: 'plugin' | 'own plugin' | 'webhook' | 'policy';
+  readonly kind: 'plugin' | 'own plugin' | 'webhook' | 'other webhook' | 'policy';
   readonly outcome: 'changed' | 'unchanged' | 'off' | 'rejected' | 'failed' | 'ignored' | 'not reached';
   /** How many lines it wrote in the first round, and in the second. */
   readonly written: readonly [number, number];
+  /** What it changed in each round. Empty for a built-in plugin. */
+  readonly changes: readonly [PodChange[], PodChange[]];
   /** The versions of the Pod that it made. */
   readonly versions: readonly number[];
 }
 
-export interface Facts {
+export interface Facts extends DayFacts {
   readonly pod: string;
   readonly mutators: readonly Mutator[];
   readonly hasSecondRound: boolean;
@@ -34,6 +39,8 @@ export interface Facts {
   readonly containers: readonly { readonly name: string; readonly hasToken: boolean }[];
   /** Why the request ended in this step. */
   readonly rejection?: string;
+  /** Why validation rejected the Pod after this step, such as for two containers with one name. */
+  readonly invalid?: string;
 }
 
 /** The Pod is sent, and gets its defaults. Each mutator has a stop from here on, and the second round follows them. */
@@ -77,12 +84,15 @@ export function read(run: Run, pod: string): Facts | undefined {
         made
           .filter((version) => (versions[version]?.event ?? 0) > secondRound === isSecond)
           .reduce((sum, version) => sum + linesWritten(version), 0);
+      const changesInRound = (isSecond: boolean): PodChange[] =>
+        isBuiltInPlugin(name) ? [] : changesIn(own.filter(({ id }) => id > secondRound === isSecond));
       return {
         name,
         kind: kindOf(name, plugin),
         outcome:
           rankOf(plugin) > stoppedAt ? 'not reached' : outcomeOf(own, isRejected && own.at(-1) === last),
         written: [inRound(false), inRound(true)],
+        changes: [changesInRound(false), changesInRound(true)],
         versions: made,
       };
     });
@@ -94,6 +104,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 
   const { containers = [] } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
+  const { message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
   return {
     pod: nameOf(pod),
     mutators,
@@ -104,12 +115,13 @@ export function read(run: Run, pod: string): Facts | undefined {
       name,
       hasToken: volumeMounts.some(({ mountPath }) => mountPath === TOKEN_PATH),
     })),
-    ...(isRejected && { rejection: ofKind(request, 'response.sent')[0]?.data.message ?? '' }),
+    ...(isRejected && { rejection: message }),
+    ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
   };
 }
 
-export const hasNoToken = ({ containers, rejection }: Facts): boolean =>
-  rejection === undefined && containers.every(({ hasToken }) => !hasToken);
+export const hasNoToken = ({ containers, rejection, invalid }: Facts): boolean =>
+  (rejection ?? invalid) === undefined && containers.every(({ hasToken }) => !hasToken);
 
 const callerOf = ({ data }: Call): string => ('hook' in data ? data.hook : undefined) ?? data.plugin;
 
@@ -120,6 +132,7 @@ function rankOf(plugin: string): number {
 }
 
 function kindOf(name: string, plugin: string): Mutator['kind'] {
+  if (name === OTHER_WEBHOOK) return 'other webhook';
   if (name !== plugin) return plugin === MUTATING_WEBHOOKS ? 'webhook' : 'policy';
   return isBuiltInPlugin(plugin) ? 'plugin' : 'own plugin';
 }

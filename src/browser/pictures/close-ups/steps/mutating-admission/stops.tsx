@@ -1,23 +1,30 @@
 /** Step 7's stops: one for each plugin and webhook of the run. */
 import type { ComponentChildren } from 'preact';
+import { OTHER_WEBHOOK } from '../../../../../explain/questions/calls.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
-import { Name } from '../../kit/text.tsx';
+import { fitted, Name } from '../../kit/text.tsx';
+import { changeWords } from '../admission/changes.ts';
 import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
 import { linesAt } from './growing-lines.ts';
 
 const shortNames: Readonly<Record<string, string>> = {
   ServiceAccount: 'Token',
   DefaultTolerationSeconds: 'Tolerations',
+  [OTHER_WEBHOOK]: 'Other',
 };
 
 export const hasStopped = ({ outcome }: Mutator): boolean => outcome === 'rejected' || outcome === 'failed';
-export const toneOf = ({ kind }: Mutator): Tone => (kind === 'plugin' ? 'server' : 'reader');
+export const toneOf = ({ kind }: Mutator): Tone =>
+  kind === 'plugin' ? 'server' : kind === 'other webhook' ? 'quiet' : 'reader';
 
 /** A run's only webhook needs no other name. */
 export const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
   mutators.every((other) => (other.kind === 'webhook') === (other === mutator));
+
+const titleOf = (mutator: Mutator, facts: Facts): string =>
+  isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name;
 
 /** The mutator that the second round is drawn at: the first one that writes anything. */
 export const againOf = ({ mutators }: Facts): number =>
@@ -32,12 +39,15 @@ export function stops(facts: Facts): Stop[] {
     lines.filter(({ added, removed }) => added === stop || removed === stop).map(({ text }) => text);
   const [sent, last] = [linesAt(lines, 0).length, FIRST_MUTATOR_STOP + mutators.length];
   const again = mutators[againOf(facts)];
+  const stopper = mutators.find(hasStopped);
   const secondRound: Stop = {
     name: 'Round 2',
-    caption: again?.written[1] ? (
+    caption: stopper ? (
+      <>The plugins run again. {captionOf(stopper, facts, last)}</>
+    ) : again?.written[1] ? (
       <>
-        The Pod changed, so the plugins run again. <Name tone={toneOf(again)}>{again.name}</Name> writes{' '}
-        {counted(again.written[1], 'line')}.
+        The Pod changed, so the plugins run again. <Name tone={toneOf(again)}>{titleOf(again, facts)}</Name>{' '}
+        writes {counted(again.written[1], 'line')}.
       </>
     ) : (
       'The Pod changed, so the plugins run again. They add nothing.'
@@ -59,7 +69,11 @@ export function stops(facts: Facts): Stop[] {
     ...mutators.map(
       (mutator, index): Stop => ({
         name: isOnlyWebhook(mutator, facts) ? 'Webhook' : (shortNames[mutator.name] ?? mutator.name),
-        caption: captionOf(mutator, facts, FIRST_MUTATOR_STOP + index),
+        caption: captionOf(
+          hasSecondRound && mutator === stopper ? { ...mutator, outcome: 'changed' } : mutator,
+          facts,
+          FIRST_MUTATOR_STOP + index,
+        ),
         shows: [mutator.outcome, changesAt(FIRST_MUTATOR_STOP + index)],
         isMissed: mutator.outcome === 'not reached',
         plays: ({ callee, object }) => callee === mutator.name && object === facts.pod,
@@ -75,21 +89,55 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-/** Who put the token there, or why there's none. */
-function answerOf({ lines, mutators }: Facts, last: number): ComponentChildren {
+/** With a longer sentence about the reader's webhook, there's no room for one about the token. */
+const SHORT_EFFECT = 32;
+
+/** Who added the token, and what the reader's webhook did. */
+function answerOf(facts: Facts, last: number): ComponentChildren {
+  const own = facts.mutators.filter((each) => toneOf(each) === 'reader');
+  const mutator = own.find(({ outcome }) => outcome === 'changed') ?? own[0];
+  if (!mutator) return tokenWords(facts, last);
+  const who = <Name tone="reader">{titleOf(mutator, facts)}</Name>;
+  const did = effectOf(mutator);
+  if (facts.invalid)
+    return (
+      <>
+        {who} {did}. The Pod is invalid.
+      </>
+    );
+  const isBack =
+    facts.lines.some(({ tokenOf, removed }) => tokenOf && removed) &&
+    facts.containers.every(({ hasToken }) => hasToken);
+  if (isBack && mutator.changes[0].some(({ verb }) => verb === 'removed'))
+    return <>{who} removed the token’s mount, but round 2 added one again.</>;
+  return (
+    <>
+      {!facts.day && did.length <= SHORT_EFFECT && <>{tokenWords(facts, last)} </>}
+      {who} {did}.
+    </>
+  );
+}
+
+function effectOf({ outcome, changes: [first, second] }: Mutator): string {
+  const [change, ...others] = [...first, ...second].map(changeWords);
+  if (!change) return outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes';
+  const words = fitted(change, 400);
+  if (others.includes(change)) return `${words} twice`;
+  if (others.length === 1 && `${change}${others}`.length < 64) return `${change}, and ${others}`;
+  return others.length > 0 ? `${words}, and made ${counted(others.length, 'more change')}` : words;
+}
+
+function tokenWords({ lines, mutators }: Facts, last: number): ComponentChildren {
   const mount = linesAt(lines, last).find(({ tokenOf }) => tokenOf);
   if (mount)
     return (
       <>
-        <Name tone={mount.tone}>{mount.author}</Name> added the token’s volume. The kubelet fills it later.
+        <Name tone={mount.tone}>{mount.author}</Name> added the token’s volume.
       </>
     );
-  if (lines.some(({ tokenOf }) => tokenOf))
-    return 'The token’s mount was deleted, and round 2 didn’t put it back.';
+  if (lines.some(({ tokenOf }) => tokenOf)) return 'The token’s mount is gone.';
   const isOff = mutators.some(({ name, outcome }) => name === 'ServiceAccount' && outcome === 'off');
-  return isOff
-    ? 'Without the ServiceAccount plugin, the Pod gets no token.'
-    : 'ServiceAccount added no token to this Pod.';
+  return isOff ? 'Without ServiceAccount, there’s no token.' : 'ServiceAccount added no token.';
 }
 
 function captionOf(mutator: Mutator, facts: Facts, stop: number): ComponentChildren {
@@ -111,8 +159,7 @@ function captionOf(mutator: Mutator, facts: Facts, stop: number): ComponentChild
   }[mutator.outcome];
   return (
     <>
-      <Name tone={toneOf(mutator)}>{isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name}</Name>{' '}
-      {did}.
+      <Name tone={toneOf(mutator)}>{titleOf(mutator, facts)}</Name> {did}.
     </>
   );
 }

@@ -52,7 +52,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   const sheet: Spot = [width - SHEET.width - (isWide ? 16 : 6), HEIGHT - SHEET.height - 8];
   const noteWidth = isWide ? 280 : 176;
   const gates = placed(facts.gates);
-  const [first, own] = [earlierRider(facts, gates, progress('First')), ownRider(facts, gates, progress)];
+  const [first, own] = [earlierRider(facts, gates, progress), ownRider(facts, gates, progress)];
   const riders = first ? [first, own] : [own];
   const shareOf = (gate: Gate): number => progress(stopOf(gate));
   const openOf = (gate: Placed): number => {
@@ -138,7 +138,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
             x={x}
             y={z > 0 || v < 0 ? y - 52 * scale - 11 : y + 12}
             color="var(--ink)"
-            width={z > 0 ? 46 : 76}
+            width={z > 0 && first ? 46 : 104}
             isBold
           >
             {name}
@@ -155,7 +155,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         />
       </At>
       <At spot={[84, isWide ? 22 : 42]}>
-        <CallPill call={call} width={160} />
+        <CallPill call={call && facts.day ? { ...call, input: 'Pod' } : call} width={160} />
       </At>
       {facts.rejection !== undefined && (
         <At spot={[6 + noteWidth / 2, HEIGHT - 6]} opacity={Math.max(own.refused, progress('End'))}>
@@ -186,14 +186,19 @@ function toEtcd(from: number, share: number, side: number): Point {
   ];
 }
 
-/** The Pod that came first. If it's rejected, it stays at that gate, and makes way for the other one. */
-function earlierRider({ earlier }: Facts, gates: readonly Placed[], share: number): Rider | undefined {
+/** The Pod that came first. If it's rejected, it goes back to the start when the other one sets off. */
+function earlierRider(
+  { earlier }: Facts,
+  gates: readonly Placed[],
+  progress: (stop: string) => number,
+): Rider | undefined {
   if (!earlier) return undefined;
+  const share = progress('First');
   const start = FIRST_GATE - GAP - 16;
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
-  const aside = during(share, READ, 1);
+  const back = during(progress(stopOf(gates[0] as Gate)), 0, ARRIVED);
   const at: Point = stopper
-    ? [mix(start, stopper.u - GAP, during(share, 0, 0.5)) + 20 * aside, -66 * aside, 0]
+    ? [mix(mix(start, stopper.u - GAP, during(share, 0, 0.5)), 20, back), -32 * back, 0]
     : toEtcd(start, share, 1);
   return {
     name: earlier.pod,

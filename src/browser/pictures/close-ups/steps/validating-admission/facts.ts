@@ -10,6 +10,8 @@ import {
 import { createRequestOf, podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
+import { isBusyDay } from '../admission/day.ts';
+import type { DayFacts } from '../admission/with-busy-day.tsx';
 
 export const LISTS = ['initContainers', 'containers'] as const;
 export type List = (typeof LISTS)[number];
@@ -28,7 +30,7 @@ export interface Container {
   readonly isPrivileged: boolean;
 }
 
-export interface Facts {
+export interface Facts extends DayFacts {
   readonly pod: string;
   readonly lists: Readonly<Record<List, readonly Container[]>>;
   readonly gates: readonly Gate[];
@@ -55,7 +57,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const facts = readPod(run, pod);
   const pods = podsOf(run);
   const key = pods[pods.indexOf(pod) - 1];
-  const before = facts && key !== undefined ? readPod(run, key) : undefined;
+  const before = facts && key !== undefined && !isBusyDay(run) ? readPod(run, key) : undefined;
   if (!facts || !before) return facts;
   // The two Pods only share a picture if they met the same gates.
   const namesOf = ({ gates }: Facts): string => gates.map(({ name }) => name).join();

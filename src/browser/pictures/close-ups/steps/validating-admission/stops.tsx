@@ -30,7 +30,7 @@ export function stops(facts: Facts): Stop[] {
               <Name tone="bad">{earlier.stoppedBy}</Name> rejects {earlier.pod}, which goes first.
             </>
           ) : (
-            `${earlier.pod} goes first, and passes every gate.`
+            `${earlier.pod} goes first, and passes every check.`
           ),
           shows: earlier,
           plays: ({ object }) => object === earlier.pod,
@@ -53,7 +53,7 @@ export function stops(facts: Facts): Stop[] {
         own.find(isClosed) ?? own.find(({ outcome }) => outcome !== 'not asked') ?? (own[0] as Gate);
       return {
         name,
-        caption: captionOf(gate, pod, privileged),
+        caption: captionOf(gate, facts, privileged),
         plays: ({ callee, object }) => object === pod && own.some((each) => isCalled(each, callee)),
         shows: own,
         isMissed: gate.outcome === 'not reached',
@@ -75,28 +75,39 @@ const isCalled = ({ name }: Gate, callee: string): boolean => callee.split(' (')
 
 /** @param privileged the list that has a privileged container */
 function answerOf({ pod, gates, isStored }: Facts, privileged: List | undefined): string {
-  if (!isStored) return `Every gate is open, but ${pod} isn’t stored.`;
+  if (!isStored) return `Every check passes, but ${pod} isn’t stored.`;
   const policies = gates.filter(({ kind }) => kind === 'policy');
   const read = policies.flatMap(({ reads = [] }) => reads);
+  const warner = gates.find(({ outcome }) => outcome === 'warned');
+  if (warner) return `${warner.name} only warns, so ${pod} is stored.`;
   if (!privileged || policies.length !== 1 || read.includes(privileged))
-    return `Every gate is open, so ${pod} is stored.`;
+    return `Every check passes, so ${pod} is stored.`;
   const did = read[0] ? `only read “${read[0]}”` : 'read no containers';
   return `The policy ${did}. The privileged one was in “${privileged}”.`;
 }
 
-function captionOf(gate: Gate, pod: string, privileged: List | undefined): ComponentChildren {
+function captionOf(gate: Gate, { pod, earlier }: Facts, privileged: List | undefined): ComponentChildren {
   const { name, kind, outcome, reads } = gate;
+  if (isClosed(gate) && earlier?.stoppedBy) {
+    const other = earlier.stoppedBy === name ? ' and' : `, and ${earlier.stoppedBy} rejects`;
+    return (
+      <>
+        <Name tone="bad">{name}</Name> rejects {pod}
+        {other} {earlier.pod}, so neither is stored.
+      </>
+    );
+  }
   const looks =
     reads?.length === 0
       ? kind === 'policy'
-        ? 'reads no containers, and opens'
+        ? `reads no containers, and allows ${pod}`
         : 'allows anything in this namespace'
       : reads?.length === 1
-        ? `reads only “${reads[0]}”, and opens`
+        ? `reads only “${reads[0]}”, and allows ${pod}`
         : `lets ${pod} through`;
   const did = {
     allowed: looks,
-    warned: 'only warns, and opens',
+    warned: `only warns about ${pod}`,
     rejected:
       privileged && reads?.includes(privileged)
         ? `reads “${privileged}”, and rejects ${pod}`

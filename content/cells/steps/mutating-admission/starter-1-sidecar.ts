@@ -1,0 +1,14 @@
+// Starter: Add a sidecar
+import { type AdmissionRequest, patched } from '#engine';
+
+// Adds a sidecar to Pods with the label app=web.
+export function review({ object }: AdmissionRequest) {
+  const patch = patched(object, ({ metadata, spec }) => {
+    if (metadata.labels?.app !== 'web') return;
+    if (spec.containers.some((c) => c.name === 'log')) return;
+    spec.containers.push({ name: 'log', image: 'busybox' });
+  });
+  return { allowed: true, patch };
+}
+
+export const busyDay = true;

@@ -1,0 +1,16 @@
+// Starter: Use our registry
+import { type AdmissionRequest, patched } from '#engine';
+
+// Replaces each image's registry, or adds one.
+export function review({ object }: AdmissionRequest) {
+  const patch = patched(object, ({ spec }) => {
+    const host = /^([^/]*[.:][^/]*\/|localhost\/)?/;
+    const { containers, initContainers = [] } = spec;
+    for (const c of [...initContainers, ...containers])
+      if (c.image)
+        c.image = c.image.replace(host, 'example.com/');
+  });
+  return { allowed: true, patch };
+}
+
+export const busyDay = true;

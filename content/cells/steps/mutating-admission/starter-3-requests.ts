@@ -1,0 +1,18 @@
+// Starter: Set default requests
+import { type AdmissionRequest, patched } from '#engine';
+
+// Fills in the requests that a container lacks.
+export function review({ object }: AdmissionRequest) {
+  const patch = patched(object, ({ spec }) => {
+    const { containers, initContainers = [] } = spec;
+    for (const c of [...initContainers, ...containers]) {
+      c.resources ??= {};
+      c.resources.requests ??= {};
+      c.resources.requests.cpu ??= '100m';
+      c.resources.requests.memory ??= '64Mi';
+    }
+  });
+  return { allowed: true, patch };
+}
+
+export const busyDay = true;

@@ -1,0 +1,83 @@
+/** What a webhook changed in a Pod, as a person would say it: "added the container log". */
+import type { TraceEvent } from '#engine';
+import { deepEqual } from '../../../../../engine/api/object.ts';
+import { ofKind } from '../../../../../explain/questions/run.ts';
+
+export interface PodChange {
+  readonly verb: 'added' | 'removed' | 'set' | 'changed';
+  /** Such as `container` or `label`. Empty for a field that goes by its own name. */
+  readonly noun: string;
+  /** Such as `log`, `team` or `image`. */
+  readonly name: string;
+  readonly value?: string;
+}
+
+/** What one entry of each list or map is called. */
+const nouns = new Map([
+  ['containers', 'container'],
+  ['initContainers', 'init container'],
+  ['labels', 'label'],
+  ['annotations', 'annotation'],
+  ['env', 'variable'],
+  ['volumes', 'volume'],
+  ['volumeMounts', 'mount'],
+  ['tolerations', 'toleration'],
+  ['requests', 'request'],
+  ['limits', 'limit'],
+  ['nodeSelector', 'node selector'],
+  ['imagePullSecrets', 'pull secret'],
+]);
+
+/** The fields inside these are named one by one. Others, such as `affinity`, change as a whole. */
+const groups = ['', 'metadata', 'spec', 'resources', 'securityContext'];
+
+/** Containers come first. The same change in two containers is listed once. */
+export function changesIn(events: readonly TraceEvent[]): PodChange[] {
+  const changes = ofKind(events, 'admission.mutated').flatMap(({ data }): PodChange[] => {
+    const found = compare(data.before, data.object, '');
+    return found.length > 0 ? found : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '' }];
+  });
+  const rank = ({ noun }: PodChange): number => (noun === nouns.get('containers') ? 0 : 1);
+  return [...new Map(changes.map((each) => [changeWords(each), each])).values()].sort(
+    (a, b) => rank(a) - rank(b),
+  );
+}
+
+function compare(before: unknown, after: unknown, field: string): PodChange[] {
+  const [old, now] = [entriesOf(before), entriesOf(after)];
+  const noun = nouns.get(field) ?? '';
+  return [...new Set([...now.keys(), ...old.keys()])].flatMap((key): PodChange[] => {
+    const [from, to, name] = [old.get(key), now.get(key), key.trimEnd()];
+    if (name === 'managedFields' || deepEqual(from, to)) return [];
+    if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, name);
+    if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to, '');
+    if (to === undefined) return [{ verb: 'removed', noun, name }];
+    if (typeof to === 'object') return [{ verb: from ? 'changed' : 'added', noun, name }];
+    return [{ verb: noun && from === undefined ? 'added' : 'set', noun, name, value: String(to) }];
+  });
+}
+
+/** A list's items go by their names. A second container called `log` gets the key `log `, with a space. */
+function entriesOf(value: unknown): Map<string, unknown> {
+  if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
+  const entries = new Map<string, unknown>();
+  for (const item of value) {
+    let key = String(item?.name ?? item?.key ?? item?.operator ?? '""');
+    while (entries.has(key)) key += ' ';
+    entries.set(key, item);
+  }
+  return entries;
+}
+
+/** "added the label team=web", or "set image to redis". */
+export function changeWords({ verb, noun, name, value }: PodChange): string {
+  const thing = noun ? `the ${noun} ${name}` : name;
+  return `${verb} ${thing}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;
+}
+
+/** "+ label team=web", or "→ redis" for an image. */
+export function changeLabel({ verb, noun, name, value }: PodChange): string {
+  const sign = { added: '+', removed: '−', set: '→', changed: '→' }[verb];
+  const entry = value === undefined ? name : !noun && name === 'image' ? value : `${name}=${value}`;
+  return [sign, noun, entry].filter(Boolean).join(' ');
+}
