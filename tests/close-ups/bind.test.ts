@@ -34,14 +34,14 @@ test('coming later doesn’t help redis', async () => {
   const { stops, caption, hint } = await play(closeUp, { redisAfter: '10ms' });
   expect(stops).toEqual(['Pods', 'Assume', 'Store', 'Refuse']);
   expect(caption).toBe('redis doesn’t fit, because the list has too little CPU left.');
-  expect(hint).toBe('Waiting isn’t enough: nginx keeps its spot.');
+  expect(hint).toBe('Waiting isn’t enough: nginx keeps its reservation.');
 });
 
 test('a failed binding frees the spot, but only for the next try', async () => {
   const { at, hint, isGoalMet } = await play(closeUp, { fails: true }, 1);
   expect(at('Undo').caption).toBe('The binding fails, so nginx comes off the list.');
   expect(blocksIn(at('Undo'))).toEqual([]);
-  expect(at('Assume 2').caption).toBe('redis gets the spot on its next try.');
+  expect(at('Assume 2').caption).toBe('redis gets the node on its next try.');
   expect(hint).toBe('The list still had nginx when redis came.');
   expect(isGoalMet).toBe(false);
 });
@@ -62,5 +62,5 @@ test('the headline run', async () => {
 test('a Pod that waits in Permit keeps its spot', async () => {
   const plugin = "{ name: 'Mine', permit: () => ({ status: Status.wait(), timeout: '1m' }) }";
   const { caption } = draw(closeUp, await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`));
-  expect(caption).toBe('nginx isn’t bound yet, but keeps its spot on the list.');
+  expect(caption).toBe('nginx isn’t bound yet, but stays on the list.');
 });

@@ -42,5 +42,5 @@ test('a Pod with hostNetwork has no cable', async () => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx --overrides \\'{"spec":{"hostNetwork":true}}\\'');
     await cluster.sleep('2s');`);
-  expect(draw(closeUp, run).caption).toBe('This Pod uses the node’s network, so it needs no cable.');
+  expect(draw(closeUp, run).caption).toBe('This Pod uses the node’s network, so it needs no veth pair.');
 });

@@ -27,7 +27,7 @@ test('at the volumes’ stop, the stopwatch has only counted the wait', async ()
 });
 
 test.each([
-  [{ cached: ['nginx'] }, 716, 'Close. Which slice is still the largest?'],
+  [{ cached: ['nginx'] }, 716, 'Close. Which part still takes the longest?'],
   [{ cached: ['nginx'], automount: false }, 379, 'That’s two changes. One is enough.'],
   [{ automount: false }, 655, undefined],
 ])('%j takes %d ms', async (settings, millis, expected) => {

@@ -52,7 +52,10 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Send a certificate, but get another name.',
       isMet: ({ certificate, user }) => !!certificate && !!user && user.name !== certificate.commonName,
-      finding: 'The first check that passes decides.',
+      finding: ({ token, user }) =>
+        token === 'valid'
+          ? 'The first check that passes decides.'
+          : `The API server calls you ${user?.name}.`,
       hint,
     },
   ],

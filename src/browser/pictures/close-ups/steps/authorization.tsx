@@ -42,8 +42,11 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Let node-2’s kubelet read the Secret.',
       isMet: ({ asked, kubelet }) =>
-        [asked, kubelet].some((each) => each?.node === 'node-2' && each.isAllowed),
-      finding: 'The Secret follows the Pod.',
+        [asked, kubelet].some(
+          (each) => each?.node === 'node-2' && each.resource === 'secrets' && each.isAllowed,
+        ),
+      finding: ({ kubelet }) =>
+        kubelet?.node === 'node-2' ? 'The Secret follows the Pod.' : 'node-2 may read it now.',
       hint: ({ create }) => (create?.isAllowed === false ? 'Without a Pod, no kubelet needs it.' : undefined),
     },
     {

@@ -30,15 +30,15 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Give redis the spot instead of nginx.',
+      text: 'Give redis the node instead of nginx.',
       isMet: (facts) => facts.attempts.some((attempt) => takesSpot(attempt, facts)),
-      finding: 'A failed binding frees the spot.',
+      finding: 'A failed binding frees the CPU.',
       hint,
     },
     {
       text: 'Let redis win on its first try.',
       isMet: (facts) => takesSpot(rivalOf(facts), facts),
-      finding: 'The spot is taken until the binding fails.',
+      finding: 'The CPU was free again when redis came.',
       hint,
     },
   ],
@@ -60,5 +60,7 @@ function hint(facts: Facts): string | undefined {
   if (!rival) return undefined;
   if (rival.node !== undefined) return 'Now there’s room for both.';
   if (first.forgotten !== undefined) return `The list still had ${first.pod} when ${rival.pod} came.`;
-  return rival.created > first.created + 1 ? `Waiting isn’t enough: ${first.pod} keeps its spot.` : undefined;
+  return rival.created > first.created + 1
+    ? `Waiting isn’t enough: ${first.pod} keeps its reservation.`
+    : undefined;
 }

@@ -14,8 +14,8 @@ const images: readonly Option[] = [
   ['nginx:typo', 'nginx:typo'],
 ];
 const links: readonly Option[] = [
-  ['up', 'in'],
-  ['down', 'out'],
+  ['up', 'up'],
+  ['down', 'down'],
 ];
 
 export const closeUp: CloseUp<Facts> = {
@@ -29,7 +29,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />
-      <Choice setting="link" label="plug" options={links} />
+      <Choice setting="link" label="link" options={links} />
       <Choice setting="tool" label="send" options={tools} />
     </>
   ),
@@ -38,7 +38,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get an address, but no container.',
       isMet: ({ cable, container }) => cable !== undefined && container === undefined,
-      finding: 'The address comes before the image.',
+      finding: 'The address doesn’t need a container.',
       hint: ({ packet }) => (packet?.outcome === 'lost' ? 'It’s cut off, but nginx still runs.' : undefined),
     },
     {
@@ -46,7 +46,7 @@ export const closeUp: CloseUp<Facts> = {
       isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
       finding: 'The address works without any container.',
       hint({ packet }) {
-        if (packet?.outcome === 'lost') return 'Without the cable, nothing gets there.';
+        if (packet?.outcome === 'lost') return 'With the link down, nothing gets there.';
         if (packet?.outcome === 'refused') return 'It got there, but curl needs a server.';
         return packet && packet.port === undefined ? 'nginx is running. Did the answer need it?' : undefined;
       },

@@ -32,13 +32,19 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Keep the name nginx, but lose the run label.',
       isMet: (facts) => isCalledNginx(facts) && !hasRunLabel(facts),
-      finding: 'Your labels replace kubectl’s.',
+      finding: ({ words }) =>
+        words.some(({ role }) => role === '--labels')
+          ? 'Your labels replace kubectl’s.'
+          : 'A Pod doesn’t need that label.',
       hint: (facts) => (isCalledNginx(facts) ? undefined : 'The Pod has to keep its name.'),
     },
     {
       text: 'Leave “nginx” in exactly two lines.',
       isMet: (facts) => countNginx(facts) === 2,
-      finding: 'The Pod and its container share a name.',
+      finding: ({ lines }) =>
+        lines.some(({ path, text }) => path === 'metadata.name' && text.includes('nginx'))
+          ? 'The Pod and its container share a name.'
+          : 'Two lines say “nginx”, but the name doesn’t.',
       hint(facts) {
         const count = countNginx(facts);
         if (count === 3) return 'Three lines are left. Which other one can go?';

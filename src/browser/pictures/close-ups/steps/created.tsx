@@ -37,9 +37,9 @@ export const closeUp: CloseUp<Facts> = {
         bound && startedAt === undefined ? 'It still got a node. Who picked it?' : undefined,
     },
     {
-      text: 'Start nginx with one program off.',
+      text: 'Start nginx with one component stopped.',
       isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
-      finding: 'A kubelet only needs the record.',
+      finding: 'A kubelet only needs the stored Pod.',
       hint: ({ stored, isSchedulerStopped, isKubeletStopped }) => {
         if (isKubeletStopped) return 'Only a kubelet can start containers.';
         return stored && isSchedulerStopped ? 'What would the scheduler have written?' : undefined;

@@ -30,7 +30,10 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Keep the limit, but reserve half a CPU.',
       isMet: ({ limits, requests, node }) =>
         !!node && (limits.cpu?.value ?? 0) > 0.5 && requests.cpu?.value === 0.5,
-      finding: 'Your own request stays as it is.',
+      finding: ({ requests }) =>
+        requests.cpu?.origin === 'sent'
+          ? 'Your own request stays as it is.'
+          : 'The scheduler only reserves the request.',
       hint({ limits, requests }) {
         if (!limits.cpu) return 'Now the CPU limit is gone.';
         return requests.cpu?.origin === 'sent' ? 'Half a CPU is 500m.' : undefined;
@@ -39,7 +42,10 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get the QoS class Guaranteed.',
       isMet: ({ qosClass, mistakes }) => qosClass === 'Guaranteed' && mistakes?.length === 0,
-      finding: 'Two limits are all it takes.',
+      finding: ({ requests }) =>
+        requests.cpu?.origin === 'copied' && requests.memory?.origin === 'copied'
+          ? 'Two limits are all it takes.'
+          : 'Both requests equal their limits.',
       hint,
     },
   ],

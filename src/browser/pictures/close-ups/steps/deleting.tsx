@@ -48,12 +48,12 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Delay SIGTERM 25\u00a0s. Lose no work.',
       isMet: (facts) => isDelayed(facts) && hasSaved(facts),
-      finding: 'preStop uses up the grace period, too.',
+      finding: 'The grace period covered preStop and the handler.',
       hint(facts) {
         const { stop, killedAt, hasPreStop } = facts;
         if (!stop) return undefined;
         if (stop.effect === 'dropped')
-          return hasPreStop ? 'SIGTERM comes later, but still bounces off.' : undefined;
+          return hasPreStop ? 'SIGTERM comes later, but is still ignored.' : undefined;
         if (killedAt !== undefined)
           return `Saving takes 10\u00a0s, and only ${secondsOf(killedAt - stop.at)} were left.`;
         return hasSaved(facts)

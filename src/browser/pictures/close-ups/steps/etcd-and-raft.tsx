@@ -43,7 +43,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Store nginx, but get an error.',
       isMet: ({ answer, storedAt }) => answer?.error !== undefined && storedAt !== undefined,
-      finding: 'A timeout doesn’t undo a write.',
+      finding: 'An error doesn’t undo a write.',
       hint,
     },
   ],

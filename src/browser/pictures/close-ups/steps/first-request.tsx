@@ -37,7 +37,10 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make one Pod answer every request.',
       isMet: (facts) => failedIn(facts) === 0 && podsReached(facts) === 1,
-      finding: 'Only ready Pods get a rule.',
+      finding: ({ backends }) =>
+        backends.some(({ isReady, isInRules }) => !isReady && !isInRules)
+          ? 'Only ready Pods get a rule.'
+          : 'Every request went to one Pod.',
       hint(facts) {
         if (failedIn(facts) > 0)
           return facts.hasRule ? 'Leave one Pod that’s ready, and only one.' : undefined;

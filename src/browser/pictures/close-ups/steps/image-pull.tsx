@@ -40,7 +40,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Start nginx without asking a registry.',
       isMet: ({ requests, error }) => requests === 0 && !error,
-      finding: 'Other tags default to IfNotPresent.',
+      finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,
       hint({ requests, policy, error }) {
         if (error) return undefined;
         if (requests === 1) return 'No download, but it still asked. Why?';

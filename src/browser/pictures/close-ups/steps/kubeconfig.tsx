@@ -42,7 +42,10 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Call prod without renaming anything.',
       isMet: ({ host, cluster }) => host === PROD && cluster === 'kubernetes',
-      finding: 'The order of the files decides.',
+      finding: ({ files }) =>
+        files.some(({ cluster }) => cluster?.use === 'ignored' && cluster.host !== PROD)
+          ? 'The order of the files decides.'
+          : 'No other entry overrides prod’s address now.',
       hint: ({ host }) => (host === PROD ? 'That’s prod, but you renamed it.' : undefined),
     },
     {

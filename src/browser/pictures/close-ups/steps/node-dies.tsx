@@ -36,22 +36,23 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Get NotReady, but no replacement.',
       isMet: ({ taintedAt, evictedAt, backAt }) =>
         taintedAt !== undefined && evictedAt === undefined && backAt !== undefined,
-      finding: 'The wait lets a node come back.',
+      finding: 'The node came back before any eviction.',
       hint({ taintedAt, backAt }) {
         if (backAt === undefined) return undefined;
         return taintedAt === undefined ? 'It came back before it was missed.' : 'It came back too late.';
       },
     },
     {
-      text: 'Run three copies, but only briefly.',
-      isMet: (facts) => hasExtra(facts) && lastIn(facts).running === facts.wanted,
+      text: 'Run three Pods, but only briefly.',
+      isMet: (facts) =>
+        facts.evictedAt !== undefined && hasExtra(facts) && lastIn(facts).running === facts.wanted,
       finding: 'Only its own kubelet stops an evicted Pod.',
       hint(facts) {
         if (hasExtra(facts)) return 'Three run for good. Who could stop one?';
         if (facts.backAt === undefined) return undefined;
         return facts.evictedAt === undefined
           ? 'It came back before there was a third Pod.'
-          : 'The old copy died with its machine.';
+          : 'The old Pod died with its machine.';
       },
     },
   ],

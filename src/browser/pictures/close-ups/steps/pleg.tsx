@@ -34,7 +34,8 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Exit for good, without using Never.',
-      isMet: (facts) => exitsByItself(facts) && facts.lives.length === 1 && facts.restartPolicy !== 'Never',
+      isMet: (facts) =>
+        exitsByItself(facts) && facts.lives.at(-1)?.exit?.code === 0 && facts.restartPolicy === 'OnFailure',
       finding: 'OnFailure lets a success be the end.',
       hint({ lives, restartPolicy }) {
         if (restartPolicy === 'Never') return 'That’s Never. Try the other policy.';
@@ -45,7 +46,10 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get CrashLoopBackOff without exiting.',
       isMet: (facts) => !exitsByItself(facts) && facts.lives.some(({ wait }) => wait),
-      finding: 'Liveness can kill an nginx that’s loading.',
+      finding: ({ lives }) =>
+        lives.some(({ exit }) => exit?.failedProbe)
+          ? 'A failing probe causes restarts, too.'
+          : 'The kubelet itself stopped the container.',
       hint(facts) {
         if (exitsByItself(facts)) return facts.probe && 'This script exits by itself.';
         if (facts.lives.length > 1) return 'Each restart helps for a while. When wouldn’t it?';

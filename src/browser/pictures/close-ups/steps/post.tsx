@@ -41,7 +41,10 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Make only command 2 need discovery.',
       isMet: ({ calls: [first, second] }) =>
         !!first && !!second && !hasDiscovery(first) && hasDiscovery(second),
-      finding: 'An unknown kind triggers discovery.',
+      finding: ({ calls }) =>
+        calls[1]?.unknownKind
+          ? 'An unknown kind triggers discovery.'
+          : 'This command asks even with a full cache.',
       hint,
     },
   ],

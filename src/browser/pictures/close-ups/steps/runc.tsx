@@ -46,7 +46,10 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Make runc create fail without a typo.',
       isMet: ({ failure, program }) =>
         failure !== undefined && (failure.stage !== 'search' || realPrograms.includes(program)),
-      finding: 'runc only sees the container’s files.',
+      finding: ({ failure }) =>
+        failure?.stage === 'search'
+          ? 'runc only sees the container’s files.'
+          : 'runc failed while it set up the container.',
       hint({ program, exitCode }) {
         if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';
         return exitCode === 0 ? `This image has ${program}. Does every image?` : undefined;

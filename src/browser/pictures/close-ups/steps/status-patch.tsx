@@ -36,13 +36,14 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make Ready wait until nginx can answer.',
       isMet: isReadyWhenItWorks,
-      finding: 'Only a probe checks that it works.',
+      finding: ({ hasProbe }) =>
+        hasProbe ? 'Ready waited for the probe.' : 'Ready waited, even without a readiness probe.',
       hint: tooQuick,
     },
     {
       text: 'Make Ready wait, but under 6 seconds.',
       isMet: (facts) => isReadyWhenItWorks(facts) && (facts.readyAt ?? 0) < SOON_MS,
-      finding: 'Frequent probes keep Ready up to date.',
+      finding: 'Ready came soon after nginx could answer.',
       hint: (facts) =>
         isReadyWhenItWorks(facts) ? 'Ready came late. What did it wait for?' : tooQuick(facts),
     },

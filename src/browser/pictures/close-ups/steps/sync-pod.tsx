@@ -31,19 +31,20 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: `Beat ${GOAL_MILLIS} ms with one change.`,
       isMet: (facts) => isFast(facts) && facts.hasDownloaded,
-      finding: 'No volume, no wait.',
+      finding: ({ mountedAfter }) =>
+        mountedAfter === undefined ? 'No volume, no wait.' : 'It’s faster, but still waits for a volume.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
         if (gapOf(facts) || facts.hasDownloaded) return undefined;
         return isFast(facts)
           ? 'That’s two changes. One is enough.'
-          : 'Close. Which slice is still the largest?';
+          : 'Close. Which part still takes the longest?';
       },
     },
     {
-      text: 'Lose the token, but keep the wait.',
+      text: 'Remove the token, but still wait for a volume.',
       isMet: ({ volumes, mountedAfter }) => mountedAfter !== undefined && !volumes.some(isToken),
-      finding: 'Even an empty volume waits for the loops.',
+      finding: 'The kubelet waits for other volumes, too.',
       hint: ({ volumes }) => (volumes.length === 0 ? 'Is it only the token that’s slow?' : undefined),
     },
   ],

@@ -43,7 +43,8 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Leak your Pod, without creating it.',
       isMet: ({ peer, failed, status = 0 }) => peer !== 'server' && !failed && status >= 400,
-      finding: 'A forger can’t sign as you.',
+      finding: ({ peer }) =>
+        peer === 'forger' ? 'A forger can’t sign as you.' : 'The impostor read a request that failed.',
       hint,
     },
   ],

@@ -21,7 +21,7 @@ const Who = ({ of: question }: { of: Question }): ComponentChildren => (
 export function stops(facts: Facts): Stop[] {
   const { asked, create, kubelet } = facts;
   const all: (Stop | false | undefined)[] = [
-    { name: 'Start', caption: 'Each door is an authorizer. One has to say yes.' },
+    { name: 'Start', caption: 'Authorizers are asked in turn. One has to say yes.' },
     create && {
       name: 'Pod',
       caption: (

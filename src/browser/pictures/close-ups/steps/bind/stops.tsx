@@ -73,10 +73,10 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
   if (stored === undefined && forgotten === undefined)
     return (
       <>
-        {pod} isn’t bound yet, but keeps its spot on the {list}.
+        {pod} isn’t bound yet, but stays on the {list}.
       </>
     );
-  if (isRetry(attempt, facts)) return `${pod} gets the spot on its next try.`;
+  if (isRetry(attempt, facts)) return `${pod} gets the node on its next try.`;
   return (
     <>
       The scheduler puts {pod} on its own {list} right away.

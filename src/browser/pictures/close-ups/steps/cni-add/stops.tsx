@@ -22,7 +22,7 @@ export function stops({ cable, failure, packet, hasPause, container }: Facts): S
     return [empty, { name: 'Cable', caption, shows: failure }];
   }
   if (!cable) {
-    const caption = 'This Pod uses the node’s network, so it needs no cable.';
+    const caption = 'This Pod uses the node’s network, so it needs no veth pair.';
     return [
       { ...empty, caption },
       { ...start, caption },
@@ -30,7 +30,7 @@ export function stops({ cable, failure, packet, hasPause, container }: Facts): S
   }
   return [
     empty,
-    { name: 'Cable', caption: 'A network plugin (CNI) lays a virtual cable.', seconds: 1.8 },
+    { name: 'Cable', caption: 'A network plugin (CNI) adds a veth pair, a virtual cable.', seconds: 1.8 },
     { name: 'Address', caption: 'It gives the Pod an address, and exits.', shows: cable.address, seconds: 2 },
     start,
     ...(packet ? packetStops(packet, container) : []),
@@ -41,7 +41,7 @@ function packetStops({ port, outcome, isPluggedIn }: Packet, container: string |
   const what = port === undefined ? 'ping' : 'request';
   const lost = isPluggedIn
     ? `The ${what} gets no answer.`
-    : `The Pod keeps its address, but without the cable, the ${what} is lost.`;
+    : `The Pod keeps its address, but with its link down, the ${what} is lost.`;
   const answered =
     port === undefined
       ? 'Linux answers the ping. The address belongs to the Pod’s network, not to a container.'
@@ -49,7 +49,7 @@ function packetStops({ port, outcome, isPluggedIn }: Packet, container: string |
   return [
     {
       name: 'Send',
-      caption: outcome === 'lost' ? lost : `A ${what} goes through the cable.`,
+      caption: outcome === 'lost' ? lost : `A ${what} goes through the veth pair.`,
       shows: [port, isPluggedIn],
       seconds: 1.8,
     },

@@ -15,7 +15,7 @@ export function stops(facts: Facts): Stop[] {
       caption: `The image says what to run, in ${entrypoint.length > 0 ? 'two parts' : 'CMD alone'}.`,
       shows: [entrypoint, cmd],
     },
-    { name: 'Defaults', caption: 'By default, containerd uses the image’s words.', seconds: 1.6 },
+    { name: 'Defaults', caption: 'By default, containerd uses the image’s command.', seconds: 1.6 },
     { name: 'Pod', caption: podCaption(facts), shows: [command, args], seconds: 2.8 },
     { name: 'Written', caption: resultCaption(facts), shows: result },
   ];
@@ -24,7 +24,7 @@ export function stops(facts: Facts): Stop[] {
 function podCaption({ command, args }: Facts): string {
   if (command.length > 0)
     return args.length > 0
-      ? 'command and args take over both slots.'
+      ? 'command and args replace ENTRYPOINT and CMD.'
       : 'command replaces ENTRYPOINT, and drops CMD, too.';
   return args.length > 0
     ? 'Your args take the place of CMD.'
