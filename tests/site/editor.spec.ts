@@ -132,7 +132,7 @@ test('the engine’s docstrings come on hover, and what the types say is wrong i
     "import { Cluster } from '#engine';\nconst cluster = new Cluster();\nawait cluster.sleep('1s');\nconsole.log(cluster.nw);\n",
   );
   await expect(card.locator('.squiggly-error'), 'console is known').toHaveCount(1);
-  await expect(card.locator('.type-problem')).toContainText("Line 4: Property 'nw' does not exist");
+  await expect(card.locator('.type-problem')).toContainText("Check line 4: Property 'nw' does not exist");
   await card.locator('.view-line').getByText('sleep').hover();
   await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('Lets time pass', {
     timeout: 20_000,

@@ -1,13 +1,12 @@
-/** Where a program names a plugin or hook of its own: what the engine can only say by name is shown at that line. */
+/** The engine only knows a plugin's or hook's name, as when it returns a score of 2000. This finds its function's line. */
 import type { CellError, Program, RunMessage } from '../protocol.ts';
 
-/** The message with its error at the line that names the reader's code, if it is about some; else as it is. */
 export function withReaderCodePlace(message: RunMessage, program: Program): RunMessage {
   if (message.type !== 'output' || message.output.kind !== 'error') return message;
   return { type: 'output', output: { kind: 'error', error: placeReaderCode(message.output.error, program) } };
 }
 
-/** The error at the line that names its `readerCode`; where no file names it, the place that it came with stays. */
+/** If no file has the name in `readerCode`, the error keeps its place. */
 export function placeReaderCode({ readerCode, ...error }: CellError, { files }: Program): CellError {
   if (readerCode === undefined) return error;
   for (const [file, source] of Object.entries(files)) {
@@ -35,9 +34,16 @@ function indexOfMethod(source: string, name: number, message: string): number | 
   const rest = source.slice(name + 1);
   const next = rest.search(/\bname\s*[:=]/);
   const own = next === -1 ? rest : rest.slice(0, next);
-  const written = [...own.matchAll(new RegExp(`(?<!\\.)\\b(${METHODS})\\s*[:(=]`, 'g'))];
+  const written = [
+    ...own.matchAll(new RegExp(`(?<!\\.)\\b(${METHODS})\\s*(?:[(=,}]|:(?:\\s*(\\w+)\\s*[,}])?)`, 'g')),
+  ];
   const isOnly = new Set(written.map(([, method]) => method)).size === 1;
   const said = new RegExp(`\\b(?:${METHODS})\\b`).exec(message)?.[0];
   const found = said === undefined ? isOnly && written[0] : written.find(([, method]) => method === said);
-  return found ? name + 1 + found.index : undefined;
+  if (!found) return undefined;
+  // `{ score }` and `{ score: packTightly }` name a function that's written elsewhere.
+  const declared = /[,}]$/.test(found[0])
+    ? source.search(new RegExp(`\\b(?:function|const|let)\\s+${found[2] ?? found[1]}\\b`))
+    : -1;
+  return declared === -1 ? name + 1 + found.index : declared;
 }

@@ -33,6 +33,7 @@ export function causeOfSyntaxError(source: string, reported: SyntaxMistake): Syn
   return (
     yamlAround(lines, runaway?.line ?? line) ??
     runaway ??
+    danglingDot(words) ??
     unmatchedBracket(source, words) ??
     missingComma(words, lines, reported)
   );
@@ -120,6 +121,18 @@ const yamlAt = (line: number, column: number): SyntaxMistake => ({
   message: 'This looks like YAML, but this program is TypeScript.',
   hint: "Write it with braces, commas and quotes, as in `ports: [{ name: 'web', containerPort: 80 }],`. To apply YAML as it is, use the Playground.",
 });
+
+/** The parser takes anything after a dot for a name, even a `}` or the next line's `return`. */
+function danglingDot(words: readonly Word[]): Cause | undefined {
+  const dot = words.find(({ text, line }, at) => {
+    const next = words[at + 1];
+    if (!next || !['.', '?.'].includes(text)) return false;
+    return (
+      /^[)\]};,]/.test(next.text) || (next.line > line && /^(?:const|for|if|let|return)$/.test(next.text))
+    );
+  });
+  return dot && causeAt(dot, 'A name is missing after this dot.');
+}
 
 const closerOf: Readonly<Record<string, string>> = { '{': '}', '${': '}', '[': ']', '(': ')' };
 

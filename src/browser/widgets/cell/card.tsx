@@ -168,7 +168,7 @@ function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
   if (!problem || !isSettled) return null;
   return (
     <p class="type-problem">
-      <b>Line {problem.line}:</b> {problem.message}
+      <b>Check line {problem.line}:</b> {problem.message}
     </p>
   );
 }

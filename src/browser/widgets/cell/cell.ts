@@ -33,6 +33,8 @@ export interface Result {
   /** The bold sentence, and the one for the run without the reader's change. */
   readonly sentence?: readonly Part[] | undefined;
   readonly sentenceWithout?: readonly Part[] | undefined;
+  /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
+  readonly advice?: string | undefined;
   /** What else the reader should know, below the output. */
   readonly note?: string | undefined;
 }

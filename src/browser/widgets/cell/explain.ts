@@ -7,6 +7,7 @@ import type { Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell, Result } from './cell.ts';
+import { explainMistakes } from './mistakes.ts';
 import { suggestedText } from './source.ts';
 
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
@@ -21,8 +22,9 @@ export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).checksOf(file);
 
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
-  const { id, outputs, exitCode = 0, swapped } = run;
+  const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
+  const { outputs, advice } = explainMistakes(cell.source, code, run);
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && run.cell?.original !== undefined;
@@ -35,6 +37,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     outputs:
       run.isTentative && hasError ? outputs.filter(({ kind }) => kind === 'error').slice(0, 1) : outputs,
     run: id,
+    advice,
     wasAskedFor,
     // The real sentence takes this line's place, so nothing below it moves.
     sentence: writtenSentence(cell, run) ?? (isCompared ? COMPARING : undefined),

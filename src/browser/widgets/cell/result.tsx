@@ -6,7 +6,7 @@ import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
-import { fileNameOf } from './source.ts';
+import { changedLines, fileNameOf, hasSuggestedChange, suggestedText } from './source.ts';
 
 const sides: readonly (readonly [Side, string])[] = [
   ['yours', 'With your change'],
@@ -25,13 +25,19 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
   const waits = cell.waitsForRun || needsNode(cell.program.files);
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
+  const hasError = outputs.some(({ kind }) => kind === 'error');
+  const advice = result.advice && !isWithout && (
+    <p class="advice">
+      {result.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+    </p>
+  );
 
   useEffect(() => {
-    if (result.wasAskedFor && element.current) bringIntoView(element.current);
+    if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
   // The comparison makes the result taller, but the reader may have moved on by the time it arrives.
   useEffect(() => {
-    if (without && element.current && startsInView(element.current)) bringIntoView(element.current);
+    if (without && element.current && startsInView(element.current)) bringIntoView(element.current, cell);
   }, [without]);
 
   const output = useMemo(
@@ -59,7 +65,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       {/* After a control's run, the picture's caption tells a screen reader what happened. */}
       <p class="sentence" aria-live={result.wasAskedFor ? 'polite' : 'off'}>
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
-        {ending}
+        {/* The picture's caption already shows these words. */}
+        {ending && <span class="visually-hidden">{ending}</span>}
       </p>
       {without && (
         <fieldset class="sides" aria-label="Which run">
@@ -76,7 +83,9 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         </fieldset>
       )}
       <div class="output" data-part="output">
+        {!hasError && advice}
         {outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
+        {hasError && advice}
         {result.note && !isWithout && <p class="caption">{result.note}</p>}
       </div>
     </section>
@@ -89,8 +98,21 @@ function startsInView(result: HTMLElement): boolean {
 }
 
 /** Scrolls as little as possible. If the result doesn't fit, its start wins, unless there's an error further down. */
-function bringIntoView(result: HTMLElement): void {
+function bringIntoView(result: HTMLElement, cell: Cell): void {
   const runButton = result.closest('one-pod-cell')?.querySelector('.go');
-  for (const part of [result, runButton, result.querySelector('.error[role="alert"]')])
+  for (const part of [result, runButton, suggestedLine(cell), result.querySelector('.error[role="alert"]')])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+}
+
+/** On a narrow screen, the pinned picture shows the result, and mustn't cover the line that "Make this change" changed. */
+function suggestedLine({ source, text }: Cell): Element | undefined {
+  const card = document.getElementById(source.key);
+  if (!card?.querySelector('.small-picture')?.clientHeight || !hasSuggestedChange(source, text.peek()))
+    return undefined;
+  const suggested = suggestedText(source);
+  const [number = 0] = changedLines(source.original, suggested);
+  const wanted = suggested.split('\n')[number - 1]?.replace(/\s/g, '');
+  return [...card.querySelectorAll('.line, .cm-line, .view-line')].find(
+    (line) => line.textContent.replace(/\s/g, '') === wanted,
+  );
 }

@@ -105,10 +105,11 @@ function originOf({ isForeign, text, source }: Cell): Origin {
   return text.peek() === source.original ? 'book' : 'edit';
 }
 
-function statusOf({ status, cell, from }: PageRun, byReader: boolean): Parameters<Cell['say']> {
+function statusOf({ status, cell, from, outputs }: PageRun, byReader: boolean): Parameters<Cell['say']> {
   if (status === 'stopped')
     return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
   if (status === 'failed') return ['Stopped with an error', 'failed'];
+  if (cell?.original && outputs.some(({ kind }) => kind === 'error')) return ['Ran into an error', 'failed'];
   return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];
 }
 

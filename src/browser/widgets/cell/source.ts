@@ -81,3 +81,18 @@ export function linesInView({ original, lines }: CellSource, text: string): Line
 
 export const suggestedText = ({ original, edits = [] }: CellSource): string =>
   edits.reduce((code, [text, replacement]) => code.replace(text, () => replacement), original);
+
+/** The numbers of the lines in `text` that `original` doesn't have, apart from spaces. */
+export function changedLines(original: string, text: string): number[] {
+  const linesOf = (code: string): string[] => code.replace(/[ \t]/g, '').split('\n');
+  const known = new Set(linesOf(original));
+  return linesOf(text).flatMap((line, index) => (known.has(line) ? [] : [index + 1]));
+}
+
+/** Also if the reader has made other changes. */
+export function hasSuggestedChange(source: CellSource, text: string): boolean {
+  const suggested = suggestedText(source);
+  const [added, missing] = [changedLines(source.original, suggested), changedLines(text, suggested)];
+  if (added.length === 0) return text === suggested && text !== source.original;
+  return !added.some((line) => missing.includes(line));
+}

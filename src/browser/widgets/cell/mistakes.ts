@@ -1,0 +1,79 @@
+/** Explains a mistake in a card's program: the reader's line, a hint, and what Kubernetes did about it. */
+import type { TraceEvent } from '#engine';
+import { nameOf, ofKind } from '../../../explain/questions/run.ts';
+import type { CellError, Output } from '../../../runtime/protocol.ts';
+import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { type CellSource, changedLines, isStepProgram, linesInView } from './source.ts';
+
+interface Explained {
+  readonly outputs: readonly Output[];
+  /** What Kubernetes did after an error, or a hint about a mistake that isn't an error. */
+  readonly advice: string | undefined;
+}
+
+/** What V8, SpiderMonkey and JavaScriptCore say when a program changes a frozen object. */
+const FROZEN = /read.?only|not extensible|non-(?:writable|configurable)|(?:Cannot|Unable to) delete property/;
+
+export function explainMistakes(
+  source: CellSource,
+  code: string,
+  { outputs, events }: { readonly outputs: readonly Output[]; readonly events: readonly TraceEvent[] },
+): Explained {
+  if (!outputs.some(({ kind }) => kind === 'error')) return { outputs, advice: admissionHint(events) };
+  const frozenHint =
+    ofKind(events, 'admission.failed').length > 0
+      ? 'A webhook can’t change `object`. Return a patch instead: `patched(object, (pod) => { … })` makes one from your changes to `pod`.'
+      : 'The cluster’s objects are read-only. Change a copy, such as `[...list]` or `structuredClone(pod)`.';
+  const explain = (error: CellError): CellError => ({
+    ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
+    ...error,
+    ...placeInView(source, code, error),
+  });
+  return {
+    outputs: outputs.map((output) =>
+      output.kind === 'error' ? { ...output, error: explain(output.error) } : output,
+    ),
+    advice: consequenceIn(events),
+  };
+}
+
+/** A step's folded lines are as the book has them, so an error there comes from a line that the reader changed. */
+function placeInView(source: CellSource, code: string, { line, message }: CellError): Partial<CellError> {
+  const [first, last] = linesInView(source, code);
+  if (!isStepProgram(source) || line === undefined || (line >= first && line <= last)) return {};
+  const lines = code.split('\n');
+  const textOf = (number: number): string => lines[number - 1]?.trim() ?? '';
+  const edited = changedLines(withSettings(source.original, settingsIn(code)), code);
+  const suspects = [...edited, ...changedLines(source.original, code)].filter(
+    (number) => !textOf(number).startsWith('//'),
+  );
+  // CEL quotes the line that it can't compile.
+  const quoted = /^ \| +(\S.*)/m.exec(message)?.[1];
+  const suspect = suspects.find((number) => quoted && textOf(number).includes(quoted)) ?? suspects[0];
+  return { line: suspect ?? first, column: 1 };
+}
+
+function consequenceIn(events: readonly TraceEvent[]): string | undefined {
+  const bound = new Set(ofKind(events, 'pod.bound').map(({ data }) => data.pod));
+  const cycle = ofKind(events, 'cycle.failed').find(
+    ({ data }) => data.reason === 'SchedulerError' && !bound.has(data.pod),
+  );
+  if (cycle)
+    return `When a plugin fails, the scheduler picks no node, so ${nameOf(cycle.data.pod)} stays Pending.`;
+  const call = ofKind(events, 'admission.failed')[0]?.data;
+  if (!call) return undefined;
+  return call.ignored
+    ? 'The API server lets the request through, because the failurePolicy is Ignore.'
+    : 'The API server rejects the request, so nothing is stored.';
+}
+
+function admissionHint(events: readonly TraceEvent[]): string | undefined {
+  const messages = ofKind(events, 'admission.validated', 'admission.failed').map(({ data }) => data.message);
+  if (messages.some((message) => message?.endsWith('denied the request without explanation')))
+    return "Your webhook gave no reason. Kubernetes reads it from `status.message`, so return `{ allowed: false, status: { message: '…' } }`. To let a Pod in, return `allowed: true`.";
+  const key = /resulted in error: no such key: (\w+)$/m.exec(messages.join('\n'))?.[1];
+  return (
+    key &&
+    `In CEL, reading a missing field is an error. Check the spelling of \`${key}\`, or allow for it with \`.?${key}.orValue(…)\`.`
+  );
+}

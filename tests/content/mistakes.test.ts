@@ -1,0 +1,66 @@
+/** Typical mistakes in the steps' programs: each is shown on the reader's line, with a hint or with what Kubernetes did. */
+import { expect, test } from 'vitest';
+import type { TraceEvent } from '#engine';
+import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
+import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
+import { readText } from '../../src/build/book/read-text.ts';
+import { engineOf } from '../../src/build/prerender/prerender-engine.ts';
+import { runInThread } from '../../src/build/prerender/prerender-threads.ts';
+import type { Output } from '../../src/runtime/protocol.ts';
+import { programOf } from './run-cell.ts';
+
+const places = {
+  score: ['score', 'function score(pod, node) {', '}'],
+  filter: ['filter', 'function filter(pod, node) {', '}'],
+  review: ['mutating-admission', 'function review({ object }) {', '}'],
+  rule: ['validating-admission', 'const rule = () => `', '`;'],
+} as const;
+
+/** The line is counted from the start of the declaration, which is 0. A mistake without one isn't an error. */
+const mistakes: [name: keyof typeof places, body: string, line: number | undefined, words: RegExp][] = [
+  ['score', 'return 2000;', 0, /from 0 to 100.*nginx stays Pending/s],
+  ['score', 'return 1 / 3;', 0, /whole number.*stays Pending/s],
+  ['score', 'node.pods.length;', 0, /returned undefined/],
+  ['score', 'return node.', 1, /after this dot/],
+  ['score', 'const a = node.\n  return 1;', 1, /after this dot/],
+  ['score', 'return 1 +', 2, /Unexpected/],
+  ['score', 'if (pod) {\n  return 1;', 1, /never closed/],
+  ['score', 'return node.metadata.name;', 1, /undefined.*stays Pending/s],
+  ['filter', 'return false;', 0, /returned false.*stays Pending/s],
+  ['filter', "pod.spec.nodeName = 'a';", 1, /Change a copy/],
+  ['review', 'return;', 0, /returned undefined.*rejects the request/s],
+  ['review', 'object.metadata.labels = {};', 1, /patched\(object/],
+  ['review', 'object.spec.containers.push({});', 1, /patched\(object/],
+  ['review', "return { allowed: false, message: 'No' };", undefined, /status\.message/],
+  ['review', 'return { patch: [] };', undefined, /allowed: true/],
+  ['review', 'return { allowed: true, patch: {} };', 0, /rejects the request/],
+  ['rule', "true &&\n  object.metadata.name === 'a'", 2, /compilation failed/],
+  ['rule', "object.metadata.labels.team == 'a'", undefined, /\.\?team/],
+];
+
+test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words]) => {
+  const [step, start, end] = places[name];
+  const key = `steps/${step}.ts`;
+  const original = programOf(key);
+  const [, first, last] = /lines=\{\[(\d+), (\d+)/.exec(readText(`content/steps/${step}.mdx`)) ?? [];
+  const declarations = [{ name, code: `${start}\n  ${body}\n${end}` }];
+  const code = withStarter(original, original, { title: '', declarations });
+  const run = { outputs: [] as Output[], events: [] as TraceEvent[] };
+  await runInThread(await engineOf(process.cwd()), {
+    program: { files: { [key]: code }, entry: key },
+    timeoutMs: 30_000,
+    onMessage(message) {
+      if (message.type === 'output') run.outputs.push(message.output);
+      if (message.type === 'trace') run.events.push(...message.events);
+      return message.type === 'answer';
+    },
+  });
+  const { outputs, advice } = explainMistakes(
+    { key, original, lines: [Number(first), Number(last)] },
+    code,
+    run,
+  );
+  const error = outputs.find((output) => output.kind === 'error')?.error;
+  expect([error?.message, error?.hint, advice].join('\n')).toMatch(words);
+  expect(error?.line && error.line - code.split('\n').indexOf(start) - 1).toBe(line);
+});
