@@ -53,6 +53,10 @@ for (const { name, number, path } of bookSteps())
     await page.setViewportSize(laptop);
 
     const card = cell(page, `steps/${name}.ts`);
+    const toCode = page.getByRole('link', { name: 'Edit the code' });
+    await expect(toCode).toBeInViewport({ ratio: 1 });
+    await toCode.click();
+    await expect(card.locator('.code')).toBeInViewport();
     const controls = await closeUp.locator('[data-setting]').count();
     for (const button of ['Run', 'Make this change']) {
       await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
@@ -62,6 +66,7 @@ for (const { name, number, path } of bookSteps())
       await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
       await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
     }
+    await expect(card.getByText('Change something:')).toBeHidden();
     await expect(answerOf(page)).toContainText('With your change');
     await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
     await expect(outputOf(card)).toBeInViewport();
@@ -75,18 +80,19 @@ for (const { name, number, path } of bookSteps())
     await expectWhole(closeUp);
   });
 
-test('the first screen has about 20 controls', async ({ page }) => {
-  await page.goto(score);
-  await closeUpOf(page);
-  const controls = await page.locator('a[href], button, input, select, summary, textarea').evaluateAll(
-    (all) =>
-      all.filter((control) => {
-        const { top, bottom } = control.getBoundingClientRect();
-        return control.checkVisibility() && bottom > 0 && top < innerHeight;
-      }).length,
-  );
-  expect(controls).toBeLessThanOrEqual(21);
-});
+for (const { number, path } of bookSteps().filter((step) => [7, 9, 13, 14].includes(step.number)))
+  test(`step ${number}: the first screen has at most 20 controls`, async ({ page }) => {
+    await page.goto(path);
+    await closeUpOf(page);
+    const controls = await page.locator('a[href], button, input, select, summary, textarea').evaluateAll(
+      (all) =>
+        all.filter((control) => {
+          const { top, bottom } = control.getBoundingClientRect();
+          return control.checkVisibility() && bottom > 0 && top < innerHeight;
+        }).length,
+    );
+    expect(controls).toBeLessThanOrEqual(20);
+  });
 
 test('the header says where you are, and leads back, on, and to the rest of the book', async ({ page }) => {
   await page.goto(score);

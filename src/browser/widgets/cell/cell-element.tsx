@@ -2,7 +2,7 @@
  * `<one-pod-cell>`: a program in the page. The build writes its code and output (components/Cell.astro). This element
  * creates its `Cell`, and replaces the still card with a live one.
  */
-import { effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { reveal } from '../../base/dom/reveal.ts';
@@ -13,7 +13,7 @@ import { Card, loadResultView } from './card.tsx';
 import { Cell } from './cell.ts';
 import { type Colors, colorsIn } from './code-lines.tsx';
 import { runCell, warmCell } from './run-cell.ts';
-import { type CellSource, suggestedText } from './source.ts';
+import { type CellSource, hasSuggestedChange, suggestedText } from './source.ts';
 
 export class CellElement extends HTMLElement {
   /** Set when the element is connected, unless `start` was called before. */
@@ -37,7 +37,10 @@ export class CellElement extends HTMLElement {
     card.replaceChildren();
     render(<Card cell={cell} colors={colors} />, card);
 
-    this.#onPress('change', () => cell.write(suggestedText(source), 'typed').then(() => cell.run()));
+    this.#onPress('change', () => makeSuggestedChange(cell));
+    computed(() => hasSuggestedChange(source, cell.text.value) || hasStarter(cell)).subscribe((isDone) =>
+      this.#hideSuggestion(isDone, card),
+    );
     this.#onPress('solution', () => cell.write(source.solution ?? '', 'solution'));
     this.addEventListener('keydown', (event) => {
       const { key, shiftKey, ctrlKey, metaKey, defaultPrevented } = event;
@@ -64,11 +67,33 @@ export class CellElement extends HTMLElement {
     );
   }
 
+  /** The code stays where it is on the screen, because the reader may be typing in it. */
+  #hideSuggestion(isHidden: boolean, card: HTMLElement): void {
+    const suggestion = this.querySelector<HTMLElement>('.change');
+    if (!suggestion || suggestion.hidden === isHidden) return;
+    if (suggestion.matches(':focus-within'))
+      card.querySelector<HTMLElement>('.run')?.focus({ preventScroll: true });
+    const { top } = card.getBoundingClientRect();
+    suggestion.hidden = isHidden;
+    if (this.matches(':focus-within, :hover')) scrollBy(0, card.getBoundingClientRect().top - top);
+  }
+
   #onPress(action: string, press: () => unknown): void {
     const button = this.querySelector<HTMLButtonElement>(`button[data-action="${action}"]`);
     button?.addEventListener('click', press);
     button?.removeAttribute('disabled');
   }
+}
+
+const hasStarter = ({ source, saved }: Cell): boolean =>
+  Boolean(source.starters?.length) &&
+  saved.value?.history.value.findLast(({ reason }) => reason !== 'typed')?.reason === 'solution';
+
+/** It starts from the book's text, so the reader's own can be brought back. */
+async function makeSuggestedChange(cell: Cell): Promise<void> {
+  const { source, text } = cell;
+  await cell.write(suggestedText(source), text.peek() === source.original ? 'typed' : 'solution');
+  await cell.run();
 }
 
 /** Shows the reader's text and its last result from an earlier visit. */
