@@ -19,8 +19,10 @@ export function CopyButton({ label, copy, isDisabled }: CopyProps): ComponentChi
     return () => clearTimeout(timer);
   }, [said]);
   const press = async () => {
-    const { text, words } = await copy();
-    return (await copyText(text)) ? { words } : { words: 'Copy this text.', text };
+    const preparing = copy();
+    const isCopied = await copyText(preparing.then(({ text }) => text));
+    const { text, words } = await preparing;
+    return isCopied ? { words } : { words: 'Copy this text.', text };
   };
   return (
     <span class="copy-button">

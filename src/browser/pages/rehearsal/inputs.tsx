@@ -69,6 +69,8 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
             id="rehearsed-yaml"
             ref={area}
             spellcheck={false}
+            autocorrect="off"
+            autocapitalize="off"
             wrap="off"
             onInput={({ currentTarget }) => keepForRehearsal(currentTarget.value)}
           />

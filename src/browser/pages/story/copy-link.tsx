@@ -15,16 +15,19 @@ export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
   const [said, setSaid] = useState<Said | undefined>(undefined);
   const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
   useEffect(() => setSaid(undefined), [premise, scene]);
-  const copy = async (): Promise<Said> => {
+  const makeLink = async () => {
     const { fragmentOf } = await import('./link.ts');
     const { fragment, hadSecrets } = await fragmentOf({ ...premise, scene }, telling.originals);
-    const address = location.href.replace(/#.*|$/, fragment);
+    return { address: location.href.replace(/#.*|$/, fragment), hadSecrets };
+  };
+  const copy = async (): Promise<Said> => {
+    const link = makeLink();
+    const isCopied = await copyText(link.then(({ address }) => address));
+    const { address, hadSecrets } = await link;
     const contents = exampleOf(premise.input)
       ? ''
       : ` It holds your ${premise.input.manifest === undefined ? 'command' : 'manifest'}${hadSecrets ? ', without the values of Secrets' : ''}. Check it for passwords in other places, such as env. Nothing was sent to a server.`;
-    return (await copyText(address))
-      ? { words: `Link copied.${contents}` }
-      : { words: `Copy this link.${contents}`, address };
+    return isCopied ? { words: `Link copied.${contents}` } : { words: `Copy this link.${contents}`, address };
   };
   return (
     <span class="copy-link">

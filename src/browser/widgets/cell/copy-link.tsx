@@ -1,6 +1,6 @@
 /** Copies a link to a program as it is now. Where a page can't copy, the link is selected instead. */
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { encodeLink, type Link, LinkError } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
@@ -9,7 +9,8 @@ import type { Cell } from './cell.ts';
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
   const [{ words, address }, setState] = useState<{ words?: string; address?: string }>({});
-  useEffect(() => void copy(linkOf(cell)).then(setState), []);
+  // A layout effect still runs during the click.
+  useLayoutEffect(() => void copy(linkOf(cell)).then(setState), []);
   useEffect(() => {
     field.current?.focus();
     field.current?.select();
@@ -46,9 +47,10 @@ function linkOf({ source, store, text, seed }: Cell): Link {
 
 async function copy(link: Link): Promise<{ words: string; address?: string }> {
   try {
-    const address = `${location.origin}${location.pathname}${await encodeLink(link)}`;
+    const encoding = encodeLink(link).then((hash) => location.origin + location.pathname + hash);
+    const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
     const words = [
-      (await copyText(address)) ? 'Copied the link.' : 'Copy the selected link.',
+      isCopied ? 'Copied the link.' : 'Copy the selected link.',
       link.place ? 'It contains your program and the moment on the map.' : 'It contains your program.',
       address.startsWith('file:')
         ? 'It only works on this computer, because you opened the book from a file.'

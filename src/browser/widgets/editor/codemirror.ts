@@ -16,6 +16,7 @@ import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language
 import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from '@codemirror/search';
 import { EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { lineWrapping } from './codemirror-breaks.ts';
 import { editorGround } from './codemirror-ground.ts';
 import { codeColors } from './codemirror-theme.ts';
@@ -70,6 +71,8 @@ export function createEditor(options: EditorOptions): Editor {
       ],
     }),
   });
+  // The tap that loaded the editor has already opened the keyboard.
+  requestAnimationFrame(followKeyboard);
   /** Undone by itself, without what was typed just before. */
   const replace = (text: string): void =>
     view.dispatch({

@@ -1,6 +1,7 @@
 /** What's inside the terminal's frame: the log and the line, or the editor in their place. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { followKeyboard } from '../../base/dom/keyboard.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import { FileView } from './file-view.tsx';
 import { Icon } from './icon.tsx';
@@ -27,6 +28,7 @@ export function TerminalView({
   const field = useRef<HTMLTextAreaElement>(null);
   const file = terminal.file.value;
   const hadFile = useRef(false);
+  useLayoutEffect(followKeyboard, []);
   // The line takes the focus from the frame that waited for it, and from an editor that has closed.
   useLayoutEffect(() => {
     const { activeElement, body } = document;

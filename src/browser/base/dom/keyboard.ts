@@ -1,0 +1,37 @@
+/**
+ * A phone's keyboard covers the page without resizing it. While it's open, `<html>` has `data-keyboard`, and the heights
+ * `--keyboard-block` and `--visible-block`.
+ */
+
+/** A browser's own toolbars are lower than this, in px. */
+const KEYBOARD_MIN = 120;
+/** Room for one more line around the cursor, in px. */
+const MARGIN = 24;
+
+/** Calling it again does nothing. */
+export function followKeyboard(): void {
+  visualViewport?.addEventListener('scroll', measureKeyboard);
+  visualViewport?.addEventListener('resize', uncoverCursor);
+  uncoverCursor();
+}
+
+/** The bottom edge of what's visible, or undefined if the keyboard is closed. */
+function measureKeyboard(): number | undefined {
+  const root = document.documentElement;
+  const { height = root.clientHeight, offsetTop = 0, scale = 1 } = visualViewport ?? {};
+  if (!root.toggleAttribute('data-keyboard', root.clientHeight - height * scale > KEYBOARD_MIN))
+    return undefined;
+  root.style.setProperty('--keyboard-block', `${Math.max(0, root.clientHeight - height - offsetTop)}px`);
+  root.style.setProperty('--visible-block', `${height}px`);
+  return offsetTop + height;
+}
+
+function uncoverCursor(): void {
+  const edge = measureKeyboard();
+  if (edge === undefined) return;
+  const node = getSelection()?.focusNode;
+  const line = (node instanceof Element ? node : node?.parentElement)?.closest('.cm-line');
+  if (!line) return;
+  line.scrollIntoView({ block: 'nearest' });
+  scrollBy(0, Math.max(0, line.getBoundingClientRect().bottom + MARGIN - edge));
+}

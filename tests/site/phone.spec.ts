@@ -1,0 +1,89 @@
+/** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
+import type { Locator, Page } from '@playwright/test';
+import { cell, openEditor, runBy, use } from './cell-card.ts';
+import { closeUpOf } from './close-up-controls.ts';
+import { expect, test } from './fixtures.ts';
+import { score } from './run-column.ts';
+import { terminalOf } from './terminal.ts';
+
+test.use({ viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' });
+
+const ABOVE_KEYBOARD = 330;
+
+/** Chromium has no keyboard to show, so this reports one as iOS does. */
+const openKeyboard = (page: Page): Promise<unknown> =>
+  page.evaluate((value) => {
+    Object.defineProperty(visualViewport, 'height', { value });
+    visualViewport?.dispatchEvent(new Event('resize'));
+  }, ABOVE_KEYBOARD);
+
+const isUncovered = (part: Locator, edge = 660): Promise<boolean> =>
+  part.evaluate((element, limit) => {
+    const { x, top, bottom } = element.getBoundingClientRect();
+    return bottom <= limit && element.contains(document.elementFromPoint(x + 20, top + 4));
+  }, edge);
+
+for (const path of ['', score, 'playground/', 'rehearsal/', 'why/'])
+  test(`/${path}: fields have 16 px, and code isn't autocorrected`, async ({ page }) => {
+    await page.goto(path, { waitUntil: 'networkidle' });
+    if (path === score) await openEditor(cell(page, 'steps/score.ts'), 'tap');
+    const fields = page.locator('textarea, select, input, .cm-content');
+    await expect(fields.first()).toBeAttached();
+    const faults = await fields.evaluateAll((all) =>
+      all.flatMap((field) => {
+        field.focus();
+        const isSmall = Number.parseFloat(getComputedStyle(field).fontSize) < 16;
+        const corrects = field.matches(':is(textarea, .cm-content):not([autocorrect="off"], [readonly])');
+        return isSmall || corrects ? [field.outerHTML.slice(0, 200)] : [];
+      }),
+    );
+    expect(faults).toEqual([]);
+  });
+
+test('the terminal’s prompt stays above the keyboard', async ({ page }) => {
+  await page.goto(score);
+  await closeUpOf(page);
+  await terminalOf(page).getByRole('button', { name: 'kubectl terminal' }).tap();
+  const prompt = terminalOf(page).locator('textarea');
+  await expect(prompt).toBeFocused();
+  await openKeyboard(page);
+  await expect.poll(() => isUncovered(prompt, ABOVE_KEYBOARD)).toBe(true);
+});
+
+test('the line being edited stays above the keyboard', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, 'steps/score.ts');
+  await openEditor(card, 'tap');
+  await openKeyboard(page);
+  await expect.poll(() => isUncovered(card.locator('.cm-line').first(), ABOVE_KEYBOARD)).toBe(true);
+  await page.keyboard.insertText('\n\n\n\n// Further down ');
+  await expect
+    .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
+    .toBe(true);
+});
+
+for (const path of [score, '2-gate/mutating-admission/'])
+  test(`/${path}: the pinned picture doesn’t cover the suggested change`, async ({ page }) => {
+    await page.goto(path);
+    await closeUpOf(page);
+    const card = page.locator('one-pod-cell').first();
+    await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).tap());
+    await expect(card.getByRole('button', { name: 'Without it' })).toBeVisible();
+    await expect.poll(() => isUncovered(card.locator('.line.own').first())).toBe(true);
+    await expect(card.locator('.small-picture')).toBeInViewport({ ratio: 0.99 });
+  });
+
+for (const path of [score, '#scene-2', 'rehearsal/'])
+  test(`/${path}: a link is copied during the click, as Safari demands`, async ({ page }) => {
+    await page.addInitScript(() => {
+      navigator.clipboard.write = async ([item]) => {
+        if (window.event?.type !== 'click') throw new DOMException('Too late', 'NotAllowedError');
+        document.body.dataset['copied'] = await (await item?.getType('text/plain'))?.text();
+      };
+    });
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto(path, { waitUntil: 'networkidle' });
+    if (path === score) await use(cell(page, 'steps/score.ts'), 'Copy link');
+    else await page.getByRole('button', { name: 'Copy link' }).click();
+    await expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);
+  });
