@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { installCommand } from '../../src/build/book/site.ts';
 import { type Outcome, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
@@ -35,14 +36,15 @@ export interface ReadersCluster {
   kubectl(line: string): Promise<Outcome>;
 }
 
-/** What each step tells the reader to look for, and the commands that fail. For `score`, node-3 has the fewest Pods. */
+/** What each step tells the reader to look for, and the commands that fail. Only node-3 has no Pods. */
 export const promised = {
-  'mutating-admission': { output: /^nginx .* run=nginx,team=web$/m, failed: [] },
+  'mutating-admission': { output: /^ +team: web$/m, failed: [] },
   'validating-admission': {
     output: /denied the request: nginx has to stay.*pod "nginx" deleted/s,
     failed: ['kubectl delete pod nginx'],
   },
   score: { output: /^default +nginx .* node-3 /m, failed: [] },
+  filter: { output: /^default +nginx .* node-3 /m, failed: [] },
 };
 
 export type StepName = keyof typeof promised;
@@ -57,14 +59,28 @@ export const otherPods = ['node-1', 'node-2'].map(
   (node) => `run on-${node} --image nginx --overrides '{"spec":{"nodeName":"${node}"}}'`,
 );
 
+/** What a reader has typed in the card before they download its program. */
+const readersFunctions = {
+  score: 'function score(pod, node) { return node.pods.length ? 0 : 100; }',
+  filter: "function filter(pod, node) { if (node.pods.length) return Status.unschedulable('busy'); }",
+};
+
+export const usesExtender = (step: StepName): step is 'score' | 'filter' => step in readersFunctions;
+
 export async function followStep(step: StepName, folder: string, cluster: ReadersCluster): Promise<void> {
-  const page = readFileSync(join(ROOT, `content/steps/${step}.mdx`), 'utf8');
+  // Step 13 refers to the commands of step 14.
+  const page = readFileSync(join(ROOT, `content/steps/${usesExtender(step) ? 'score' : step}.mdx`), 'utf8');
   const [, section = ''] = page.split('<More title="Use it on your cluster">');
   const [serve = '', ...lines] = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
     block.replaceAll('\\\n', '').split('\n'),
   );
   for (const [, path = ''] of page.matchAll(/<Cell file="(.*?)"/g))
     writeFileSync(join(folder, basename(path)), cell(path));
+  const original = cell(`steps/${step}.ts`);
+  const declarations = usesExtender(step) ? [{ name: step, code: readersFunctions[step] }] : [];
+  const download = /<DownloadWork name="(\w+\.ts)"/.exec(section)?.[1];
+  if (download)
+    writeFileSync(join(folder, download), withStarter(original, original, { title: '', declarations }));
   // Offline, npx can only run the package that's installed.
   const env = {
     ...process.env,

@@ -9,7 +9,15 @@ import { installCommand } from '../../src/build/book/site.ts';
 import { listen } from '../../src/runtime/bridge/http.ts';
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { runToEnd } from '../interop/real-programs.ts';
-import { followStep, installPackage, nodes, otherPods, promised, type StepName } from './book-commands.ts';
+import {
+  followStep,
+  installPackage,
+  nodes,
+  otherPods,
+  promised,
+  type StepName,
+  usesExtender,
+} from './book-commands.ts';
 import { realTimeSimulation, startScheduler } from './components.ts';
 import { kubeconfigOf } from './listed-cluster.ts';
 import { cell, type Json, objectsIn, ROOT, removeFolder } from './running-service.ts';
@@ -92,7 +100,7 @@ test.each(Object.keys(promised) as StepName[])('the commands in %s.mdx work', as
   const cluster = new engine.Cluster({ nodes });
   for (const line of otherPods) await cluster.kubectl(line);
   // Only the extender is a client of the cluster. Without one, the cluster doesn't have to run in real time.
-  const server = step === 'score' ? await listen(cluster, { port: 0 }) : undefined;
+  const server = usesExtender(step) ? await listen(cluster, { port: 0 }) : undefined;
   onTestFinished(() => server?.close());
   write('kubeconfig', server ? kubeconfigOf(server.url) : '');
   await followStep(step, folder, {

@@ -13,6 +13,7 @@ import {
   otherPods,
   promised,
   type StepName,
+  usesExtender,
 } from '../cli/book-commands.ts';
 import { record } from '../cli/recorded.ts';
 import {
@@ -117,12 +118,12 @@ test.for(Object.keys(promised) as StepName[])(
       async kubectl(line) {
         const running = cluster.shell(line, folder);
         // There's no kubelet to confirm that a Pod on a node has stopped, or to start the scheduler's Pod.
-        if (step === 'score' && line.includes('delete pod')) {
+        if (usesExtender(step) && line.includes('delete pod')) {
           await cluster.kubectl('wait pod/nginx --for jsonpath={.metadata.deletionTimestamp}');
           await cluster.kubectl('delete pod nginx --force');
         }
         const outcome = await running;
-        if (step === 'score' && line.includes('apply'))
+        if (usesExtender(step) && line.includes('apply'))
           await runAsPod(cluster, readFileSync(join(folder, 'scheduler.yaml'), 'utf8'));
         return sleep(TYPING_MS, outcome);
       },

@@ -25,6 +25,14 @@ const isUncovered = (part: Locator, edge = 660): Promise<boolean> =>
 
 for (const path of ['', score, 'playground/', 'rehearsal/', 'why/'])
   test(`/${path}: fields have 16 px, and code isn't autocorrected`, async ({ page }) => {
+    // In Safari, this property is a boolean, so JSX with `autocorrect="off"` turns it on. `autoCorrect` sets the attribute.
+    await page.addInitScript(() => {
+      Object.defineProperty(HTMLElement.prototype, 'autocorrect', {
+        set(this: HTMLElement, isOn: unknown) {
+          this.setAttribute('autocorrect', isOn ? 'on' : 'off');
+        },
+      });
+    });
     await page.goto(path, { waitUntil: 'networkidle' });
     if (path === score) await openEditor(cell(page, 'steps/score.ts'), 'tap');
     const fields = page.locator('textarea, select, input, .cm-content');
@@ -73,7 +81,7 @@ for (const path of [score, '2-gate/mutating-admission/'])
     await expect(card.locator('.small-picture')).toBeInViewport({ ratio: 0.99 });
   });
 
-for (const path of [score, '#scene-2', 'rehearsal/'])
+for (const path of [score, '', 'rehearsal/'])
   test(`/${path}: a link is copied during the click, as Safari demands`, async ({ page }) => {
     await page.addInitScript(() => {
       navigator.clipboard.write = async ([item]) => {
@@ -83,6 +91,7 @@ for (const path of [score, '#scene-2', 'rehearsal/'])
     });
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto(path, { waitUntil: 'networkidle' });
+    if (path === '') await page.getByRole('button', { name: 'Next' }).first().click();
     if (path === score) await use(cell(page, 'steps/score.ts'), 'Copy link');
     else await page.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);

@@ -5,6 +5,7 @@ import Cell from '../../../components/Cell.astro';
 import Claim from '../../../components/Claim.astro';
 import CloseUp from '../../../components/CloseUp.astro';
 import Cue from '../../../components/Cue.astro';
+import DownloadWork from '../../../components/DownloadWork.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
 import Formerly from '../../../components/Formerly.astro';
@@ -28,6 +29,7 @@ export const components = {
   Claim,
   CloseUp,
   Cue,
+  DownloadWork,
   EngineSource,
   Exercise,
   Formerly,

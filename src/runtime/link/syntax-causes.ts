@@ -123,7 +123,7 @@ const yamlAt = (line: number, column: number): SyntaxMistake => ({
 });
 
 /** The parser takes anything after a dot for a name, even a `}` or the next line's `return`. */
-function danglingDot(words: readonly Word[]): Cause | undefined {
+function danglingDot(words: readonly Word[]): SyntaxMistake | undefined {
   const dot = words.find(({ text, line }, at) => {
     const next = words[at + 1];
     if (!next || !['.', '?.'].includes(text)) return false;

@@ -69,7 +69,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
             id="rehearsed-yaml"
             ref={area}
             spellcheck={false}
-            autocorrect="off"
+            autoCorrect="off"
             autocapitalize="off"
             wrap="off"
             onInput={({ currentTarget }) => keepForRehearsal(currentTarget.value)}

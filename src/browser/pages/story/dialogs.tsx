@@ -76,7 +76,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
             : 'Paste a manifest or the output of helm template, or drop files here.'
         }
         spellcheck={false}
-        autocorrect="off"
+        autoCorrect="off"
         autocapitalize="off"
         wrap="off"
         value={isLarge ? '' : text}

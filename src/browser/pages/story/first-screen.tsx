@@ -86,7 +86,7 @@ function Command({ page }: PageProps): ComponentChildren {
           spellcheck={false}
           autocapitalize="off"
           autocomplete="off"
-          autocorrect="off"
+          autoCorrect="off"
           enterkeyhint="go"
           value={typed}
           onInput={({ currentTarget }) => {

@@ -45,7 +45,7 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
           autocomplete="off"
           autocapitalize="off"
           spellcheck={false}
-          autocorrect="off"
+          autoCorrect="off"
         />
         <p class="controls">
           <button

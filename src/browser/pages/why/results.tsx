@@ -36,7 +36,7 @@ export function Results({ store }: { readonly store: WhyStore }): VNode | null {
             placeholder="Find a Pod by name"
             autocomplete="off"
             spellcheck={false}
-            autocorrect="off"
+            autoCorrect="off"
             autocapitalize="off"
             value={store.search.value}
             onInput={({ currentTarget }) => store.find(currentTarget.value)}

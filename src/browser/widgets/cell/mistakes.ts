@@ -29,10 +29,19 @@ export function explainMistakes(
     ...error,
     ...placeInView(source, code, error),
   });
+  // A function that's called for each node can fail with another number each time.
+  const places = outputs.map(
+    (output) =>
+      output.kind === 'error' &&
+      output.error.line &&
+      `${output.error.file} ${output.error.line} ${output.error.name}`,
+  );
+  const isNew = (_: Output, at: number): boolean =>
+    !isStepProgram(source) || !places[at] || places.indexOf(places[at]) === at;
   return {
-    outputs: outputs.map((output) =>
-      output.kind === 'error' ? { ...output, error: explain(output.error) } : output,
-    ),
+    outputs: outputs
+      .filter(isNew)
+      .map((output) => (output.kind === 'error' ? { ...output, error: explain(output.error) } : output)),
     advice: consequenceIn(events),
   };
 }

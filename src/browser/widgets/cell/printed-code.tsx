@@ -70,7 +70,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         ref={field}
         aria-label={`Edit ${cell.file}`}
         autocapitalize="off"
-        autocorrect="off"
+        autoCorrect="off"
         spellcheck={false}
         value={text}
         onFocus={() => isOpening.current || moveTo(firstInView)}

@@ -91,7 +91,7 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
             aria-describedby="terminal-keys"
             autocomplete="off"
             autocapitalize="off"
-            autocorrect="off"
+            autoCorrect="off"
             spellcheck={false}
             enterkeyhint="go"
             onInput={({ currentTarget }) => {

@@ -1,0 +1,69 @@
+/** A reader's own function in a step's card: its mistakes, and the file that they take to their cluster. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { Cluster } from '#engine';
+import { cell, editorOf, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { score } from './run-column.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+async function downloadAfter(page: Page, file: string, change: (text: string) => string): Promise<string> {
+  await page.goto(pageOf(file));
+  await rewrite(cell(page, file), change);
+  await cell(page, file).getByRole('link', { name: 'Use it on your cluster' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download your' }).click();
+  return readFile(await (await download).path(), 'utf8');
+}
+
+test('the download has the reader’s webhook, without the busy day', async ({ page }) => {
+  const program = await downloadAfter(page, 'steps/mutating-admission.ts', (text) =>
+    text.replace("team: 'web'", "team: 'mine'").replace('busyDay = false', 'busyDay = true'),
+  );
+  expect(program).toContain("team: 'mine'");
+  expect(program).not.toContain('busyDay = true');
+});
+
+test('the downloaded policy works on another cluster', async ({ page }) => {
+  const policy = await downloadAfter(page, 'steps/validating-admission.ts', (text) =>
+    text.replace('No privileged containers.', 'Not here.'),
+  );
+  const cluster = new Cluster();
+  await cluster.kubectl('apply -f policy.yaml', { files: { 'policy.yaml': policy } });
+  expect((await cluster.kubectl('run risky --image nginx --privileged')).stderr).toContain('Not here.');
+});
+
+test('a bad score is an error, and the card says what Kubernetes does', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, 'steps/score.ts');
+  await rewrite(card, (text) => text.replace('return 0;', 'return 2000;'));
+  await run(card);
+  await expect(statusOf(card)).toContainText('error');
+  await expect(outputOf(card)).toContainText('nginx stays Pending');
+});
+
+test('an error waits while the list of completions is open', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, 'steps/score.ts');
+  await card.locator('.line', { hasText: 'return 0;' }).click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  await page.keyboard.press('End');
+  await page.keyboard.insertText(' node.');
+  const error = outputOf(card).getByText('A name is missing');
+  await expect(error).toBeAttached();
+  await expect(async () => {
+    await page.keyboard.press('Control+Space');
+    await expect(card.locator('.suggest-widget')).toContainText('allocatable', { timeout: 5_000 });
+  }).toPass();
+  await expect(error).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(error).toBeVisible();
+});
+
+test('a retired program only appears when a link names it', async ({ page }) => {
+  await page.goto(score);
+  await expect(page.getByRole('heading', { name: /older links/ })).toHaveCount(0);
+  await page.goto(`${score}#handoff/scores.ts`);
+  await expect(cell(page, 'handoff/scores.ts')).toBeInViewport();
+});
