@@ -1,4 +1,5 @@
 /** Where the text of what runs inside a runtime comes from; src/build/bundles/build-engine.ts makes these files. */
+import { SandboxError } from './failure.ts';
 
 /**
  * Answers with the source text of one built file: 'frame.js', 'engine.js', 'runner.js', 'assets.json' or one of the
@@ -94,9 +95,7 @@ function withVersion(url: URL): URL {
 
 async function fetchTextOf(url: URL): Promise<string> {
   const response = await fetch(url).catch(() => undefined);
-  if (!response?.ok) {
-    const why = response ? `the server answered with ${response.status}` : 'the network isn’t available';
-    throw new Error(`Couldn’t load ${url.pathname}: ${why}. Check your connection and try again.`);
-  }
+  if (!response?.ok)
+    throw new SandboxError({ reason: 'download', path: url.pathname, status: response?.status });
   return response.text();
 }

@@ -15,6 +15,7 @@ import type {
   View,
 } from '#engine';
 import type { Listing } from '../engine/wire/capture/listing.ts';
+import type { SandboxFailure } from './failure.ts';
 import type { Rewound, TypedCommand } from './replay/typed-commands.ts';
 
 export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
@@ -35,6 +36,8 @@ export type ErrorKind = 'cell' | 'engine' | 'page';
 export interface CellError {
   /** Whose it is: the cell's, if nobody says otherwise. */
   kind?: ErrorKind;
+  /** Set if the sandbox failed, and not the program. */
+  failure?: SandboxFailure;
   name: string;
   message: string;
   file?: string;

@@ -3,7 +3,8 @@ import { chunkImports, relinkChunk } from '../../src/runtime/built-files.ts';
 import { CellException } from '../../src/runtime/errors/errors.ts';
 import { link } from '../../src/runtime/link/link.ts';
 import { type LinkedModule, originalColumn, relink } from '../../src/runtime/link/linked-module.ts';
-import { neverCalled, readModule } from '../../src/runtime/link/module-syntax.ts';
+import { neverCalled } from '../../src/runtime/link/module-body.ts';
+import { readModule } from '../../src/runtime/link/module-syntax.ts';
 
 const engine = { values: ['Cluster', 'display'], types: ['ScorePlugin'] };
 const linked = (files: Record<string, string>, entry = 'cell.ts') => link({ files, entry }, { engine });
@@ -184,5 +185,5 @@ test('a module becomes a script that parses and does nothing', () => {
   const { script, prefixLength } = neverCalled(js);
   expect(() => new Function(script)).not.toThrow();
   expect(script.split('\n')).toHaveLength(js.split('\n').length + 1);
-  expect(script.slice(prefixLength).split('\n')[5]).toBe('void           1;');
+  expect(script.slice(prefixLength).split('\n')[5]).toBe(';var $$value=  1;');
 });

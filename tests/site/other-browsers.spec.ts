@@ -18,13 +18,16 @@ import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 import { expectSameBytes, lastTrace } from './traces.ts';
 
 const root = resolve(import.meta.dirname, '../..');
-const browsers: { name: string; launch: (() => Promise<DrivenBrowser>) | undefined }[] = [
-  { name: 'Firefox', launch: launchFirefox },
-  { name: 'WebKitGTK', launch: launchWebKit },
-];
+/** WebKit loads code in another format if the page is isolated. */
+const browsers = [
+  { name: 'Firefox', launch: launchFirefox, origin: 'plain' },
+  { name: 'Firefox', launch: launchFirefox, origin: 'isolated' },
+  { name: 'WebKitGTK', launch: launchWebKit, origin: 'plain' },
+  { name: 'WebKitGTK', launch: launchWebKit, origin: 'isolated' },
+] as const;
 
-for (const { name, launch } of browsers) {
-  test.describe(name, { tag: '@soak' }, () => {
+for (const { name, launch, origin } of browsers) {
+  test.describe(`${name}, ${origin}`, { tag: '@soak' }, () => {
     // The cases of one browser share a page, and so one thread.
     test.describe.configure({ mode: 'default' });
     test.skip(!launch, `${name} is not installed here, or not what drives it`);
@@ -42,7 +45,7 @@ for (const { name, launch } of browsers) {
         site = await startRuntimeSite('small');
         listener = await serveListener();
         page = await browser.newPage();
-        await page.goto(site.plain);
+        await page.goto(site[origin]);
         await prepare(page);
       });
       test.afterAll(async () => {
@@ -58,7 +61,7 @@ for (const { name, launch } of browsers) {
 
       for (const { name: attacked } of attacks('http://evil', 'http://site')) {
         test(`stops ${attacked}`, async () => {
-          const attack = attacks(listener.origin, site.plain).find((one) => one.name === attacked);
+          const attack = attacks(listener.origin, site[origin]).find((one) => one.name === attacked);
           if (attack) await expectHarmless(page, attack, listener.hits);
         });
       }
@@ -70,7 +73,7 @@ for (const { name, launch } of browsers) {
       test.beforeAll(async () => {
         site = await startRuntimeSite('book');
         page = await browser.newPage();
-        await page.goto(site.plain);
+        await page.goto(site[origin]);
         await page.evaluate((kind) => runtimePage.boot(kind), 'sandbox' as const);
       });
       test.afterAll(() => site?.close());

@@ -17,7 +17,8 @@ export function policyFor(scripts: readonly string[], { allowsWebAssembly = fals
   return [
     "default-src 'none'",
     `script-src 'self' blob: ${allowsWebAssembly ? "'wasm-unsafe-eval' " : ''}${hashes.join(' ')}`.trim(),
-    "worker-src 'self' blob:",
+    // A `data:` worker has an opaque origin. The sandbox needs it in WebKit.
+    "worker-src 'self' blob: data:",
     // Highlighted code and the editor set styles as they go.
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data:",

@@ -20,8 +20,8 @@ export const onlyTypeStripping: Plugin = {
     const text = await readFile(id, 'utf8');
     return noOperations.test(id) ? withoutBodies(text) : withoutEnums(text);
   },
-  transform(code, id) {
-    return /(?:module-syntax|syntax-causes)\.ts$/.test(id) ? withNumbers(code) : null;
+  transform(code) {
+    return code.includes('sucrase/dist/parser/') ? withNumbers(code) : null;
   },
 };
 

@@ -124,8 +124,8 @@ function isReExport(tokens: readonly Token[], at: number): boolean {
   return tokens[closing + 1]?.type === tt.name && tokens[closing + 2]?.type === tt.string;
 }
 
-/** The names in the statement whose word `export` stands before the token `at`. */
-function exportedNames(js: string, tokens: readonly Token[], at: number): string[] {
+/** The names that a statement exports. `at` is the token after `export`. */
+export function exportedNames(js: string, tokens: readonly Token[], at: number): string[] {
   switch (tokens[at]?.type) {
     case tt._default:
       return ['default'];
@@ -175,27 +175,4 @@ function declaredNames(js: string, tokens: readonly Token[], first: number): str
 
 function textOf(js: string, { start, end }: Token): string {
   return js.slice(start, end);
-}
-
-/**
- * A script that parses as the module does and does nothing: its text as the body of an async function that nobody
- * calls. Import statements and the word `export` become blanks, so that lines and columns stay, but for the length of
- * what stands before the first line.
- */
-export function neverCalled(js: string): { script: string; prefixLength: number } {
-  const prefix = '"use strict";(async()=>{';
-  let text = js;
-  const replace = (start: number, end: number, by: string) => {
-    text = text.slice(0, start) + by + text.slice(end);
-  };
-  const blanks = (part: string) => part.replace(/[^\n]/g, ' ');
-  for (const { kind, start, end } of readModule(js).imports) {
-    if (kind === 'static') replace(start, end, blanks(js.slice(start, end)));
-    else if (kind === 'meta') replace(start, end, '({}        )');
-  }
-  const exported = /^([ \t]*)export(?:[ \t]*\{[^}]*\}|([ \t]+default\b)|\b)/gm;
-  text = text.replace(exported, (found, indent: string, isDefault?: string) =>
-    isDefault ? `${indent}void`.padEnd(found.length) : blanks(found),
-  );
-  return { script: `${prefix}${text}\n});`, prefixLength: prefix.length };
 }

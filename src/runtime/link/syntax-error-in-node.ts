@@ -2,7 +2,7 @@
 import { Script } from 'node:vm';
 import type { RunMessage } from '../protocol.ts';
 import { type LinkedModule, originalPosition } from './linked-module.ts';
-import { neverCalled } from './module-syntax.ts';
+import { neverCalled } from './module-body.ts';
 
 /** The message as it is, or with the place of the syntax error that it tells. */
 export function withSyntaxErrorPlace(message: RunMessage, modules: readonly LinkedModule[]): RunMessage {

@@ -1,12 +1,12 @@
-/** Scripts of the frame's own document and blobs; nothing may be fetched, framed, drawn or sent. */
-const POLICY = "default-src 'none'; script-src 'unsafe-inline' blob:; worker-src blob:";
+/** Only the frame's own script and blobs may load. Workers inherit this policy, also those from `data:` URLs. */
+const POLICY = "default-src 'none'; script-src 'unsafe-inline' blob:; worker-src blob: data:";
 
-/** The frame's HTML. The page's own policy holds in it too, which therefore knows the hash of its script. */
+/** The frame's HTML. The frame also inherits the page's policy, so that policy has the hash of this script. */
 export function frameDocument(script: string): string {
   return `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${inlineScript(script)}</script>`;
 }
 
-/** A script as it stands in HTML, where it would end at the first `</script`, wherever that stands. */
+/** Escapes `</script` and `<!--`, which would break an inline script. */
 export function inlineScript(script: string): string {
   return script.replace(/<(?=\/script|!--)/gi, '\\x3C');
 }

@@ -1,5 +1,6 @@
-/** What page, frame and worker of the sandbox say to each other; each border has its own union. */
+/** The messages between the page, the sandbox's frame and its workers. */
 
+import type { SandboxFailure } from '../failure.ts';
 import type { TypesByFile } from '../link/without-types.ts';
 import type { CommandRequest, Fork, Program, RunMessage, RunOptions } from '../protocol.ts';
 import type { ForkRequest } from '../replay/fork.ts';
@@ -8,7 +9,7 @@ import type { Activity } from '../run/run-state.ts';
 
 export type PageToFrame =
   | { type: 'asset'; name: string; text: string }
-  | { type: 'no-asset'; name: string; message: string }
+  | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
   | { type: 'run'; run: number; program: SentProgram; past: Past; reusesWorker: boolean }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */
@@ -21,19 +22,20 @@ export interface SentProgram extends Program {
   readonly types?: TypesByFile;
 }
 
-/** What a run has behind it when it begins. */
+/** The earlier run that this one repeats first. */
 export interface Past extends Pick<RunOptions, 'rewound'> {
   readonly fork?: Fork & { readonly original: SentProgram };
 }
 
 export type FrameToPage =
   | { type: 'ready' }
-  /** The engine could not be loaded in here. */
-  | { type: 'broken'; message: string }
+  /** The first worker couldn't start. */
+  | { type: 'broken'; failure: SandboxFailure }
+  | { type: 'failed'; run: number; failure: SandboxFailure }
   | { type: 'need'; name: string }
   /** Reader code begins now: the time it may take is counted from here. */
   | { type: 'started'; run: number }
-  /** The run waits for a file of the engine, and has it: what passes between is not the reader's time. */
+  /** Waiting for a part of the engine doesn't count toward the time limit. */
   | { type: 'loading' | 'loaded'; run: number }
   | { type: 'message'; run: number; message: RunMessage }
   | { type: 'trace'; run: number; json: string }
@@ -43,10 +45,9 @@ export type FrameToPage =
 
 export type FrameToWorker =
   | { type: 'engine'; url: string }
-  /** A program is about to come: the worker rehearses no more. */
+  /** A program is waiting, so the worker stops warming up. */
   | { type: 'wanted' }
-  /** `files`: the program's modules by URL; WebKit's stacks name those, whatever the modules call themselves. */
-  | { type: 'run'; url: string; files: Record<string, string>; past: PastModules | undefined }
+  | ({ type: 'run' } & ProgramUrls)
   | { type: 'command'; id: number; request: CommandRequest }
   | { type: 'chunk'; name: string; url: string }
   | { type: 'no-chunk'; name: string; message: string }
@@ -56,14 +57,24 @@ export type WorkerToFrame =
   | { type: 'ready' }
   | { type: 'broken'; message: string }
   | { type: 'need'; name: string }
+  /** Asks for a URL that `importScripts` can load (scripts/script-format.ts). It's answered like `need`. */
+  | { type: 'need-script'; name: string }
   | { type: 'started' }
   | { type: 'message'; message: RunMessage }
-  /** A message of events, as text: that of a large run is cloned twice in no time, and parsed once. */
+  /** Events travel as JSON, because a string is much faster to copy than objects. */
   | { type: 'trace'; json: string }
   | { type: 'pong'; activity: Activity };
 
+export interface ProgramUrls {
+  /** The entry's URL. */
+  url: string;
+  /** The file for each URL, because WebKit's stack traces ignore `sourceURL`. */
+  files: Record<string, string>;
+  past?: PastModules;
+}
+
 export interface PastModules {
-  /** The URL of what runs it: past-run.ts. */
+  /** The URL of past-run.ts. */
   script: string;
   fork?: ForkModules;
   rewound?: Rewound;

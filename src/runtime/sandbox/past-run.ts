@@ -1,32 +1,39 @@
-/** What a worker loads for a run that has a past: one that forks from another, or was gone back in at the prompt. */
+/** Repeats an earlier run up to an event, for a fork or for a command in the past. Workers load this on demand. */
 import { type ForkEngine, fork } from '../replay/fork.ts';
 import { rewind } from '../replay/rewind.ts';
 import { FORK_CLUSTERS, type ForkModules, type PastModules } from './messages.ts';
+import type { ImportModule } from './scripts/load-script.ts';
 
-/** @param url the URL of the cell, in a fork of the edited one */
+/** @param url the program's entry. In a fork, that's the edited program. */
 export function runPast(
   engine: ForkEngine,
   url: string,
   { fork: modules, rewound }: PastModules,
+  importModule: ImportModule,
 ): Promise<unknown> {
-  const program = () => (modules ? runFork(engine, url, modules) : import(url));
+  const program = () => (modules ? runFork(engine, url, modules, importModule) : importModule(url));
   return rewound ? rewind(engine.host, program, rewound) : program();
 }
 
-function runFork(engine: ForkEngine, edited: string, modules: ForkModules): Promise<void> {
+function runFork(
+  engine: ForkEngine,
+  edited: string,
+  modules: ForkModules,
+  importModule: ImportModule,
+): Promise<void> {
   const clusters: Record<string, unknown> = {};
   Object.defineProperty(globalThis, FORK_CLUSTERS, { value: clusters });
   return fork(
     engine,
     {
-      reference: () => import(modules.reference),
+      reference: () => importModule(modules.reference),
       original(Cluster) {
         clusters['original'] = Cluster;
-        return import(modules.original);
+        return importModule(modules.original);
       },
       edited(Cluster) {
         clusters['edited'] = Cluster;
-        return import(edited);
+        return importModule(edited);
       },
     },
     modules,

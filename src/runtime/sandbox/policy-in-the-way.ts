@@ -12,13 +12,13 @@ const ANSWER_MS = 1_000;
 interface Refusal {
   /** Such as `worker-src`. */
   directive: string;
-  /** Not known where the browser tells no more than that it refused. */
+  /** The whole policy, if the browser reports it. */
   policy?: string;
 }
 
-/** Words for the reader that name the directive, or undefined if no policy is in the way. */
-export async function policyInTheWay(): Promise<string | undefined> {
-  const refusal = await tried();
+/** The directive that blocks the sandbox, such as `worker-src 'none'`, if there is one. */
+export async function policyInTheWay(needsDataWorker: boolean): Promise<string | undefined> {
+  const refusal = await firstRefusal(needsDataWorker);
   if (!refusal) return undefined;
   const directives = (refusal.policy ?? (await sentPolicy())).split(/\s*[;,]\s*/);
   // `script-src-elem` falls back to `script-src`, `worker-src` by way of `script-src` as well, and all to `default-src`.
@@ -28,17 +28,17 @@ export async function policyInTheWay(): Promise<string | undefined> {
     'script-src',
     'default-src',
   ];
-  const directive =
+  return (
     chain.map((name) => directives.find((one) => one.split(' ')[0] === name)).find(Boolean) ??
-    refusal.directive;
-  return `Programs can't run here. The server sends a Content-Security-Policy, and its \`${directive}\` forbids the inline scripts and the workers that they need. Leave that header out on the server. Each page of the book has its own policy.`;
+    refusal.directive
+  );
 }
 
-/** Does in the page what the sandbox does in its frame; answers with the first thing that was refused. */
-async function tried(): Promise<Refusal | undefined> {
+/** Tries in the page what the sandbox does in its frame. */
+async function firstRefusal(needsDataWorker: boolean): Promise<Refusal | undefined> {
   const url = URL.createObjectURL(new Blob([PROBE], { type: 'text/javascript' }));
   const scripts = [document.createElement('script'), document.createElement('script')] as const;
-  let worker: Worker | undefined;
+  const workers: Worker[] = [];
   const refusal = await new Promise<Refusal | undefined>((resolve) => {
     document.addEventListener(
       'securitypolicyviolation',
@@ -51,16 +51,16 @@ async function tried(): Promise<Refusal | undefined> {
     scripts[0].textContent = PROBE;
     scripts[1].src = url;
     document.head.append(...scripts);
-    // Of a worker that is refused some browsers tell nothing but that.
+    // Some browsers refuse a worker without reporting a violation.
     const noWorker = () => resolve({ directive: 'worker-src' });
     try {
-      worker = new Worker(url);
-      worker.onerror = noWorker;
+      for (const address of needsDataWorker ? [url, `data:text/javascript,${PROBE}`] : [url])
+        workers.push(Object.assign(new Worker(address), { onerror: noWorker }));
     } catch {
       noWorker();
     }
   });
-  worker?.terminate();
+  for (const worker of workers) worker.terminate();
   for (const script of scripts) script.remove();
   URL.revokeObjectURL(url);
   return refusal;

@@ -6,7 +6,8 @@
  */
 
 import type { LoadAsset } from '../assets.ts';
-import type { CellRuntime, Program, RunningProgram, RunOptions } from '../protocol.ts';
+import { failureMessage, failureOf, SandboxError, type SandboxFailure } from '../failure.ts';
+import type { CellError, CellRuntime, Program, RunningProgram, RunOptions } from '../protocol.ts';
 import { abortable, createRunState, floodError, type RunState } from '../run/run-state.ts';
 import { frameDocument } from './frame-document.ts';
 import type { FrameToPage, PageToFrame, SentProgram } from './messages.ts';
@@ -21,7 +22,7 @@ export interface SandboxOptions {
 
 export function createSandbox(options: SandboxOptions): CellRuntime {
   const states = new Map<number, RunState>();
-  /** What to do for those that no frame has begun yet. */
+  /** The runs that no frame has started yet, each with the function that sends it again. */
   const unbegun = new Map<number, () => void>();
   let runs = 0;
   let frame: Promise<Frame> | undefined;
@@ -44,10 +45,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     frame = undefined;
     for (const [id, state] of states) {
       if (unbegun.has(id)) continue;
-      state.failed({
-        name: 'Stopped',
-        message: 'Another program on this page got stuck, and this one stopped with it. Run it again.',
-      });
+      state.failed(errorOf({ reason: 'frame-replaced' }));
       states.delete(id);
     }
     for (const begin of unbegun.values()) begin();
@@ -74,6 +72,10 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
       case 'stopped':
         states.delete(message.run);
         state.stopped(message.activity);
+        return;
+      case 'failed':
+        states.delete(message.run);
+        state.failed(errorOf(message.failure));
         return;
       case 'flooded':
         state.failed(floodError);
@@ -127,7 +129,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         })
         .catch((error: Error) => {
           end();
-          state.failed({ name: 'BrowserError', message: error.message });
+          state.failed(errorOf(failureOf(error)));
         });
     };
     unbegun.set(id, begin);
@@ -151,7 +153,11 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
   };
 }
 
-/** What a worker says is JSON may be anything. */
+function errorOf(failure: SandboxFailure): CellError {
+  return { name: 'BrowserError', message: failureMessage(failure), failure };
+}
+
+/** A program can post anything as its trace. */
 function parsed(json: string): unknown {
   try {
     return JSON.parse(json);
@@ -160,7 +166,7 @@ function parsed(json: string): unknown {
   }
 }
 
-/** Whoever opened the frame has been told why it could not be; nothing is left to send. */
+/** For a frame that failed to open: `begin` or `boot` has reported that. */
 function ignore(): void {}
 
 interface Frame {
@@ -180,7 +186,7 @@ const ANSWER_MS = 900;
 
 async function openFrame(options: SandboxOptions, receive: (message: FrameToPage) => void): Promise<Frame> {
   const script = await options.load('frame.js').catch(async (error: Error) => {
-    throw new Error((await forbiddenBy()) ?? error.message);
+    throw new SandboxError((await policyFailure()) ?? failureOf(error));
   });
   const element = document.createElement('iframe');
   element.setAttribute('sandbox', 'allow-scripts');
@@ -196,22 +202,19 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
   const send = (message: PageToFrame) => port.postMessage(message);
 
   const ready = new Promise<void>((resolve, reject) => {
-    const fail = (message: string) => {
+    const fail = (failure: SandboxFailure) => {
       clearTimeout(timer);
       clearTimeout(silent);
       removeEventListener('message', connect);
       close();
-      reject(new Error(message));
+      reject(new SandboxError(failure));
     };
-    const failByPolicy = async (otherwise?: string) => {
-      const message = (await forbiddenBy()) ?? otherwise;
-      if (message) fail(message);
+    const failByPolicy = async (otherwise?: SandboxFailure) => {
+      const failure = (await policyFailure(otherwise)) ?? otherwise;
+      if (failure) fail(failure);
     };
     const silent = setTimeout(failByPolicy, SILENT_MS);
-    const timer = setTimeout(
-      () => fail('The program couldn’t start. Reload the page and run it again.'),
-      BOOT_MS,
-    );
+    const timer = setTimeout(() => fail({ reason: 'timeout' }), BOOT_MS);
     const connect = (event: MessageEvent) => {
       if (event.source !== element.contentWindow) return;
       removeEventListener('message', connect);
@@ -223,10 +226,13 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
       if (data.type === 'need') {
         answerNeed(options.load, data.name, send);
       } else if (data.type === 'broken') {
-        void failByPolicy(data.message);
+        void failByPolicy(data.failure);
       } else if (data.type === 'ready') {
         clearTimeout(timer);
         resolve();
+      } else if (data.type === 'failed') {
+        // If the whole frame is broken, its failure names the cause better.
+        ready.then(() => receive(data), ignore);
       } else {
         receive(data);
       }
@@ -236,10 +242,11 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
   return { ready, send, close };
 }
 
-/** Words for a Content-Security-Policy that keeps the sandbox from starting, if there is one. */
-async function forbiddenBy(): Promise<string | undefined> {
+/** Checks whether the server's Content-Security-Policy is the real cause. */
+async function policyFailure(symptom?: SandboxFailure): Promise<SandboxFailure | undefined> {
   const probe = await import('./policy-in-the-way.ts').catch(() => undefined);
-  return probe?.policyInTheWay();
+  const directive = await probe?.policyInTheWay(symptom?.reason === 'worker-refused');
+  return directive ? { reason: 'policy', directive } : undefined;
 }
 
 async function answerNeed(
@@ -251,10 +258,7 @@ async function answerNeed(
     if (!BUILT_FILE.test(name)) throw new Error(`There is no ${name}.`);
     send({ type: 'asset', name, text: await load(name) });
   } catch (error) {
-    send({
-      type: 'no-asset',
-      name,
-      message: error instanceof Error ? error.message : String(error),
-    });
+    const failure = failureOf(error);
+    send({ type: 'no-asset', name, failure, message: failureMessage(failure) });
   }
 }

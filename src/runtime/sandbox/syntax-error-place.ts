@@ -1,31 +1,33 @@
-import type { neverCalled } from '../link/module-syntax.ts';
+/** Finds a syntax error that only the browser notices. A failed import doesn't say where it is, but a worker's error event does. */
+import { syntaxSentence } from '../errors/errors.ts';
+import { type LinkedModule, originalPosition } from '../link/linked-module.ts';
+import { neverCalled } from '../link/module-body.ts';
+import type { CellError } from '../protocol.ts';
+import type { CodeFormat } from './frame/code-format.ts';
 
-/** A parser that hangs is not waited for. */
+/** How long the browser may take to parse a module. */
 const ANSWER_MS = 1_000;
 
-/**
- * Where a module has a syntax error, or undefined if it has none. The rejection of `import()` does not tell, but the
- * error event of a worker's script does.
- */
-export async function syntaxErrorPlace(
-  { script, prefixLength }: ReturnType<typeof neverCalled>,
-  blobUrl: (js: string) => string,
-): Promise<{ line: number; column: number } | undefined> {
-  const worker = new Worker(blobUrl(`${script}\npostMessage(0)`));
-  try {
-    return await new Promise((resolve) => {
-      worker.onerror = ({ lineno, colno }) => {
-        if (!lineno) resolve(undefined);
-        else
-          resolve({
-            line: lineno,
-            column: Math.max(1, lineno === 1 ? colno - prefixLength : colno),
-          });
-      };
+export async function placeSyntaxError(
+  error: CellError,
+  modules: readonly LinkedModule[],
+  { startWorker }: CodeFormat,
+): Promise<CellError> {
+  for (const { file, js } of modules) {
+    const { script, prefixLength } = neverCalled(js);
+    const worker = startWorker(`${script}\npostMessage(0)`);
+    const event = await new Promise<ErrorEvent | undefined>((resolve) => {
+      worker.onerror = resolve;
       worker.onmessage = () => resolve(undefined);
       setTimeout(() => resolve(undefined), ANSWER_MS);
     });
-  } finally {
     worker.terminate();
+    if (!event?.lineno) continue;
+    const { lineno: line, colno } = event;
+    const column = Math.max(1, line === 1 ? colno - prefixLength : colno);
+    // `importScripts` hides the message, too.
+    const message = error.message || syntaxSentence(event.message);
+    return originalPosition({ ...error, message, file, line, column }, modules);
   }
+  return { ...error, message: error.message || 'The browser couldn’t read this program.' };
 }

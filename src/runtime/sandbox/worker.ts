@@ -6,8 +6,13 @@ import type { Host } from '#engine';
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { forbidGlobals } from '../host/forbidden-globals.ts';
 import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } from './messages.ts';
+import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } from './scripts/load-script.ts';
 
 const post: (message: WorkerToFrame) => void = self.postMessage.bind(self);
+const loadsScripts = location.protocol === 'data:';
+const importModule: ImportModule = loadsScripts
+  ? scriptLoader(self as unknown as ScriptScope, scriptUrl)
+  : (url) => import(url);
 /** Parts of the engine that were asked for, by their names. Some are used by every request, so each loads once. */
 const chunks = new Map<string, Promise<unknown>>();
 const waiting = new Map<string, Waiting>();
@@ -44,9 +49,9 @@ function receive(message: FrameToWorker): void {
       cellHost = connect();
       cellHost.run(async () => {
         const { url, past } = message;
-        if (!past) return import(url);
-        const { runPast } = (await import(past.script)) as typeof import('./past-run.ts');
-        return runPast(engine, url, past);
+        if (!past) return importModule(url);
+        const { runPast } = (await importModule(past.script)) as typeof import('./past-run.ts');
+        return runPast(engine, url, past, importModule);
       });
       return;
     case 'command':
@@ -66,7 +71,7 @@ function receive(message: FrameToWorker): void {
 async function loadEngine(url: string): Promise<void> {
   try {
     Object.assign(globalThis, { [CHUNK_LOADER]: loadChunk });
-    engine = await import(url);
+    engine = (await importModule(url)) as typeof engine;
     await rehearse(engine.Cluster);
     freshHost = { ...engine.host };
     Error.stackTraceLimit = 50; // V8's ten frames may all be the engine's.
@@ -81,7 +86,10 @@ async function loadEngine(url: string): Promise<void> {
 function connect(): CellHost {
   return startCellHost({
     host: Object.assign(engine.host, freshHost),
-    locate: (script) => (script.startsWith(CELL_SCHEME) ? script.slice(CELL_SCHEME.length) : files[script]),
+    locate(script) {
+      const file = script.startsWith(CELL_SCHEME) ? script.slice(CELL_SCHEME.length) : files[script];
+      return file && loadsScripts ? { file, lines: 0, columns: PROGRAM_PREFIX.length } : file;
+    },
     post: (message) =>
       post(
         message.type === 'trace'
@@ -92,10 +100,7 @@ function connect(): CellHost {
   });
 }
 
-/**
- * The headline command, for nobody: code that runs for the first time is slow, and while this thread waits for a
- * program there is time for it. What goes wrong here goes wrong in the reader's run too, which tells it.
- */
+/** Runs the headline command while the worker waits, because code is slow the first time that it runs. */
 async function rehearse(Cluster: typeof import('#engine').Cluster): Promise<void> {
   try {
     for (let count = 0; count < REHEARSALS && !wanted; count++) {
@@ -104,18 +109,28 @@ async function rehearse(Cluster: typeof import('#engine').Cluster): Promise<void
       await cluster.until({ pod: 'nginx', phase: 'Running' });
     }
   } catch {
-    // See above.
+    // The reader's run meets the same error, and reports it.
   }
+}
+
+function askFrame(type: 'need' | 'need-script', name: string): Promise<string> {
+  return new Promise((resolve, reject) => {
+    waiting.set(name, { resolve, reject });
+    post({ type, name });
+  });
+}
+
+async function scriptUrl(name: string): Promise<string> {
+  const url = await askFrame('need-script', name);
+  const file = files[name];
+  if (file) files[url] = file;
+  return url;
 }
 
 function loadChunk(name: string): Promise<unknown> {
   const known = chunks.get(name);
   if (known) return known;
-  const url = new Promise<string>((resolve, reject) => {
-    waiting.set(name, { resolve, reject });
-    post({ type: 'need', name });
-  });
-  const loading = url.then((address) => import(address));
+  const loading = askFrame('need', name).then(importModule);
   chunks.set(name, loading);
   // A part that couldn't be loaded is asked for again.
   loading.catch(() => chunks.delete(name));

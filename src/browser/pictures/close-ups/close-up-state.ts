@@ -5,7 +5,7 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
-import type { PageRun } from '../../state/run/run.ts';
+import { firstError, type PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
 import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
@@ -128,6 +128,8 @@ export class CloseUpState {
     const isElsewhere = !isOwn || hasCommands;
     const isSetAside =
       latest?.id !== run?.id && this.#isDrawable(latest) && /done|failed/.test(latest?.status ?? '');
+    const error = firstError(latest);
+    if (this.#isDrawable(latest) && error?.failure) return { words: error.message, isElsewhere };
     if (isSetAside)
       return { words: 'Your program has an error. This is the last run that worked.', isElsewhere };
     if (this.#without.value) return { words: 'Showing the run without your change.', isElsewhere };

@@ -6,6 +6,7 @@ import type { RunningCell } from './run.ts';
 export interface LeftCluster {
   readonly program: Program;
   readonly title: string;
+  readonly titleBeforeFork?: string | undefined;
   readonly cell?: Pick<RunningCell, 'key' | 'code' | 'subject'> | undefined;
   readonly timeoutMs?: number | undefined;
   /** Which of the program's clusters it is. */

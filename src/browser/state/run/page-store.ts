@@ -17,7 +17,7 @@ import {
 import { type BookRun, BookRuns } from './book-run.ts';
 import type { ClusterShelf } from './left-cluster.ts';
 import { type Command, LiveRun, type Replay } from './live-run.ts';
-import type { Moment, PageRun, RunRequest } from './run.ts';
+import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import type { Runtimes } from './runtimes.ts';
 
 /** "With your change" or "Without it". */
@@ -188,7 +188,8 @@ export class PageStore {
 
   async #commandNow(request: Command, pace?: Pace): Promise<CommandResult> {
     const live = this.#shown.peek();
-    if (!live) return refusal("Couldn't start a cluster. Check your connection and try again.");
+    if (!live)
+      return refusal(firstError(this.latest.peek())?.message ?? "The program didn't create a cluster.");
     batch(() => {
       this.side.value = 'yours';
       this.moment.value = undefined;
@@ -201,6 +202,7 @@ export class PageStore {
       this.#shelf?.write({
         program,
         title,
+        titleBeforeFork: live.state.peek().titleBeforeFork,
         cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
         timeoutMs,
         clusters,
@@ -215,11 +217,21 @@ export class PageStore {
   async fork({ position, time }: Pick<Moment, 'position' | 'time'>): Promise<boolean> {
     const live = this.#shown.peek();
     if (!live) return false;
-    const { program, title, cell, clusters, programEvents, timeoutMs, runtime } = live.state.peek();
+    const {
+      program,
+      title,
+      titleBeforeFork = title,
+      cell,
+      clusters,
+      programEvents,
+      timeoutMs,
+      runtime,
+    } = live.state.peek();
     const request: RunRequest = {
       program,
       origin: 'prompt',
-      title: `${title.replace(/, changed at .+$/, '')}, changed at ${time}`,
+      title: `${titleBeforeFork}, changed at ${time}`,
+      titleBeforeFork,
       cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
       timeoutMs,
       runtime,

@@ -1,6 +1,6 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
 import type { TraceEvent, UntracedWrite } from '#engine';
-import type { CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
+import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
 /**
@@ -32,6 +32,8 @@ export interface RunRequest {
   readonly origin: Origin;
   /** Fits into a sentence: "your edited score.ts". */
   readonly title: string;
+  /** The title before the terminal changed the run's past. */
+  readonly titleBeforeFork?: string | undefined;
   readonly cell?: RunningCell | undefined;
   /** The event of `cell.original`'s run after which this program takes over. */
   readonly from?: number | undefined;
@@ -69,6 +71,10 @@ export interface PageRun extends RunRequest {
   readonly typed: readonly TypedCommand[];
   /** The commands before each fork, and where that fork was. */
   readonly stretches: readonly Stretch[];
+}
+
+export function firstError(run: PageRun | undefined): CellError | undefined {
+  return run?.outputs.find((output) => output.kind === 'error')?.error;
 }
 
 /** An earlier moment of the run, which the reader has moved to. */

@@ -1,0 +1,45 @@
+/** Why the sandbox couldn't run a program, through no fault of the program, and the words for each reason. */
+
+export type SandboxFailure =
+  /** `status` is missing if the server didn't answer. */
+  | { reason: 'download'; path: string; status?: number | undefined }
+  /** The server's Content-Security-Policy has a `directive` such as `worker-src 'none'`. */
+  | { reason: 'policy'; directive: string }
+  | { reason: 'worker-refused' }
+  | { reason: 'timeout' }
+  /** Another program flooded or hung the frame that both ran in. */
+  | { reason: 'frame-replaced' }
+  /** `detail` is the browser's own message. */
+  | { reason: 'unexpected'; detail: string };
+
+export function failureMessage(failure: SandboxFailure): string {
+  switch (failure.reason) {
+    case 'download':
+      return failure.status
+        ? `Couldn’t load ${failure.path}: the server answered with ${failure.status}. Reload the page and try again.`
+        : `Couldn’t load ${failure.path}: the network isn’t available. Check your connection and try again.`;
+    case 'policy':
+      return `Programs can't run here. The server sends a Content-Security-Policy, and its \`${failure.directive}\` blocks them. Remove that header: each page has its own policy.`;
+    case 'worker-refused':
+      return 'Your browser refused to start the worker that programs run in. Try another browser.';
+    case 'timeout':
+      return 'The program couldn’t start. Reload the page and run it again.';
+    case 'frame-replaced':
+      return 'Another program on this page got stuck, and this one stopped with it. Run it again.';
+    case 'unexpected':
+      return `Couldn’t start the program: ${failure.detail}`;
+  }
+}
+
+export class SandboxError extends Error {
+  readonly failure: SandboxFailure;
+
+  constructor(failure: SandboxFailure) {
+    super(failureMessage(failure));
+    this.failure = failure;
+  }
+}
+
+export function failureOf(thrown: unknown): SandboxFailure {
+  return (thrown as Partial<SandboxError>).failure ?? { reason: 'unexpected', detail: String(thrown) };
+}

@@ -1,0 +1,44 @@
+/** Turns a program's files into blobs that a worker can load. */
+import { type LinkedModule, relink } from '../../link/linked-module.ts';
+import { linkWithoutTypes } from '../../link/without-types.ts';
+import { CELL_SCHEME, FORK_CLUSTERS, type Past, type ProgramUrls, type SentProgram } from '../messages.ts';
+import { chunkUrl, codeFormat, loadParser } from './chunks.ts';
+
+/** The book's own programs say where their types are, so they don't need the parser. */
+export async function linkProgram(program: SentProgram): Promise<LinkedModule[]> {
+  return program.types ? linkWithoutTypes(program, program.types) : (await loadParser()).link(program);
+}
+
+export async function programUrls(
+  modules: readonly LinkedModule[],
+  { fork, rewound }: Past,
+): Promise<ProgramUrls> {
+  const engine = await chunkUrl('engine.js');
+  const { programFileUrl } = await codeFormat();
+  /** Each module only imports those before it, and the last one is the entry. */
+  const blobsOf = (linked: readonly LinkedModule[], engineUrl: string): ProgramUrls => {
+    const urls = new Map([['#engine', engineUrl]]);
+    const files: Record<string, string> = {};
+    let url = '';
+    for (const module of linked) {
+      const js = relink(module, (target) => urls.get(target));
+      url = programFileUrl(`${js}\n//# sourceURL=${CELL_SCHEME}${module.file}`);
+      urls.set(module.file, url);
+      files[url] = module.file;
+    }
+    return { url, files };
+  };
+  if (!fork && !rewound) return blobsOf(modules, engine);
+
+  const past = { script: await chunkUrl('past.js'), ...(rewound && { rewound }) };
+  if (!fork) return { ...blobsOf(modules, engine), past };
+
+  const original = await linkProgram(fork.original);
+  const engineFor = (side: 'original' | 'edited'): string =>
+    programFileUrl(`export * from "${engine}";export const Cluster=${FORK_CLUSTERS}.${side}`);
+  const reference = blobsOf(original, engine).url;
+  return {
+    ...blobsOf(modules, engineFor('edited')),
+    past: { ...past, fork: { ...fork, reference, original: blobsOf(original, engineFor('original')).url } },
+  };
+}

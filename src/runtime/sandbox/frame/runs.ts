@@ -1,0 +1,166 @@
+/** Starts and ends runs, and relays their messages between worker and page, so that a flood never reaches the page. */
+import type { CellException } from '../../errors/errors.ts';
+import { failureOf, type SandboxFailure } from '../../failure.ts';
+import { type LinkedModule, withOriginalPosition } from '../../link/linked-module.ts';
+import { type CellError, exitCodes, type RunMessage } from '../../protocol.ts';
+import type { Activity } from '../../run/run-state.ts';
+import type { PageToFrame, WorkerToFrame } from '../messages.ts';
+import { codeFormat, loadParser } from './chunks.ts';
+import { tellPage } from './page.ts';
+import { linkProgram, programUrls } from './program.ts';
+import { releaseWorker, sendChunk, takeWorker, tellWorker, warmSpare } from './workers.ts';
+
+/** More than any program needs, since the worker stops at a thousand outputs. */
+const MESSAGES_MAX = 5_000;
+/** A worker that isn't busy answers within this time. */
+const PING_MS = 400;
+
+interface WorkerRun {
+  readonly id: number;
+  readonly worker: Worker;
+  readonly modules: readonly LinkedModule[];
+  /** How many messages the program, or the last command, has sent. */
+  messages: number;
+  /** How many parts of the engine the worker is waiting for. */
+  loading: number;
+  /** Why a part of the engine is missing. If the program then fails, this is the real cause. */
+  failure?: SandboxFailure;
+  /** The program has ended, and the worker stays for the terminal. */
+  hasEnded?: boolean;
+  /** See `RunOptions.reusesWorker`. */
+  isReusable: boolean;
+  pong?: (activity: Activity) => void;
+  /** Later messages wait for this while the frame looks for a syntax error's position. */
+  held?: Promise<void>;
+}
+
+const runs = new Map<number, WorkerRun>();
+/** The runs that are waiting for a worker. */
+const starting = new Set<number>();
+
+export async function startRun(request: PageToFrame & { type: 'run' }): Promise<void> {
+  const { run: id, program, past, reusesWorker } = request;
+  starting.add(id);
+  try {
+    const modules = await linkProgram(program);
+    const urls = await programUrls(modules, past);
+    const worker = await takeWorker(reusesWorker);
+    if (!starting.delete(id)) return worker.terminate();
+    const run: WorkerRun = { id, worker, modules, messages: 0, loading: 0, isReusable: reusesWorker };
+    runs.set(id, run);
+    worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => receive(run, data);
+    tellWorker(worker, { type: 'run', ...urls });
+  } catch (thrown) {
+    if (!starting.delete(id)) return;
+    // Only the parser's bundle has the class.
+    const { cellError } = thrown as Partial<CellException>;
+    if (!cellError) return tellPage({ type: 'failed', run: id, failure: failureOf(thrown) });
+    tellError(id, cellError);
+    tellRun(id, { type: 'ended', exitCode: exitCodes.failed });
+  }
+}
+
+function receive(run: WorkerRun, message: WorkerToFrame): void {
+  const { id } = run;
+  if (!runs.has(id)) return;
+  if (++run.messages > MESSAGES_MAX) {
+    endRun(id);
+    tellPage({ type: 'flooded', run: id });
+    return;
+  }
+  switch (message.type) {
+    case 'started':
+      tellPage({ type: 'started', run: id });
+      return;
+    case 'message':
+      inOrder(run, () => relay(run, message.message));
+      return;
+    case 'trace':
+      inOrder(run, () => tellPage({ type: 'trace', run: id, json: message.json }));
+      return;
+    case 'need':
+      loadChunk(run, message.name);
+      return;
+    case 'pong':
+      run.pong?.(message.activity);
+  }
+}
+
+function inOrder(run: WorkerRun, send: () => void): void {
+  if (run.held) run.held = run.held.then(send);
+  else send();
+}
+
+function relay(run: WorkerRun, message: RunMessage): void {
+  const { id, modules, failure } = run;
+  const error = message.type === 'output' && message.output.kind === 'error' && message.output.error;
+  if (error && failure && !run.hasEnded) {
+    endRun(id);
+    tellPage({ type: 'failed', run: id, failure });
+  } else if (error && error.name === 'SyntaxError' && error.line === undefined) {
+    run.held = loadParser()
+      .then(async ({ placeSyntaxError }) => placeSyntaxError(error, modules, await codeFormat()))
+      .catch(() => error)
+      .then((placed) => tellError(id, placed));
+  } else {
+    tellRun(id, withOriginalPosition(message, modules));
+  }
+  if (message.type !== 'ended') return;
+  run.hasEnded = true;
+  warmWhenIdle();
+}
+
+function tellRun(run: number, message: RunMessage): void {
+  tellPage({ type: 'message', run, message });
+}
+
+function tellError(run: number, error: CellError): void {
+  tellRun(run, { type: 'output', output: { kind: 'error', error } });
+}
+
+async function loadChunk(run: WorkerRun, name: string): Promise<void> {
+  if (run.loading++ === 0) tellPage({ type: 'loading', run: run.id });
+  const failure = await sendChunk(run.worker, name);
+  if (failure) run.failure = failure;
+  if (--run.loading === 0) tellPage({ type: 'loaded', run: run.id });
+}
+
+export function sendCommand(command: PageToFrame & { type: 'command' }): void {
+  const run = runs.get(command.run);
+  if (!run) return;
+  run.messages = 0;
+  // The command may still be running when the run ends.
+  if (command.request.kind !== 'trace') run.isReusable = false;
+  tellWorker(run.worker, command);
+}
+
+/** Ends a run, and tells the page what it was doing. */
+export async function stopRun(id: number): Promise<void> {
+  const run = runs.get(id);
+  let activity: Activity = 'waiting';
+  // A reusable worker is freed at once, so that the run that replaces this one finds it.
+  if (run && !(run.hasEnded && run.isReusable)) {
+    activity = await new Promise<Activity>((resolve) => {
+      run.pong = resolve;
+      setTimeout(() => resolve('looping'), PING_MS);
+      tellWorker(run.worker, { type: 'ping' });
+    });
+    warmWhenIdle();
+  }
+  endRun(id);
+  tellPage({ type: 'stopped', run: id, activity });
+}
+
+export function endRun(id: number): void {
+  starting.delete(id);
+  const run = runs.get(id);
+  if (run) releaseWorker(run.worker, run.isReusable && run.hasEnded === true);
+  runs.delete(id);
+}
+
+/** Starting a worker keeps a core busy, so it waits until no program is running. */
+function warmWhenIdle(): void {
+  setTimeout(() => {
+    if (starting.size === 0 && [...runs.values()].every(({ hasEnded }) => hasEnded)) warmSpare();
+  });
+}

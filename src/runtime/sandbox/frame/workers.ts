@@ -1,0 +1,87 @@
+/** Keeps workers with the engine loaded, so that a run starts at once: one fresh spare, and those that can be reused. */
+import type { SandboxFailure } from '../../failure.ts';
+import type { FrameToWorker, WorkerToFrame } from '../messages.ts';
+import { chunkUrl, codeFormat } from './chunks.ts';
+import type { DownloadError } from './page.ts';
+
+/** The bundle of worker.ts, which the build puts in. */
+declare const WORKER_SCRIPT: string;
+
+/** A worker keeps each program's module and its cluster, so it's replaced after this many programs. */
+const PROGRAMS_PER_WORKER = 100;
+
+const reusable: Worker[] = [];
+const programCounts = new WeakMap<Worker, number>();
+let spare: Promise<Worker> | undefined;
+/** Tells the spare worker to stop warming up. */
+let hurrySpare: (() => void) | undefined;
+
+export async function takeWorker(reusesWorker: boolean): Promise<Worker> {
+  const used = reusesWorker && reusable.pop();
+  if (used) return used;
+  const worker = warmSpare();
+  hurrySpare?.();
+  spare = undefined;
+  return worker;
+}
+
+export function releaseWorker(worker: Worker, isReusable: boolean): void {
+  const programs = (programCounts.get(worker) ?? 0) + 1;
+  programCounts.set(worker, programs);
+  if (isReusable && programs < PROGRAMS_PER_WORKER) reusable.push(worker);
+  else worker.terminate();
+}
+
+/** Starts the worker for the next run, unless there is one. A failure is retried on the next call. */
+export function warmSpare(): Promise<Worker> {
+  if (spare) return spare;
+  const starting = startWorker();
+  spare = starting;
+  starting.catch(() => {
+    if (spare === starting) spare = undefined;
+  });
+  return starting;
+}
+
+async function startWorker(): Promise<Worker> {
+  const wanted = new Promise<void>((resolve) => {
+    hurrySpare = resolve;
+  });
+  const engine = chunkUrl('engine.js');
+  const worker = (await codeFormat()).startWorker(WORKER_SCRIPT);
+  wanted.then(() => tellWorker(worker, { type: 'wanted' }));
+  try {
+    await new Promise<void>((resolve, reject) => {
+      const fail = (failure: SandboxFailure): void => reject({ failure });
+      worker.onerror = ({ message }) =>
+        fail(message ? { reason: 'unexpected', detail: message } : { reason: 'worker-refused' });
+      worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => {
+        if (data.type === 'ready') resolve();
+        else if (data.type === 'broken') fail({ reason: 'unexpected', detail: data.message });
+        else if (data.type === 'need') sendChunk(worker, data.name);
+      };
+      engine.then((url) => tellWorker(worker, { type: 'engine', url }), reject);
+    });
+    worker.onerror = null;
+    return worker;
+  } catch (error) {
+    worker.terminate();
+    throw error;
+  }
+}
+
+export function tellWorker(worker: Worker, message: FrameToWorker): void {
+  worker.postMessage(message);
+}
+
+/** Answers a worker's request for a part of the engine. Returns the failure, if it couldn't be loaded. */
+export async function sendChunk(worker: Worker, name: string): Promise<SandboxFailure | undefined> {
+  try {
+    tellWorker(worker, { type: 'chunk', name, url: await chunkUrl(name) });
+    return undefined;
+  } catch (error) {
+    const { message, failure } = error as DownloadError;
+    tellWorker(worker, { type: 'no-chunk', name, message });
+    return failure;
+  }
+}

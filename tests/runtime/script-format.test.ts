@@ -1,0 +1,66 @@
+/** A module that's converted to a classic script does what it does as a module in Node.js. */
+import { globSync, readFileSync } from 'node:fs';
+import { createContext, runInContext } from 'node:vm';
+import { expect, test } from 'vitest';
+import { builtScript, programScript } from '../../src/runtime/sandbox/scripts/convert.ts';
+import { scriptLoader } from '../../src/runtime/sandbox/scripts/load-script.ts';
+
+function asScripts(convert: (js: string) => string, library: string, main: string): Promise<unknown> {
+  const scope = {
+    importScripts(url: string): void {
+      runInContext(convert(url === 'blob:lib' ? library : main), scope, url);
+    },
+  };
+  createContext(scope);
+  return scriptLoader(scope, async (name) => name)('blob:main');
+}
+
+function asModules(library: string, main: string): Promise<unknown> {
+  const url = (js: string): string => `data:text/javascript;base64,${Buffer.from(js).toString('base64')}`;
+  // The comment gives each case its own instance of the library.
+  return import(url(main.replaceAll('blob:lib', url(`${library}\n/* ${main} */`))));
+}
+
+const plain = (exports: unknown): unknown => JSON.parse(JSON.stringify(exports));
+
+const counter = 'export let n = 1, m = 5\nexport function add() { n++ }\nexport default 7';
+
+test.each([
+  [counter, "import { n, add } from 'blob:lib'; add(); export const got = n;"],
+  [counter, "export const got = [seven, as];\nimport seven, {\n  n as as, // why\n} from 'blob:lib'"],
+  [counter, "import d, * as all from 'blob:lib'; export const got = [d, Object.keys(all).sort()];"],
+  [counter, "export * from 'blob:lib'; export const n = 'own';"],
+  [counter, "export * as all from 'blob:lib'; export { default, m as k } from 'blob:lib';"],
+  [counter, "import { add } from 'blob:lib'; add(); export const { n } = await import('blob:lib');"],
+  [counter, "const a = 1\nimport 'blob:lib'\n[2].pop()\nexport { a, a as 'b c' } // the end"],
+  ['export default function f() { return f.name }', "import f from 'blob:lib'; export const got = f();"],
+  ['export default async function () { return 1 }', "import f from 'blob:lib'; export default await f();"],
+  ['export default class extends Array {}', "import A from 'blob:lib'; export default A.of(1);"],
+  [
+    'export class A {}\nexport async function* g() {}',
+    "import { A, g } from 'blob:lib'; export default [A.name, g.name];",
+  ],
+  ['', 'export const text = `\nexport default 1\n`, o = { import: 1, export: 2 }, p = o.export;'],
+  ['', 'export default [typeof import.meta, typeof (function () { return this })()];\r\n'],
+])('a program: %j, %j', async (library, main) => {
+  expect(plain(await asScripts(programScript, library, main))).toEqual(plain(await asModules(library, main)));
+});
+
+test('a built file', async () => {
+  const library = 'var $=1,t=`export{a}`;export{$ as n,t};';
+  const main = 'import"blob:lib";import{n as $e,t}from"blob:lib";export{$e as default,t};\n';
+  expect(plain(await asScripts(builtScript, library, main))).toEqual({
+    default: 1,
+    t: 'export{a}',
+  });
+});
+
+test('an error keeps its line and column', async () => {
+  const main = "import {\n  n } from 'blob:lib';\nexport const a = new Error(n).stack;";
+  expect(JSON.stringify(await asScripts(programScript, counter, main))).toContain('blob:main:3:18');
+});
+
+test('the engine exports no variable that changes, since its chunks import constants', () => {
+  const files = globSync('src/{engine,explain}/**/*.ts');
+  expect(files.filter((file) => /^export (?:let|var) /m.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
