@@ -30,7 +30,8 @@ claims:
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
   called-for-each-node:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
-    - { cell: steps/score.ts, holds: Yours }
+  busy-day:
+    - { source: pkg/scheduler/framework/plugins/podtopologyspread/common.go, function: PodTopologySpread.buildDefaultConstraints }
   plugin-of-your-own:
     - { cell: handoff/prefer-quiet-nodes.ts, holds: [PreferQuietNodes, "500"] }
   single-node:

@@ -24,7 +24,7 @@ test("scores: the winner first, and the reader's plugin in its own color", async
   await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });
   const html = view(cluster.scores('nginx'));
   const rows = [...html.matchAll(/<tr[^>]*><th scope="row">(.*?)<\/tr>/g)].map(([, row = '']) => textOf(row));
-  expect(rows).toEqual(['node-3 ✓ 100 × 5 96 596', 'node-1 300 97 397', 'node-2 300 94 394']);
+  expect(rows).toEqual(['node-3 ✓ 500 96 596', 'node-1 300 97 397', 'node-2 300 94 394']);
   expect(html).toContain('<span class="own" style="--share:0.8389"');
   expect(html).toContain('class="key"><i class="own"></i>Favorite × weight 5</span>');
   // Plugins that give every node a 0 have no column, but they're named.

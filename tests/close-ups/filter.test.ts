@@ -41,17 +41,17 @@ test('the event in the step’s text', async () => {
     '0/4 nodes are available 1 Insufficient cpu 1 wrong affinity/selector 1 untolerated taint(s) 1 unschedulable',
   );
   expect(at('Room').caption).toBe('node-2 has less than 1.5\u00a0CPUs left.');
-  expect(caption).toBe('Each node failed a different filter for nginx. Only its first failure counts.');
+  expect(caption).toBe('Each node failed a different filter. Only its first failure counts.');
   expect(at('Taint').caption).toBe('control-plane has a taint, which keeps Pods away.');
   expect(at('Taint').text).not.toMatch(/available/);
   expect(at('Labels').text).toContain('node-3 hdd');
 });
 
 test('uncordoning node-1 shows its next reason', async () => {
-  const { facts, caption, hint } = await play(closeUp, { isCordoned: false }, 1);
+  const { facts, caption, hint } = await play(closeUp, { isCordoned: false });
   expect(fatesOf(facts)).toContainEqual(['node-1', 'NodeAffinity']);
   expect(caption).toBe('No node is left for nginx. Only each one’s first failure counts.');
-  expect(hint).toBe('Its first reason hid another one.');
+  expect(hint).toBe('node-1’s first reason hid another one.');
 });
 
 test('typing in the plugin changes a node’s reason, and each call plays', async () => {
@@ -89,7 +89,7 @@ test('a reader’s plugin comes last, and isn’t asked about a node that’s ou
   const answers = [...html.matchAll(/data-answer="(\w+)"/g)].map(([, answer]) => answer);
   expect(answers.slice(-4)).toEqual(['unasked', 'no', 'yes', 'no']);
   expect(at('Mine').caption).toBe('Mine stops 2 nodes: “<i>no</i>”');
-  expect(caption).toBe('1 of 4 nodes passes every filter, and could run nginx.');
+  expect(caption).toBe('Your plugin ruled out node-1 and node-3. 1 node could run nginx.');
 });
 
 test('of 50 nodes, those that get equally far share a lane', async () => {
@@ -103,7 +103,7 @@ test('of 50 nodes, those that get equally far share a lane', async () => {
     ['5 nodes', 'passes'],
   ]);
   expect(at('Mine').caption).toBe('Mine stops 45 nodes: “had no 7”');
-  expect(caption).toBe('5 of 51 nodes pass every filter, and could run nginx.');
+  expect(caption).toBe('Your plugin ruled out 45 nodes. 5 nodes could run nginx.');
 });
 
 test('a plugin that names its nodes in PreFilter comes first', async () => {

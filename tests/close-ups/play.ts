@@ -8,7 +8,7 @@ import { createClock } from '../../src/browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../src/browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
-import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { hasEditedCode, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { Run } from '../../src/explain/questions/run.ts';
 import { cells, runText as runProgram } from '../content/run-cell.ts';
 import type { Solution } from './solutions.ts';
@@ -80,7 +80,9 @@ export function draw<Facts>(
 ): Drawn<Facts> {
   const any = closeUp as CloseUp;
   // The build sends the scene to the page as JSON.
-  const scene = JSON.parse(JSON.stringify(sceneOf(any, run, subject))) as Scene;
+  const scene = JSON.parse(
+    JSON.stringify(sceneOf(any, run, subject, undefined, hasEditedCode(program, programOf(closeUp)))),
+  ) as Scene;
   const stops = stopsOf(any, scene);
   const at = (time: number | string): Drawn<Facts> => {
     const index = typeof time === 'number' ? time : stops.findIndex(({ name }) => name === time);

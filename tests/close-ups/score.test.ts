@@ -11,7 +11,7 @@ test('the book’s run', async () => {
   ]);
   expect(at('Taint').text).toMatch(/node-2 1 CPU (Taint 100 ){3}300 node-3 soft taint 0 /);
   expect(at('Room').text).toMatch(/2 CPUs, 95% free .* 1 CPU, 90% free/);
-  expect(caption).toBe('node-1 beats node-2 by 3 points, thanks to its Room score.');
+  expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });
 
 test('a tie names each of its nodes', async () => {

@@ -66,10 +66,19 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   ],
 
   // The scheduler
-  filter: [{ cpu: '1' }, { isCordoned: false, disk: '' }],
+  filter: [
+    { cpu: '1' },
+    code({ busyDay: true }, [
+      "node.labels['disk'] !== 'floppy'",
+      "(pod.metadata.labels?.['app'] === 'ml') === /[46]/.test(node.name)",
+    ]),
+  ],
   score: [
     { favorite: 'node-3', yourWeight: 4 },
-    { favorite: 'node-3', yourWeight: 2, taintWeight: 1 },
+    code({ busyDay: true, yourWeight: 3 }, [
+      'return 0;',
+      "return (pod.metadata.labels?.['app'] === 'ml' ? /[46]/ : /[15]/).test(node.name) ? 100 : 0;",
+    ]),
   ],
   bind: [{ fails: true }, { fails: true, redisAfter: '8ms' }],
 

@@ -66,7 +66,7 @@ for (const [editor, details] of oneThenSoak(['monaco', 'codemirror'] as const))
     await removeAlike(page);
     const card = cell(page, 'steps/score.ts');
     await run(card);
-    await expect(resultOf(page)).toContainText('node-1 beats node-2');
+    await expect(resultOf(page)).toContainText('node-1 wins by 3 points');
     await expect(await kubectl(page, 'get pods')).toContainText('nginx');
     await openEditor(card);
     for (const colorScheme of ['light', 'dark'] as const) {

@@ -101,9 +101,9 @@ test('the picture follows the text', async ({ page }) => {
       .evaluate((text) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * 0.38));
   await expect(caption).toContainText('3 nodes could run nginx');
   await read('Taint');
-  await expect(caption).toContainText('TaintToleration rewards');
+  await expect(caption).toContainText('Taint rewards');
   await read('Room');
-  await expect(caption).toContainText('NodeResourcesFit rewards');
+  await expect(caption).toContainText('Room rewards');
 });
 
 test.describe('with motion', () => {

@@ -124,7 +124,7 @@ test('“Without it” switches the output and the picture together', async ({ p
   await resultOf(page).getByRole('button', { name: 'Without it' }).click();
   await expect(answerOf(page)).toContainText('node-1');
   await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-1 ✓');
-  await expect(closeUp.locator('.close-up-caption')).toContainText('node-1 beats');
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-1 wins');
   await expect(closeUp).toContainText('Showing the run without your change.');
 });
 

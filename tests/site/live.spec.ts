@@ -83,7 +83,7 @@ test('without a constant, only its control goes, and the second goal follows the
   await expect(closeUp.locator('[data-setting]')).toHaveCount(3);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
   await closeUp.getByRole('button', { name: 'Next goal' }).click();
-  await expect(closeUp).toContainText('Goal: Make node-3 win with Yours at ×2.');
+  await expect(closeUp).toContainText('Goal: On a busy day, leave two nodes empty');
 });
 
 test('a program from a link waits for Run, even after the reader has typed in it', async ({ page }) => {

@@ -85,7 +85,7 @@ test('an image shows the stop that’s on the screen, with its caption and a cre
   const first = await save();
   const credit = 'One Pod, step 14: Score · CC BY 4.0';
   expect(written).toEqual([
-    'node-1 beats node-2 by 3 points, thanks to its Room score.',
+    'node-1 wins by 3 points, because more of its CPU and memory stay free.',
     credit,
     '3 nodes could run nginx.',
     credit,

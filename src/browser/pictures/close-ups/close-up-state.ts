@@ -9,7 +9,7 @@ import { firstError, type PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
 import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
-import { type Settings, withSettings } from './settings.ts';
+import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {
@@ -147,7 +147,10 @@ export class CloseUpState {
 
   #sceneOf(run: Run, picked: string | undefined): Scene {
     try {
-      const scene = sceneOf(this.closeUp, run, picked, this.#run.peek()?.cell?.subject);
+      const { key, code = '', subject } = this.#run.peek()?.cell ?? {};
+      const isEdited =
+        key === this.closeUp.program && !this.#without.peek() && hasEditedCode(code, this.original);
+      const scene = sceneOf(this.closeUp, run, picked, subject, isEdited);
       stopsOf(this.closeUp, scene);
       return scene;
     } catch (error) {

@@ -21,8 +21,11 @@ export interface CloseUp<Facts = unknown> {
   readonly subject: string;
   /** The Pods or commands that it could draw. By default, the run's Pods. */
   subjects?(run: Run): readonly string[];
-  /** What the trace says about the step, as plain JSON. Undefined if the subject never got there. */
-  read(run: Run, subject: string): Facts | undefined;
+  /**
+   * What the trace says about the step, as plain JSON. Undefined if the subject never got there.
+   * @param isEdited the reader has changed code, so the caption should say why it had no effect
+   */
+  read(run: Run, subject: string, isEdited?: boolean): Facts | undefined;
   /** The moments of this run that matter, in order. The first one is how things start. */
   stops(facts: Facts): readonly Stop[];
   /** The color behind the drawing, which says where in the cluster it is. */

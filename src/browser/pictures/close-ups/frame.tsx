@@ -42,7 +42,9 @@ export interface Actions {
 
 export function Frame(props: FrameProps): ComponentChildren {
   const { closeUp, scene, clock, program, label, isPending, isReplaying, hasFocus, actions } = props;
-  const [goal, setGoal] = useState(props.firstGoal ?? 0);
+  // The second goal is the busy day's, so that's where a busy day starts.
+  const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
+  const [goal, setGoal] = settingsIn(program)['busyDay'] ? busyDayGoal : onePodGoal;
   const [showsCode, setShowsCode] = useState(false);
   const controls = { settings: settingsIn(program), set: actions?.set };
   const isWaiting = useLasting(isPending === true);

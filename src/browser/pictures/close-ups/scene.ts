@@ -21,12 +21,18 @@ export interface Scene {
  * @param picked the subject that the reader picked, which this run may not have
  * @param named the subject that the step or the exercise names
  */
-export function sceneOf(closeUp: CloseUp, run: Run, picked?: string, named = closeUp.subject): Scene {
+export function sceneOf(
+  closeUp: CloseUp,
+  run: Run,
+  picked?: string,
+  named = closeUp.subject,
+  isEdited = false,
+): Scene {
   const subjects = (closeUp.subjects ?? podsOf)(run);
   const subject = subjects.find((each) => each === picked) ?? onlyMatch(subjects, named);
   const calls = callsOf(run);
   if (subject === undefined) return { subjects, calls };
-  const facts = closeUp.read(run, subject);
+  const facts = closeUp.read(run, subject, isEdited);
   return {
     subjects,
     subject,

@@ -24,6 +24,12 @@ export const withSettings = (program: string, settings: Settings): string =>
 export const differsOnlyInSettings = (program: string, original: string): boolean =>
   withSettings(program, settingsIn(original)) === original;
 
+/** Comments and settings don't count. Neither does a program that lacks `busyDay`, such as older saved work. */
+export function hasEditedCode(program: string, original: string): boolean {
+  const bare = (code: string): string => code.replace(declarations, '').replace(/\/\/.*|\s/g, '');
+  return 'busyDay' in settingsIn(program) && bare(program) !== bare(original);
+}
+
 export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 

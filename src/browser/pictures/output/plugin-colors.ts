@@ -11,8 +11,6 @@ const colors: ReadonlyMap<string, string> = new Map([
   ['DynamicResources', 'gray-3'],
 ]);
 
-export const hasColor = (plugin: string): boolean => colors.has(plugin);
-
 /** The class of a plugin's color in output.css. */
 export const colorOf = ({
   name,

@@ -52,7 +52,7 @@ function Bars({ nodes, plugins }: Pick<Scores, 'nodes' | 'plugins'>): VNode {
                 <span class="key">
                   <i class={colorOf(plugin)} />
                   {plugin.name}
-                  {plugin.isReaders && plugin.weight !== '1' && ` × weight ${plugin.weight}`}
+                  {plugin.isReaders && ` × ${plugin.note}`}
                 </span>{' '}
               </Fragment>
             ))}
@@ -61,15 +61,15 @@ function Bars({ nodes, plugins }: Pick<Scores, 'nodes' | 'plugins'>): VNode {
         </tr>
       </thead>
       <tbody>
-        {nodes.map(({ name, won, total, scores }, index) => (
-          <tr key={name} class={won ? 'won' : restClass(index, nodes.length)}>
-            <th scope="row">{won ? `${name} ✓` : name}</th>
+        {nodes.map(({ label, won, total, points }, index) => (
+          <tr key={label} class={won ? 'won' : restClass(index, nodes.length)}>
+            <th scope="row">{label}</th>
             <td>
               <div class="track">
                 {plugins.map((plugin) => {
-                  const score = scores.get(plugin.name);
-                  if (!score?.points) return null;
-                  const share = Number((score.points / most).toFixed(4));
+                  const score = points.get(plugin.name);
+                  if (!score) return null;
+                  const share = Number((score / most).toFixed(4));
                   return (
                     <span
                       key={plugin.name}
@@ -77,7 +77,7 @@ function Bars({ nodes, plugins }: Pick<Scores, 'nodes' | 'plugins'>): VNode {
                       style={`--share:${share}`}
                       title={plugin.name}
                     >
-                      {score.label}
+                      {score}
                     </span>
                   );
                 })}

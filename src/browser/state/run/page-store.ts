@@ -93,7 +93,11 @@ export class PageStore {
     // Subscribing shows the run in the same update in which it stops being pending.
     const unsubscribe = live.state.subscribe(({ status, clusters, outputs }) => {
       if (status === 'pending' || clusters === 0 || this.#latest.peek() !== live) return;
-      if (request.isTentative && (status !== 'done' || outputs.some(({ kind }) => kind === 'error'))) return;
+      // A score of 2000 isn't half-typed code, so the picture shows what the scheduler does with it.
+      const isHalfTyped = outputs.some(
+        (output) => output.kind === 'error' && output.error.name !== 'RangeError',
+      );
+      if (request.isTentative && (status !== 'done' || isHalfTyped)) return;
       before?.kill();
       this.#shown.value = live;
       this.#without.value = undefined;

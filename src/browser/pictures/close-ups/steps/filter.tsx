@@ -1,9 +1,11 @@
 /** Step 13: the nodes fall through a stack of Filter plugins, and each stays on the first one that says no. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
+import { BusyDaySwitch, Choice, type Option, Slider, Switch, useSettings } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
 import { stops } from './filter/stops.tsx';
+import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
+import { dayGoal } from './scheduling/day/words.tsx';
 
 const disks = ['', 'ssd', 'hdd'].map((disk): Option => [disk, disk || 'any']);
 const requests: readonly Option[] = [
@@ -15,7 +17,7 @@ const requests: readonly Option[] = [
   ['3', '3'],
 ];
 
-export const closeUp: CloseUp<Facts> = {
+const onePod: CloseUp<Facts> = {
   program: 'steps/filter.ts',
   subject: 'nginx',
   read,
@@ -25,9 +27,14 @@ export const closeUp: CloseUp<Facts> = {
     'Each plugin is a shelf with a trapdoor for each node. A node falls until a trapdoor stays shut.',
   Controls: () => (
     <>
-      <Switch setting="isCordoned" label="Cordon node-1" />
-      <Choice setting="disk" label="Disk" options={disks} />
-      <Slider setting="cpu" label="CPUs" options={requests} />
+      <BusyDaySwitch />
+      {!useSettings()['busyDay'] && (
+        <>
+          <Switch setting="isCordoned" label="Cordon node-1" />
+          <Choice setting="disk" label="Disk" options={disks} />
+          <Slider setting="cpu" label="CPUs" options={requests} />
+        </>
+      )}
     </>
   ),
   Drawing,
@@ -38,21 +45,20 @@ export const closeUp: CloseUp<Facts> = {
         fateOf('node-2', facts) === 'passes' &&
         fateOf('node-1', facts) === 'NodeUnschedulable' &&
         facts.selects === 'ssd',
-      finding: 'node-2 only lacked room.',
+      finding: 'node-2 has room for nginx now.',
       hint(facts) {
+        if (facts.day) return undefined;
         if (fateOf('node-2', facts) === 'passes') return 'That’s more than one change.';
+        if (fateOf('node-1', facts) === 'NodeAffinity') return 'node-1’s first reason hid another one.';
         return countNodes(facts, 'passes') > 0 ? 'That’s another node. What stops node-2?' : undefined;
       },
     },
-    {
-      text: 'Let node-1 pass every filter.',
-      isMet: (facts) => fateOf('node-1', facts) === 'passes',
-      finding: 'Only a node’s first “no” is reported.',
-      hint: (facts) =>
-        fateOf('node-1', facts) === 'NodeUnschedulable' ? undefined : 'Its first reason hid another one.',
-    },
+    dayGoal('On a busy day, fit every Pod and survive losing a zone.', 0),
   ],
 };
+
+const noPod: Facts = { pod: '', selects: '', requestMillis: 0, plugins: [], lanes: [] };
+export const closeUp = withBusyDay('filter', noPod, onePod);
 
 /** The plugin that stopped a node, or else its result. */
 function fateOf(node: string, { lanes }: Facts): string | undefined {

@@ -1,6 +1,8 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider } from '../kit/controls.tsx';
+import { BusyDaySwitch, type Option, Slider } from '../kit/controls.tsx';
+import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
+import { dayGoal } from './scheduling/day/words.tsx';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { stops } from './score/stops.tsx';
@@ -11,9 +13,6 @@ const favorites = ['none', 'node-1', 'node-2', 'node-3'].map((name): Option => [
 const taintedWins = ({ nodes, winner }: Facts): boolean =>
   nodes.some(({ name, isTainted }) => isTainted && name === winner);
 
-const readersWeight = ({ plugins }: Facts): number =>
-  plugins.reduce((sum, { isReaders, weight }) => sum + (isReaders ? weight : 0), 0);
-
 /** How far the tainted node is behind, once the reader's plugin gives it points. */
 function gapOf({ plugins, nodes }: Facts): number | undefined {
   const tainted = nodes.find(({ isTainted }) => isTainted);
@@ -21,7 +20,7 @@ function gapOf({ plugins, nodes }: Facts): number | undefined {
   return Math.max(...nodes.map(({ total }) => total)) - tainted.total;
 }
 
-export const closeUp: CloseUp<Facts> = {
+const onePod: CloseUp<Facts> = {
   program: 'steps/score.ts',
   subject: 'nginx',
   read,
@@ -30,8 +29,8 @@ export const closeUp: CloseUp<Facts> = {
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',
   Controls: () => (
     <>
+      <BusyDaySwitch />
       <Slider setting="taintWeight" label="Taint" options={weights} />
-      <Slider setting="roomWeight" label="Room" options={weights} />
       <Slider setting="yourWeight" label="Yours" options={weights} />
       <Slider setting="favorite" label="Favorite" options={favorites} />
     </>
@@ -41,14 +40,11 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make node-3 win.',
       isMet: taintedWins,
-      finding: 'Points can outweigh a soft taint.',
+      finding: ({ winner }) => `${winner} wins despite its soft taint.`,
       hint: (facts) => (gapOf(facts) ? `It’s ${gapOf(facts)} points behind. Try another weight.` : undefined),
     },
-    {
-      text: 'Make node-3 win with Yours at ×2.',
-      isMet: (facts) => taintedWins(facts) && readersWeight(facts) <= 2,
-      finding: 'Lowering one weight raises the others’ share.',
-      hint: (facts) => (gapOf(facts) ? `It’s ${gapOf(facts)} behind. Which bricks does it lack?` : undefined),
-    },
+    dayGoal('On a busy day, leave two nodes empty and survive losing a zone.', 2),
   ],
 };
+
+export const closeUp = withBusyDay('score', { pod: '', plugins: [], nodes: [], moreNodes: 0 }, onePod);

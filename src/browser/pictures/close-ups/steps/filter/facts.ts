@@ -4,6 +4,8 @@ import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.t
 import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
+import type { Day } from '../scheduling/day/facts.ts';
+import { ruledOutByReader } from '../scheduling/effect.ts';
 import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.ts';
 
 export interface Plugin {
@@ -43,6 +45,9 @@ export interface Facts {
   /** The best-known plugins, the reader's own, and any other that stopped a node. */
   readonly plugins: readonly Plugin[];
   readonly lanes: readonly Lane[];
+  /** The nodes that the reader's plugin ruled out. Left out while it's still the book's, and rules out none. */
+  readonly ruledOut?: readonly string[];
+  readonly day?: Day;
   /** The event with the nodes' results. The scheduler may have tried before. */
   readonly event?: number;
   /** The plugin whose error ended the scheduling cycle. */
@@ -52,7 +57,7 @@ export interface Facts {
 const MAX_LANES = 5;
 const MAX_PLUGINS = 5;
 
-export function read(run: Run, key: string): Facts | undefined {
+export function read(run: Run, key: string, isEdited = false): Facts | undefined {
   const cycle = cyclesOf(run).findLast(({ pod }) => pod === key);
   if (!cycle) return undefined;
   const { events, started, filtered } = cycle;
@@ -81,6 +86,9 @@ export function read(run: Run, key: string): Facts | undefined {
   // PreFilter plugins come before the Filter plugins, and extenders after them.
   const early = ofKind(events, 'nodes.prefiltered').map(({ data }) => data.plugin);
   const all = new Set([...early, ...(inPreFilter ? stoppers : []), ...plugins, ...stoppers]);
+  const ruledOut = ruledOutByReader(cycle);
+  const letsAllThrough =
+    isEdited && custom.some((name) => plugins.includes(name) && !stoppers.includes(name));
   return {
     pod: nameOf(key),
     selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),
@@ -91,6 +99,7 @@ export function read(run: Run, key: string): Facts | undefined {
       isReaders: custom.includes(name),
     })),
     lanes,
+    ...((letsAllThrough || ruledOut.length > 0) && { ruledOut }),
     ...(filtered && { event: filtered.id }),
     ...(failed && { failure: { plugin: failed, error } }),
   };

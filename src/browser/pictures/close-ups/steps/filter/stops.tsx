@@ -5,6 +5,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
+import { namedOrCounted } from '../scheduling/day/words.tsx';
 import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 
 /** A short name for some built-in plugins, and what each one finds if it stops no node. */
@@ -119,10 +120,22 @@ export const lacksCpu = ({ reasons }: Lane): boolean =>
 
 function resultOf(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
+  const { ruledOut, day, pod } = facts;
+  if (ruledOut) {
+    const isIdle = ruledOut.length === 0;
+    const rest = left === 0 ? `No node is left for ${pod}.` : `${counted(left, 'node')} could run ${pod}.`;
+    return (
+      <>
+        <Name tone="reader">Your plugin</Name>{' '}
+        {isIdle ? 'let every node through' : `ruled out ${namedOrCounted(ruledOut, 'node')}`}. {rest}
+        {isIdle && !day && ' Try the busy day.'}
+      </>
+    );
+  }
   const stoppers = new Set(facts.lanes.map(({ stoppedBy }) => stoppedBy));
   if (left === 0)
     return stoppers.size > 1 && stoppers.size === countNodes(facts)
-      ? `Each node failed a different filter for ${facts.pod}. Only its first failure counts.`
+      ? `Each node failed a different filter. Only its first failure counts.`
       : `No node is left for ${facts.pod}. Only each one’s first failure counts.`;
   return (
     <>

@@ -1,8 +1,11 @@
 /** What the trace says about scoring: each node's points from each plugin, and who won. */
 import type { Node, Pod } from '#engine';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
+import { cyclesOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { allocatableOf, podsBefore, requestOf } from '../scheduling/cpu.ts';
+import { type Day, isBusyDay } from '../scheduling/day/facts.ts';
+import { type ScoreEffect, scoreEffectOf } from '../scheduling/effect.ts';
 
 export interface Plugin {
   readonly name: string;
@@ -29,27 +32,31 @@ export interface Facts {
   readonly nodes: readonly ScoredNode[];
   readonly moreNodes: number;
   readonly winner?: string;
-  /** The plugin whose error ended the scheduling cycle. */
-  readonly failure?: { readonly plugin: string; readonly message: string };
+  /** Left out while the plugin is still the book's, and prefers no node. */
+  readonly effect?: ScoreEffect;
+  readonly areNodesEmpty?: boolean;
+  readonly day?: Day;
+  /** The plugin whose error ended the scheduling cycle. There's no plugin if no node passed Filter. */
+  readonly failure?: { readonly plugin?: string; readonly message: string };
 }
 
 const MAX_NODES = 4;
 
-export function read(run: Run, pod: string): Facts | undefined {
-  const all = aboutPod(run, pod);
-  const cycle = all.slice(all.findLastIndex(({ kind }) => kind === 'cycle.started'));
-  const [scored] = ofKind(cycle, 'nodes.scored');
-  const winner = ofKind(cycle, 'node.selected')[0]?.data.node;
+export function read(run: Run, pod: string, isEdited = false): Facts | undefined {
+  const cycle = cyclesOf(run).findLast((each) => each.pod === pod);
+  if (!cycle) return undefined;
+  const { started, scored, selected, failed } = cycle;
+  const winner = selected?.data.node;
   if (!scored || winner === undefined) {
     const nothing = { pod: nameOf(pod), plugins: [], nodes: [], moreNodes: 0 };
     if (winner !== undefined) return { ...nothing, winner };
-    // The scheduler tries again and again, so the run may end in the middle of a cycle.
-    const message = ofKind(all, 'cycle.failed').at(-1)?.data.message ?? '';
+    const message = failed?.data.message ?? '';
     const plugin = /Score plugins?:? .*?"([^"]+)"/.exec(message)?.[1];
-    return plugin === undefined ? undefined : { ...nothing, failure: { plugin, message } };
+    if (plugin !== undefined) return { ...nothing, failure: { plugin, message } };
+    return isBusyDay(run) ? { ...nothing, failure: { message } } : undefined;
   }
   const { totals, nodes: names } = scored.data;
-  const { custom = [] } = ofKind(cycle, 'cycle.started')[0]?.data ?? {};
+  const { custom = [] } = started.data;
   const plugins = scored.data.plugins.filter(
     ({ plugin, normalized }) => custom.includes(plugin) || normalized.some((points) => points > 0),
   );
@@ -75,6 +82,7 @@ export function read(run: Run, pod: string): Facts | undefined {
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
       };
     });
+  const effect = scoreEffectOf(cycle);
   return {
     pod: nameOf(pod),
     plugins: plugins.map(({ plugin, weight }) => ({
@@ -85,6 +93,8 @@ export function read(run: Run, pod: string): Facts | undefined {
     nodes,
     moreNodes: names.length - nodes.length,
     winner,
+    ...(effect && (isEdited || effect.kind !== 'equal') && { effect }),
+    areNodesEmpty: pods.every(({ spec }) => !spec.nodeName),
   };
 }
 
@@ -99,6 +109,7 @@ function freeShare(node: Node | undefined, pods: readonly Pod[]): number {
 export interface Lead {
   readonly second: string;
   readonly points: number;
+  readonly hasMoreRoom: boolean;
   /** The plugin that adds the most to the lead. */
   readonly thanksTo: Plugin | undefined;
 }
@@ -114,6 +125,7 @@ export function leadOf({ plugins, nodes, winner }: Facts): Lead | undefined {
   return {
     second: second.name,
     points: first.total - second.total,
+    hasMoreRoom: first.free > second.free,
     thanksTo: plugins[leads.indexOf(Math.max(...leads))],
   };
 }

@@ -20,7 +20,7 @@ const known: Readonly<Record<string, readonly [stop: string, rewards: string]>> 
 export const toneOf = ({ isReaders }: Plugin): Tone => (isReaders ? 'reader' : 'scheduler');
 export const stopNameOf = ({ name, isReaders }: Plugin): string => (!isReaders && known[name]?.[0]) || name;
 
-const longNameOf = ({ name }: Plugin): string => (name === 'Yours' ? 'Your plugin' : name);
+const longNameOf = (name: string): string => (name === 'Yours' ? 'Your plugin' : name);
 
 export function stops(facts: Facts): Stop[] {
   const { plugins, nodes, moreNodes, winner, failure, pod } = facts;
@@ -36,7 +36,8 @@ export function stops(facts: Facts): Stop[] {
         name: stopNameOf(plugin),
         caption: (
           <>
-            <Name tone={toneOf(plugin)}>{longNameOf(plugin)}</Name> {verdictOf(plugin, facts, at)}.
+            <Name tone={toneOf(plugin)}>{longNameOf(stopNameOf(plugin))}</Name> {verdictOf(plugin, facts, at)}
+            .
           </>
         ),
         shows: [plugin.weight, nodes.map(({ points }) => points[at])],
@@ -48,12 +49,13 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function verdictOf({ name, isReaders, weight }: Plugin, { nodes }: Facts, at: number): string {
+function verdictOf({ name, isReaders, weight }: Plugin, { nodes, moreNodes }: Facts, at: number): string {
   const rewards = isReaders ? undefined : known[name]?.[1];
   if (rewards) return `rewards ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
-  if (others.length === nodes.length - 1) return `gives each node ${counted(most, 'point')}`;
+  if (others.length === nodes.length - 1)
+    return `gives each ${moreNodes > 0 ? 'of these nodes' : 'node'} ${counted(most, 'point')}`;
   const times = weight > 1 ? `, which count ${weight} times` : '';
   return `gives ${others.length > 0 ? `${others.length + 1} nodes` : best?.name} ${counted(most, 'point')}${times}`;
 }
@@ -64,21 +66,55 @@ const creditOf = (plugin: Plugin): string =>
 const list = new Intl.ListFormat('en');
 
 function resultOf(facts: Facts): ComponentChildren {
-  const { failure, winner, pod, nodes } = facts;
-  if (failure)
+  const { failure, winner, pod, nodes, plugins, effect } = facts;
+  if (failure && !failure.plugin)
+    return `No node passed Filter, so there’s nothing to score. ${pod} stays Pending.`;
+  if (failure?.plugin)
     return (
       <>
-        <Name tone="bad">{failure.plugin}</Name> failed, so {pod} stays Pending.
+        <Name tone="bad">{longNameOf(failure.plugin)}</Name> failed, so {pod} stays Pending.
       </>
     );
   const lead = leadOf(facts);
   if (!lead) return `Only ${winner} can run ${pod}, so it needs no points.`;
   const name = <Name tone="good">{winner}</Name>;
+  const own = plugins.filter(({ isReaders }) => isReaders);
+  const yours = <Name tone="reader">{own.length > 1 ? 'Your plugins' : longNameOf(own[0]?.name ?? '')}</Name>;
+  if (effect?.kind === 'equal' && own.length === 1) {
+    const next =
+      facts.areNodesEmpty && !facts.day
+        ? 'These nodes are empty, so try the busy day.'
+        : `${winner} wins without its help.`;
+    return (
+      <>
+        {yours} gave every node {effect.points}. {next}
+      </>
+    );
+  }
+  if (effect?.kind === 'outweighed')
+    return (
+      <>
+        {yours} preferred {effect.favorite}, but not by enough. {name} still wins.
+      </>
+    );
+  if (effect?.kind === 'agreed')
+    return (
+      <>
+        {yours} backed {name}, which would have won anyway.
+      </>
+    );
+  const credited = effect?.kind === 'decided' && own.length === 1 ? own[0] : lead.thanksTo;
+  if (lead.points > 0 && credited?.name === 'NodeResourcesFit' && lead.hasMoreRoom)
+    return (
+      <>
+        {name} wins by {counted(lead.points, 'point')}, because more of its CPU and memory stay free.
+      </>
+    );
   if (lead.points > 0)
     return (
       <>
         {name} beats {lead.second} by {counted(lead.points, 'point')}
-        {lead.thanksTo && `, thanks to ${creditOf(lead.thanksTo)}`}.
+        {credited && `, thanks to ${creditOf(credited)}`}.
       </>
     );
   const best = Math.max(...nodes.map(({ total }) => total));

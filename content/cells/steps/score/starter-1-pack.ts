@@ -1,0 +1,10 @@
+// Starter: Pack tightly
+import type { NodeInfo, ReadonlyPod } from '#engine';
+
+export const busyDay = true;
+export const yourWeight = 3;
+export function score(pod: ReadonlyPod, node: NodeInfo) {
+  const used = node.requested.milliCpu;
+  const share = used / node.allocatable.milliCpu;
+  return Math.min(100, Math.round(100 * share));
+}

@@ -1,0 +1,33 @@
+/** What the reader's plugins did in one attempt to schedule a Pod. */
+import type { Cycle } from '../../../../../explain/questions/scheduling.ts';
+
+export type ScoreEffect =
+  | { readonly kind: 'equal'; readonly points: number }
+  /** `agreed`: the winner would also have won without these points. */
+  | { readonly kind: 'decided' | 'agreed' }
+  | { readonly kind: 'outweighed'; readonly favorite: string };
+
+/** Undefined if none of the reader's plugins gave scores. */
+export function scoreEffectOf({ started, scored, selected }: Cycle): ScoreEffect | undefined {
+  const own = scored?.data.plugins.filter(({ plugin }) => started.data.custom?.includes(plugin)) ?? [];
+  if (!scored || !selected || !own[0]) return undefined;
+  const { nodes, totals } = scored.data;
+  if (own.every(({ normalized }) => new Set(normalized).size === 1))
+    return { kind: 'equal', points: own[0].normalized[0] ?? 0 };
+  const points = nodes.map((_, at) =>
+    own.reduce((sum, { normalized, weight }) => sum + weight * (normalized[at] ?? 0), 0),
+  );
+  const winner = nodes.indexOf(selected.data.node);
+  const ownLead = (at: number): number => (points[winner] ?? 0) - (points[at] ?? 0);
+  if (totals.some((total, at) => ownLead(at) > 0 && ownLead(at) >= (totals[winner] ?? 0) - total))
+    return { kind: 'decided' };
+  const favorite = points.indexOf(Math.max(...points));
+  return ownLead(favorite) === 0
+    ? { kind: 'agreed' }
+    : { kind: 'outweighed', favorite: nodes[favorite] ?? '' };
+}
+
+export const ruledOutByReader = ({ started, filtered }: Cycle): string[] =>
+  (filtered?.data.refused ?? [])
+    .flatMap(({ plugin, node }) => (started.data.custom?.includes(plugin) ? node : []))
+    .sort();
