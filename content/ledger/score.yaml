@@ -42,6 +42,8 @@ claims:
   pre-score:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunPreScorePlugins }
     - { cell: handoff/below-average.ts, holds: BelowAverage }
+  most-allocated:
+    - { source: pkg/scheduler/framework/plugins/noderesources/most_allocated.go, function: mostResourceScorer }
   what-if:
     - { cell: handoff/what-if.ts, holds: node-2 }
   extender:

@@ -52,6 +52,8 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
       void ran.then((run) => {
         for (const text of run.shown)
           state.message({ type: 'output', output: { kind: 'log', level: 'log', text } });
+        for (const { name, message } of run.readerErrors ?? [])
+          state.message({ type: 'output', output: { kind: 'error', error: { name, message } } });
         const error = run.error && { name: run.error.name, message: run.error.message };
         if (error) state.message({ type: 'output', output: { kind: 'error', error } });
         sendTrace(run);

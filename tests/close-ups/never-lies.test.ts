@@ -106,6 +106,12 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
   expect(state.scene.value.facts).toMatchObject({ failure: { plugin: 'Yours' } });
 });
 
+test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  await edit(state.original.replace('return 0;', 'return 2000;'), { isTentative: true });
+  expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
+});
+
 const twoPods = `import { Cluster } from '#engine';
 const cluster = new Cluster();
 for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);

@@ -19,6 +19,8 @@ export interface CellRun {
   readonly untraced: readonly UntracedWrite[];
   /** Its last Cluster, unless it ran in a process of its own. */
   readonly cluster?: Cluster | undefined;
+  /** What its plugins and hooks threw, or got wrong. */
+  readonly readerErrors?: readonly Error[];
   /** What the cell threw; a reader sees it beside the line. */
   readonly error: Error | undefined;
 }
@@ -47,7 +49,9 @@ export async function runCell(file: string): Promise<CellRun> {
   let cluster: Cluster | undefined;
   const { log } = console;
   const notes: string[] = [];
-  const { clusterCreated, output, note } = host;
+  const { clusterCreated, output, note, readerError } = host;
+  const readerErrors: Error[] = [];
+  host.readerError = (_name, thrown) => void readerErrors.push(thrown as Error);
   host.note = (text) => void notes.push(text);
   host.output = (_view, text) => void shown.push(text);
   console.log = (...values: unknown[]) => void shown.push(values.map(String).join(' '));
@@ -63,12 +67,12 @@ export async function runCell(file: string): Promise<CellRun> {
     error = thrown as Error;
   } finally {
     console.log = log;
-    Object.assign(host, { clusterCreated, output, note });
+    Object.assign(host, { clusterCreated, output, note, readerError });
   }
   const events = cluster?.trace.events ?? [];
   const refused = events.find((event) => !receivedMessage({ type: 'trace', events: [event] }));
   if (refused) throw new Error(`${file}: a page refuses this event: ${JSON.stringify(refused)}`);
-  return { shown, notes, events, untraced: cluster?.trace.untraced ?? [], cluster, error };
+  return { shown, notes, events, untraced: cluster?.trace.untraced ?? [], cluster, error, readerErrors };
 }
 
 export async function runText(text: string): Promise<CellRun> {

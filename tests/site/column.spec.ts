@@ -123,7 +123,7 @@ test('“Without it” switches the output and the picture together', async ({ p
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats');
   await resultOf(page).getByRole('button', { name: 'Without it' }).click();
   await expect(answerOf(page)).toContainText('node-1');
-  await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-1 ✓');
+  await expect(resultOf(page)).toContainText('node-1 has the highest total');
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-1 wins');
   await expect(closeUp).toContainText('Showing the run without your change.');
 });

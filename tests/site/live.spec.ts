@@ -86,6 +86,19 @@ test('without a constant, only its control goes, and the second goal follows the
   await expect(closeUp).toContainText('Goal: On a busy day, leave two nodes empty');
 });
 
+test('a starter opens the busy day, and the keyboard leads into a Pod and back', async ({ page }) => {
+  test.slow();
+  const { card, closeUp, caption } = await open(page);
+  await card.getByRole('button', { name: 'Pack tightly' }).click();
+  await expect(caption).toContainText('stay empty', { timeout: 30_000 });
+  await closeUp.getByRole('button', { name: /^api-1:/ }).press('ArrowLeft');
+  await page.keyboard.press('Enter');
+  await expect(card.locator('.calls')).toContainText('ml-24, node-4');
+  await expect(closeUp.getByRole('button', { name: 'All Pods' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(closeUp.getByRole('button', { name: /^ml-24:/ })).toBeFocused();
+});
+
 test('a program from a link waits for Run, even after the reader has typed in it', async ({ page }) => {
   await chooseEditor(page, 'codemirror');
   await page.clock.install();

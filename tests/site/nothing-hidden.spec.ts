@@ -68,7 +68,7 @@ test('the title page', async ({ page }) => {
 });
 
 const programs = [
-  ['a step', score, 'steps/score.ts', /^node-3 /],
+  ['a step', score, 'steps/score.ts', /^node-1 has the highest total/],
   ['the Playground', 'playground/#typescript', 'playground/own.ts', /^nginx 1\/1 Running/],
 ] as const;
 

@@ -16,6 +16,17 @@ function grouped(calls: readonly Call[]): Call[][] {
   return [...groups.values()];
 }
 
+/** A scheduler plugin is called for each Pod and node. The list starts with the drawn Pod, or else one whose nodes got different answers. */
+function firstShown(calls: readonly Call[], drawnPod: string | undefined): readonly Call[] {
+  const perNode = calls.filter(({ object, input }) => object !== input);
+  const first =
+    perNode.find(({ object }) => object === drawnPod) ??
+    perNode.find(
+      (call, at) => call.event === perNode[at + 1]?.event && call.result !== perNode[at + 1]?.result,
+    );
+  return first ? calls.filter(({ object }) => object === first.object) : calls;
+}
+
 export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const [showsAll, setShowsAll] = useState(false);
   const [opened, setOpened] = useState<number>();
@@ -24,8 +35,12 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const groups = grouped(calls);
   const playing = cell.playingCall.value;
   const isLit = (group: readonly Call[]): boolean => group.some(({ id }) => id === playing);
-  const shown = groups.filter((group, at) => showsAll || at < SHOWN_AT_FIRST || isLit(group));
-  const open = opened === undefined ? calls.find(({ detail }) => detail) : calls[opened];
+  const first = firstShown(calls, cell.drawnPod.value);
+  const leaders = grouped(first)
+    .slice(0, SHOWN_AT_FIRST)
+    .map(([call]) => call);
+  const shown = groups.filter((group) => showsAll || leaders.includes(group[0]) || isLit(group));
+  const open = opened === undefined ? first.find(({ detail }) => detail) : calls[opened];
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const [namesCallee, namesObject] = [differ('callee'), differ('object')];

@@ -76,6 +76,8 @@ export class Cell {
   /** The calls of the reader's functions in the last run that worked, and the text that made them. */
   readonly calls = signal<readonly Call[]>([]);
   readonly callsOf = signal('');
+  /** The name of the Pod that the picture draws, such as `web-2`. */
+  readonly drawnPod = signal<string | undefined>(undefined);
   /** The id of the call that the picture is playing. */
   readonly playingCall = signal<number | undefined>(undefined);
   /** For a step's program: its picture for a narrow screen, and the picture's last caption once it has got there. */

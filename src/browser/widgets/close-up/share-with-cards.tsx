@@ -1,6 +1,7 @@
 /** Tells the cards what the picture shows: the call that's playing, its last caption, and the picture itself on a phone. */
 import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { nameOf } from '../../../explain/questions/run.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import { WIDE } from '../../pictures/close-ups/close-up.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
@@ -20,6 +21,7 @@ export function shareWithCards(own: Cell, state: CloseUpState, playback: Playbac
     (run) => run && run === own.store.run.peek()?.id && playback.finish(),
   );
 
+  scene.subscribe(({ subject }) => (own.drawnPod.value = subject && nameOf(subject)));
   const stops = computed(() => stopsOf(closeUp, scene.value));
   const playing = computed(() => callAt(stops.value, scene.value, clock.time.value)?.id);
   effect(() => {

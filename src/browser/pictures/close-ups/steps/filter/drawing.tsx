@@ -160,7 +160,7 @@ function FallingNode(props: NodeProps): ComponentChildren {
         </At>
       )}
       <At spot={[x, y]}>
-        <Machine name={lane.name} width={width} tone={tone}>
+        <Machine name={width < 44 ? lane.name.replace(/^node-/, '') : lane.name} width={width} tone={tone}>
           {(fall > 0 ? undefined : traitAt({ plugin: plugin?.name, lane, facts, width, checked })) ??
             labelOn(lane, width)}
         </Machine>

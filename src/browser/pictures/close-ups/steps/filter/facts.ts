@@ -54,7 +54,7 @@ export interface Facts {
   readonly failure?: { readonly plugin: string; readonly error: string };
 }
 
-const MAX_LANES = 5;
+const MAX_LANES = 6;
 const MAX_PLUGINS = 5;
 
 export function read(run: Run, key: string, isEdited = false): Facts | undefined {

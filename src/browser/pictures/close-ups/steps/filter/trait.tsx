@@ -26,7 +26,7 @@ export function traitAt(props: TraitProps): ComponentChildren {
   if (plugin === 'NodeUnschedulable' && isCordoned) return <Tape width={width} />;
   if (plugin === 'TaintToleration' && taint !== 'none')
     return <Blot isSoft={taint === 'soft'} hasWord={width >= 52} />;
-  if (plugin === 'NodeAffinity' && labels !== undefined) return <Label text={fitted(labels, width - 22)} />;
+  if (plugin === 'NodeAffinity' && labels !== undefined) return labelOn(lane, width) ?? <Label text="" />;
   if (plugin !== 'NodeResourcesFit') return undefined;
   // A bar of CPU would mislead if the node is short of something else.
   if (lane.stoppedBy === plugin && !lacksCpu(lane))
@@ -39,7 +39,11 @@ export function traitAt(props: TraitProps): ComponentChildren {
 
 /** A node wears its label wherever there's nothing else to see. */
 export const labelOn = ({ traits: { labels } }: Lane, width: number): ComponentChildren =>
-  labels ? <Label text={fitted(labels, width - 22)} /> : undefined;
+  labels && width >= 44 ? (
+    <Label text={fitted(labels, width - 22)} />
+  ) : labels ? (
+    <Text width={width}>{labels}</Text>
+  ) : undefined;
 
 const STRIPE = 14;
 

@@ -14,7 +14,7 @@ const PADDING = 4;
 /** How many Pods are in the air at once. */
 const FALLING = 4;
 /** These avoid amber, red and green, which have a meaning. They also differ in lightness. */
-const APP_COLORS = ['#6fa3f7', '#93e0d3', '#f7b4dc', '#b08cf0', '#c5cad3', '#c9a88f'];
+const APP_COLORS = ['#86b4fb', '#1fa99c', '#f6a8d5', '#a98af0', '#c5cad3', '#c9a88f'];
 
 export const PodBlock = ({
   color,

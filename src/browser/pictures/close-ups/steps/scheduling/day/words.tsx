@@ -51,8 +51,8 @@ function resultOf(day: Day, point: ExtensionPoint): string {
     now.emptyNodes.length > before.emptyNodes.length && `${stay(now.emptyNodes, 'node')} empty`,
     now.pending.length === 0 && 'every Pod fits',
     now.atRisk.length === 0
-      ? 'each app survives losing a zone'
-      : `${namedOrCounted(now.atRisk, 'app')} wouldn’t survive losing a zone`,
+      ? 'every app spans zones'
+      : `${namedOrCounted(now.atRisk, 'app')} ${now.atRisk.length > 1 ? 'lack' : 'lacks'} a second zone`,
   ];
   return `moved ${counted(moved, 'Pod')}: ${changes.filter(Boolean).slice(0, 2).join(', and ')}.`;
 }
@@ -77,10 +77,9 @@ const whyFilterMovedNothing = ({ pods }: Day): string =>
 export function dayGoal(text: string, empty: number): Goal<{ readonly day?: Day }> {
   const whatsMissing = (day: Day): string | undefined => {
     const { pending, atRisk, emptyNodes } = figuresOf(day, 'with');
-    if (pending.length > 0) return `${stay(pending, 'Pod')} Pending. Click a Pending Pod to see why.`;
+    if (pending.length > 0) return `Keep room for ${namedOrCounted(pending, 'Pod')}, too.`;
     if (atRisk.length > 0) return `Get ${namedOrCounted(atRisk, 'app')} into a second zone.`;
-    if (emptyNodes.length < empty)
-      return `${day.nodes.length - emptyNodes.length} nodes are in use. Reward nodes that already have Pods.`;
+    if (emptyNodes.length < empty) return 'Reward nodes that already have Pods.';
     return undefined;
   };
   return {
