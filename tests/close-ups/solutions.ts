@@ -77,7 +77,10 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
     { favorite: 'node-3', yourWeight: 4 },
     code({ busyDay: true, yourWeight: 3 }, [
       'return 0;',
-      "return (pod.metadata.labels?.['app'] === 'ml' ? /[46]/ : /[15]/).test(node.name) ? 100 : 0;",
+      `const zone = 'topology.kubernetes.io/zone';
+      const inZone = allNodes().flatMap((each) => (each.labels[zone] === node.labels[zone] ? each.pods : []));
+      const isThere = inZone.some((each) => each.metadata.labels?.app === pod.metadata.labels?.app);
+      return Math.round((50 * node.requested.milliCpu) / node.allocatable.milliCpu) + (isThere ? 0 : 50);`,
     ]),
   ],
   bind: [{ fails: true }, { fails: true, redisAfter: '8ms' }],
