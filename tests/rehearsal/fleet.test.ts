@@ -46,3 +46,10 @@ test.for([
   const [fleet] = fleetsAt({ events: cluster.trace.events, untraced: [] }, [0]);
   expect(fleet?.nodes.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
 });
+
+test('a node stops saying "Cordoned" when it’s uncordoned', async () => {
+  const cluster = new Cluster({ nodes: 2 });
+  await cluster.kubectl('cordon node-2');
+  expect(await reasonsAfter(cluster, 'run one --image nginx')).toEqual(['Drained and cordoned']);
+  expect(await reasonsAfter(cluster, 'uncordon node-2')).toEqual(['Empty: running Pods stay put']);
+});

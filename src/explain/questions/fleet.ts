@@ -1,7 +1,7 @@
 /** Follows a trace, and knows where each Pod is, whether requests go to it, and what holds it up. */
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import type { Event, Node } from '../../engine/api/generated/core-v1.ts';
-import { objectKey } from '../../engine/api/object.ts';
+import { deepEqual, objectKey } from '../../engine/api/object.ts';
 import type { ServiceRule } from '../../engine/kube-proxy/rules.ts';
 import { ANY_PORT } from '../../engine/linux/network.ts';
 import { isPod, isReady, type PodState, stateOf, troubleOf } from './pod-state.ts';
@@ -41,8 +41,8 @@ export interface FleetNode {
   /** It's off, or cut off. The control plane may not know yet. */
   readonly isDown: boolean;
   readonly lacksKubelet: boolean;
-  /** Only for the whole cluster: what the scheduler made of it for the latest Pod. */
-  readonly lastTime: Refusal | 'unseen' | 'fitted' | 'outscored' | 'tied' | 'picked' | undefined;
+  /** Only for the whole cluster: what the scheduler made of it for the latest Pod. It's `changed` if that's out of date. */
+  readonly lastTime: Refusal | 'unseen' | 'fitted' | 'outscored' | 'tied' | 'picked' | 'changed' | undefined;
 }
 
 /** Plain JSON. */
@@ -141,6 +141,7 @@ export class FleetWatch {
     if (!object?.metadata || object.kind === 'Lease') return false;
     const keys = this.#stored.get(object.kind) ?? new Map<string, KubeObject>();
     const isNew = !keys.has(key);
+    if (object.kind === 'Node' && !isNew) this.#forgetRefusal(keys.get(key) as Node, object as Node);
     this.#stored.set(object.kind, keys.set(key, object));
     this.#byUid.set(object.metadata.uid, object);
     if (object.kind === 'Event') this.#noteEvent(object as Event);
@@ -223,6 +224,12 @@ export class FleetWatch {
       pods,
       rejection: workload ? this.#rejections.get(workload) : [...this.#rejections.values()][0],
     };
+  }
+
+  /** A reason such as "Cordoned" is out of date once the node's taints, labels or cordon have changed. */
+  #forgetRefusal(before: Node, { metadata: { name = '', labels }, spec }: Node): void {
+    if (deepEqual([before.metadata.labels, before.spec], [labels, spec])) return;
+    if (typeof this.#lastTime.get(name) === 'object') this.#lastTime.set(name, 'changed');
   }
 
   #isOff(node: string | undefined): boolean {

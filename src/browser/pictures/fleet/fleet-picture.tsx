@@ -11,7 +11,7 @@ import { Box } from '../close-ups/kit/things.tsx';
 import { Line } from '../shapes/block.tsx';
 import { Badge } from '../shapes/process.tsx';
 import { type Area, EDGE, type FleetLayout, fleetLayout, type Spot } from './layout.ts';
-import { Barrier, Heap, NodeFloor, Note, PodInTray, Router } from './pieces.tsx';
+import { Barrier, Heap, NodeFloor, Note, noteHeight, PodInTray, Router } from './pieces.tsx';
 import { nodeReason, rejectionWords } from './reasons.ts';
 
 export interface FleetStop {
@@ -59,6 +59,7 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
   const podsOn = (node: string | undefined): ComponentChildren =>
     [...gone, ...fleet.pods]
       .filter((pod) => pod.node === node)
+      .sort((a, b) => (layout.spotOf(a)?.[1] ?? 0) - (layout.spotOf(b)?.[1] ?? 0))
       .map((pod) => {
         const was = before.pods.find(({ uid }) => uid === pod.uid);
         const to = layout.spotOf(pod);
@@ -76,7 +77,7 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
                 state={pod.state}
                 isLost={isLost}
                 isStuck={isStuck(pod)}
-                radius={node ? layout.radius : Math.min(layout.radius, 20)}
+                radius={node ? layout.radius : clamp(layout.radius, 14, 20)}
               />
             </At>
           </g>
@@ -113,7 +114,9 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
           <g key={node.name} data-node={node.name}>
             {podsOn(node.name)}
             {floor && tone && reason && (
-              <At spot={[floor.x + floor.width / 2, floor.y + (floor.width < 130 ? 14 : -3)]}>
+              <At
+                spot={[floor.x + floor.width / 2, Math.max(floor.y - 3, noteHeight(reason, floor.width) + 1)]}
+              >
                 <Note tone={tone} width={floor.width}>
                   {reason}
                 </Note>

@@ -1,6 +1,7 @@
 /** Where the nodes and Pods of a fleet's picture are. A Pod keeps its place until it's gone. */
 import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
 import { clamp } from '../clock/motion.ts';
+import { project } from '../shapes/projection.ts';
 
 export type Spot = readonly [x: number, y: number];
 
@@ -12,23 +13,28 @@ export interface Area {
 }
 
 export interface FleetLayout {
-  /** Each node's floor. Its name is on the edge below, and a reason goes above. */
+  /** The box around each node. Its name goes below, and a reason goes above. */
   readonly floors: ReadonlyMap<string, Area>;
   /** The three places below the nodes. */
   readonly budget: Area;
   readonly service: Area;
   readonly waiting: Area;
   readonly radius: number;
-  /** Whether the nodes have room for words, and for their kubelets. */
+  /** Whether the nodes have room for words. */
   readonly hasWords: boolean;
-  readonly hasTowers: boolean;
+  /** A node's floor is a grid with this side, and this many squares along it. The kubelet has the first one. */
+  readonly side: number;
+  readonly across: number;
+  /** The left corner of that grid. */
+  cornerOf(floor: Area): Spot;
   /** Undefined for a Pod without a node, if there's no more room for those. */
   spotOf(pod: FleetPod): Spot | undefined;
 }
 
 export const EDGE = 22;
 const REASON = 40;
-const TOWER = 46;
+/** A node's size on the screen, as multiples of its side. */
+const NODE = { width: 1.4, height: 1.18, aboveCorner: 0.56 };
 const WAITING_MAX = 4;
 
 export function fleetLayout(fleets: readonly Fleet[], width: number, height: number): FleetLayout {
@@ -40,7 +46,8 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
   const [cell, pitch] = [Math.min(width / columns, 300), above / rows];
   const hasWords = cell >= 80 && pitch >= 95;
   const [gap, reason, edge] = hasWords ? [Math.min(10, cell / 28), REASON, EDGE] : [2, 3, 4];
-  const depth = Math.min(pitch - reason - edge, 210);
+  const side = Math.min((cell - 2 * gap) / NODE.width, (pitch - reason - edge) / NODE.height);
+  const depth = side * NODE.height;
   const floors = new Map(
     names.map((name, index): [string, Area] => {
       const x = (width - columns * cell) / 2 + (index % columns) * cell + gap;
@@ -48,27 +55,27 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
       return [name, { x, y, width: cell - 2 * gap, height: depth }];
     }),
   );
-  const hasTowers = cell >= 180 && depth >= 70;
-  const left = hasTowers ? TOWER : 0;
   const places = placesOf(fleets);
   const room = Math.max(1, ...[...places].map(([key, place]) => (key.endsWith(' ') ? 0 : place + 1)));
-  const inner = cell - 2 * gap - left - 6;
-  const sizeWith = (across: number): number => Math.min(inner / across, depth / Math.ceil(room / across));
-  const [across = 1] = Array.from({ length: room }, (_, index) => room - index).sort(
-    (a, b) => sizeWith(b) - sizeWith(a),
-  );
-  const size = Math.min(sizeWith(across), depth * 0.75, 92);
-  const side = width * 0.36;
-  const waiting = { x: width - side, y: above + 8, width: side - 6, height: below - 12 };
-  const radius = size * 0.33;
+  const across = Math.ceil(Math.sqrt(room + 1));
+  const square = (side * 0.95) / across;
+  const radius = square * 0.37;
+  const cornerOf = (floor: Area): Spot => [
+    floor.x + (floor.width - side * NODE.width) / 2,
+    floor.y + side * NODE.aboveCorner,
+  ];
+  const flank = width * 0.36;
+  const waiting = { x: width - flank, y: above + 8, width: flank - 6, height: below - 12 };
   return {
     floors,
     budget: { ...waiting, x: 6 },
-    service: { ...waiting, x: side, width: width - 2 * side },
+    service: { ...waiting, x: flank, width: width - 2 * flank },
     waiting,
     radius,
     hasWords,
-    hasTowers,
+    side,
+    across,
+    cornerOf,
     spotOf(pod) {
       const place = places.get(placeKey(pod)) ?? 0;
       const floor = floors.get(pod.node ?? '');
@@ -78,11 +85,15 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
           ? [waiting.x + waiting.width / 2 + offset, waiting.y + waiting.height - 90]
           : undefined;
       }
-      const [column, row] = [
-        (place % across) - (across - 1) / 2,
-        Math.floor(place / across) - (Math.ceil(room / across) - 1) / 2,
-      ];
-      return [floor.x + (floor.width + left) / 2 + column * size, floor.y + floor.height / 2 + row * size];
+      // Pods fill the floor from the corner opposite the kubelet.
+      const index = across * across - 1 - place;
+      const [x, y] = project([
+        ((index % across) + 0.5) * square,
+        (Math.floor(index / across) + 0.58) * square,
+        radius * 0.8,
+      ]);
+      const [left, top] = cornerOf(floor);
+      return [left + x, top + y];
     },
   };
 }

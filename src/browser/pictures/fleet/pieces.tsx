@@ -3,12 +3,18 @@ import type { ComponentChildren } from 'preact';
 import type { FleetNode, FleetPod } from '../../../explain/questions/fleet.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapped } from '../close-ups/kit/text.tsx';
-import { Box, Tower } from '../close-ups/kit/things.tsx';
-import { Drum, Line } from '../shapes/block.tsx';
+import { Box } from '../close-ups/kit/things.tsx';
+import { Block, Drum, Line } from '../shapes/block.tsx';
+import { Cordon } from '../shapes/cordon.tsx';
 import { memo } from '../shapes/memo.tsx';
 import { Badge, type Mark, Process } from '../shapes/process.tsx';
 import type { Tone } from '../shapes/tone.ts';
+import { TrayHalf } from '../shapes/tray.tsx';
+import { Watcher } from '../shapes/watcher.tsx';
 import { type Area, EDGE, type FleetLayout } from './layout.ts';
+
+export const noteHeight = (text: string, width: number): number =>
+  wrapped(text, width - 10, 3).length * LINE_HEIGHT + 6;
 
 /** Words on a card, whose bottom edge is centered on the origin. */
 export function Note({
@@ -21,7 +27,7 @@ export function Note({
   children: string;
 }): ComponentChildren {
   const lines = wrapped(children, width - 10, 3);
-  const height = lines.length * LINE_HEIGHT + 6;
+  const height = noteHeight(children, width);
   return (
     <At spot={[0, -height / 2]}>
       <Box
@@ -39,46 +45,30 @@ export function Note({
   );
 }
 
+/** A node is drawn with this side, and then scaled. */
+const SIDE = 200;
+const KUBELET_SQUARE = 100;
+
+/** A node as the story shows it: an open machine, with the kubelet in its left corner. */
 export const NodeFloor = memo<{ node: FleetNode; floor: Area; layout: FleetLayout }>(
   ({ node, floor, layout }) => {
     const { x, y, width, height } = floor;
-    const edge = layout.hasWords ? EDGE : 4;
     const name = node.zone && width > 150 ? `${node.name} · ${node.zone}` : node.name;
     return (
       <g data-tone={node.isDown ? 'bad' : 'quiet'}>
-        <rect x={x} y={y} width={width} height={height + edge} rx={edge / 2} fill="var(--base-front)" />
-        <rect
-          x={x}
-          y={y}
-          width={width}
-          height={height}
-          rx={edge / 2}
-          fill="var(--base-top)"
-          stroke="var(--base-front)"
-        />
-        {node.isCordoned && (
-          <rect
-            data-tone="kubectl"
-            x={x}
-            y={y}
-            width={width}
-            height={height}
-            rx={edge / 2}
-            fill="none"
-            stroke="var(--solid)"
-            stroke-width="4"
-            stroke-dasharray="10 7"
-          />
-        )}
+        <At spot={layout.cornerOf(floor)} scale={layout.side / SIDE}>
+          <Block material="base" at={[0, 0, -14]} size={[SIDE, SIDE, 14]} radius={8} />
+          <Block material="base" at={[SIDE - 7, 0, 0]} size={[7, SIDE, 26]} radius={3} />
+          <Block material="base" at={[0, 0, 0]} size={[SIDE - 4, 7, 26]} radius={3} />
+          <At spot={[0, 0]} scale={(0.85 * SIDE) / layout.across / KUBELET_SQUARE}>
+            <Watcher at={[28, 22, 0]} tone="kubelet" awake={0} isStopped={node.isDown || node.lacksKubelet} />
+          </At>
+          {node.isCordoned && <Cordon at={[-2, -2, -14]} width={SIDE + 4} depth={SIDE + 4} />}
+        </At>
         {layout.hasWords && (
-          <Text x={x + width / 2} y={y + height + edge / 2} color="var(--ink)" width={width}>
+          <Text x={x + width / 2} y={y + height + EDGE / 2} color="var(--ink)" width={width}>
             {name}
           </Text>
-        )}
-        {layout.hasTowers && (
-          <At spot={[x + 27, y + 54]} scale={0.46}>
-            <Tower tone="kubelet" isStopped={node.isDown || node.lacksKubelet} />
-          </At>
         )}
       </g>
     );
@@ -105,18 +95,23 @@ export const PodInTray = memo<{
   radius: number;
 }>(({ version, state, isLost, isStuck, radius }) => {
   const isOdd = version % 2 === 1;
-  const tone = isLost || state === 'finished' ? 'quiet' : isOdd ? 'kubectl' : 'server';
-  const [half, round] = [radius * 1.35, isOdd ? radius * 1.35 : 1];
-  const tray = { x: -half, width: 2 * half, height: radius * 1.1, rx: round, ry: round * 0.41 };
+  const tone = isLost || state === 'finished' ? 'quiet' : isOdd ? 'good' : 'server';
+  const side = radius * 2.35;
+  const tray = {
+    at: [-side / 2, -side / 2, -radius * 0.8],
+    width: side,
+    depth: side,
+    isRound: !isOdd,
+  } as const;
   const isWell = state === 'ready' && !isLost;
   return (
     <g data-tone={tone}>
-      <rect {...tray} y={radius * 0.35} fill="var(--base-left)" />
-      <rect {...tray} y={radius * 0.15} fill="var(--base-top)" />
+      <TrayHalf area={tray} grown={1} />
+      <TrayHalf area={tray} grown={1} isFront />
       <At spot={[0, radius * 0.85]}>
         <Process tone={tone} radius={radius} letter={`v${version}`} isPale={!isWell} />
       </At>
-      <At spot={[radius * 0.95, -radius * 0.75]} scale={Math.min(1, radius / 17)}>
+      <At spot={[radius * 0.95, -radius * 0.75]} scale={Math.min(1, radius / 22)}>
         <Badge
           tone={isWell ? 'good' : isLost || isStuck ? 'bad' : 'quiet'}
           mark={isLost ? 'cross' : marks[state]}

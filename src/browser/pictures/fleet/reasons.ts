@@ -58,6 +58,7 @@ const emptyWords = {
   tied: 'Empty: it tied, and lost the draw',
   fitted: 'Empty: it fits, but wasn’t picked',
   picked: 'Empty: its Pods are gone',
+  changed: 'Empty: running Pods stay put',
   unseen: 'Empty: no Pod asked for it',
 } as const;
 

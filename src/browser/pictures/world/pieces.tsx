@@ -1,6 +1,7 @@
 /** Turns a state of the world into drawings, from back to front. */
 import type { ComponentChildren, VNode } from 'preact';
 import { clamp } from '../clock/motion.ts';
+import { Cordon } from '../shapes/cordon.tsx';
 import { Document, Envelope, Slip } from '../shapes/document.tsx';
 import { Layers } from '../shapes/layer.tsx';
 import { Badge } from '../shapes/process.tsx';
@@ -11,7 +12,7 @@ import { GateSigns, Hall, LitTrack, TowerAndGates, Webhook } from './scenery/api
 import { Base, CONTROLLERS_BASE, SCHEDULER_BASE, Stack } from './scenery/deciders.tsx';
 import { DiskTicks, Etcd } from './scenery/etcd.tsx';
 import { DottedTrail, LitRoad, Pipe, Roads } from './scenery/lanes.tsx';
-import { Cordon, NodePlot } from './scenery/node.tsx';
+import { NodePlot } from './scenery/node.tsx';
 import { Laptop, LaptopIsland, Registry, SCREEN_FONT_SIZE, Screen } from './scenery/outside.tsx';
 import { Runc } from './scenery/sandbox.tsx';
 import type { Cargo, Mover, WorldState } from './state.ts';

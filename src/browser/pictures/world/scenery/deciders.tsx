@@ -1,13 +1,13 @@
 /** The bases that the scheduler and the controllers stand on, and the scheduler's list of nodes with their points. */
 import { ease } from '../../clock/motion.ts';
 import { Block, Fade, Shadow } from '../../shapes/block.tsx';
+import { Cordon } from '../../shapes/cordon.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { Badge } from '../../shapes/process.tsx';
 import { facing, onFront, type Point } from '../../shapes/projection.ts';
 import type { Area } from '../floor-plan.ts';
 import { FLOOR, scoreAt } from '../layout.ts';
 import type { ScoreStack } from '../state.ts';
-import { Cordon } from './node.tsx';
 
 export const SCHEDULER_BASE: Area = { at: [16, -418, 0], width: 350, depth: 166 };
 export const CONTROLLERS_BASE: Area = { at: [470, -394, 0], width: 256, depth: 130 };

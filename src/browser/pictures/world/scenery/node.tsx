@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { ease, mix } from '../../clock/motion.ts';
 import { Block, Drum, Fade, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { Cordon } from '../../shapes/cordon.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { lidOf } from '../../shapes/outline.ts';
@@ -230,30 +231,6 @@ const Tile = memo<{ plot: Plot; node: string; state: NodeState }>(({ plot, node,
       <Block material="base" at={at} size={[floor.width, floor.depth, 8]} radius={4} />
       <Pods plot={plot} node={node} state={state} />
       {state.isCordoned && <Cordon {...floor} at={at} />}
-    </g>
-  );
-});
-
-/** A fence of striped tape around a node that takes no new Pods. */
-export const Cordon = memo<Area>(({ at, width, depth }) => {
-  const height = Math.min(44, width / 3);
-  const corners = [shifted(at, 0, 0), shifted(at, 0, depth), shifted(at, width, depth)];
-  const tape = pathThrough(corners.map((corner) => shifted(corner, 0, 0, height * 0.62)));
-  return (
-    <g data-tone="bad">
-      <path d={tape} fill="none" stroke="#fff" stroke-width={height / 5} />
-      <path
-        d={tape}
-        fill="none"
-        stroke="var(--pen)"
-        stroke-width={height / 5}
-        stroke-dasharray={height / 3}
-      />
-      <Line
-        d={corners.map((corner) => pathThrough([corner, shifted(corner, 0, 0, height)])).join('')}
-        color="var(--accent)"
-        width={height / 8}
-      />
     </g>
   );
 });

@@ -7,31 +7,10 @@ import { memo } from '../../shapes/memo.tsx';
 import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from '../../shapes/outline.ts';
 import { Cgroup, Process } from '../../shapes/process.tsx';
 import { facing, onFront, type Point, pathThrough, shifted } from '../../shapes/projection.ts';
+import { footprintOf, TrayHalf } from '../../shapes/tray.tsx';
 import { type Area, cableTo, imageAt, middleOf, type Spot, spotsIn } from '../floor-plan.ts';
 import type { ContainerState, SandboxState, SmallPod } from '../state.ts';
 import { pathAlong, wayThrough } from '../way.ts';
-
-const footprintOf = ({ width, depth }: Area): Footprint => [width, depth, Math.min(12, width / 5)];
-
-/** What stands in a tray is drawn between its back and its front. */
-const TrayHalf = memo<{ area: Area; grown: number; isFront?: boolean }>(({ area, grown, isFront }) => {
-  const footprint = footprintOf(area);
-  const height = Math.min(15, area.depth / 5) * ease(grown);
-  const [from, to] = isFront ? [RIGHT, LEFT] : [LEFT, RIGHT + 4];
-  return (
-    <Fade to={grown}>
-      <g data-tone="runtime" transform={facing(area.at)}>
-        {!isFront && <path d={lidOf(footprint, 0)} fill="var(--base-top)" />}
-        <path
-          d={wallOf(footprint, height, from, to)}
-          fill="var(--base-front)"
-          fill-opacity={isFront ? 0.8 : undefined}
-        />
-        <Line d={rimOf(footprint, height, from, to)} color="var(--solid)" width={1.6} />
-      </g>
-    </Fade>
-  );
-});
 
 const Cable = memo<{ area: Area; share: number }>(({ area, share }) => {
   const way = wayThrough(cableTo(area), 16);
