@@ -23,7 +23,7 @@ const leaveOut = (part: Element | null, isLeftOut: boolean): void =>
 
 /** Returns a function that applies a choice to this page, in place of the one before. */
 export function choiceFollower(): (choice: Choice) => void {
-  const stops = all<HTMLAnchorElement>('.steps a').map(stopOf);
+  const stops = all<HTMLAnchorElement>('.steps section a').map(stopOf);
   const here = stops.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const stopAt = ({ pathname }: HTMLAnchorElement): Stop | undefined =>
     stops.find(({ link }) => link.pathname === pathname);
