@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { Bench } from '../../src/browser/pages/playground/bench.ts';
 import type { Experiment } from '../../src/browser/pages/playground/experiments.ts';
-import { playgroundRun } from '../../src/browser/pages/playground/first-run.ts';
+import { emptyRun, playgroundRun } from '../../src/browser/pages/playground/first-run.ts';
 import { firstManifest } from '../../src/browser/pages/playground/manifest.ts';
 import { filmOf } from '../../src/browser/pictures/world/run/film.ts';
 import type { PageRun } from '../../src/browser/state/run/run.ts';
@@ -36,11 +36,11 @@ async function filmed(bench: Bench, experiment: Experiment): Promise<string> {
   return stops.map(({ caption }) => caption).join('\n');
 }
 
-test('the experiments work one after the other, starting with an empty cluster', {
+test('the experiments work one after the other, starting with the sample app', {
   tags: ['slow'],
 }, async () => {
   const bench = newBench();
-  const ready = () => answerTo('get deployment web -o jsonpath={.status.readyReplicas}');
+  const ready = () => answerTo('get deployment sample -o jsonpath={.status.readyReplicas}');
   expect(await filmed(bench, 'scale')).toContain('kubectl scales the Deployment to 6');
   expect(await ready()).toBe('6');
   expect(await filmed(bench, 'scale')).toContain('kubectl scales the Deployment down to 2');
@@ -88,13 +88,14 @@ test('a drain plays as one film of all nodes, a lost node is dead, and both beco
 test('an experiment uses the reader’s own Deployment, in its namespace', async () => {
   const bench = newBench();
   const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n---\n';
-  bench.write(namespace + firstManifest.replace('name: web', 'name: cart\n  namespace: shop'));
+  bench.write(namespace + firstManifest.replace('name: sample', 'name: cart\n  namespace: shop'));
   await bench.try('scale');
   expect(await answerTo('get deployment cart -n shop')).toMatch(/cart +6\/6/);
 });
 
 test('a manifest that fails, or has no Deployment, says so', async () => {
   const bench = newBench();
+  await bench.startOver(emptyRun());
   bench.write(firstManifest.replace('replicas', 'replica'));
   await bench.try('scale');
   expect(bench.problem.value).toContain('unknown field "spec.replica"');
@@ -117,7 +118,7 @@ test('kube-system has its Pods, but the map only has the reader’s', async () =
   await terminal.submit('sleep 10s');
   expect(await answerTo('get pods -n kube-system')).toMatch(/coredns.*kube-apiserver-control-plane +1\/1/s);
   const { stops } = filmOf(terminal.store.run.value ?? { events: [], untraced: [] });
-  expect(new Set(stops.at(-1)?.census.pods.map(({ id }) => id.slice(0, 11)))).toEqual(
-    new Set(['default/web']),
+  expect(new Set(stops.at(-1)?.census.pods.map(({ id }) => id.slice(0, 14)))).toEqual(
+    new Set(['default/sample']),
   );
 });

@@ -65,7 +65,7 @@ test('the Playground opens with nothing from step 26', async ({ page }) => {
   await expect(outputOf(card)).toContainText('from step 26');
 
   await page.goto('playground/');
-  await kubectl(page, 'get pods');
+  await kubectl(page, 'get pods -l app!=sample');
   await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
   await expect(resultOf(page).filter({ visible: true })).toHaveCount(0);
 });

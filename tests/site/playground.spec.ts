@@ -18,10 +18,10 @@ test('the YAML is saved as it’s typed, and the cluster is on the map after a r
   await page.goto('playground/');
   await replaceText(editorOf(page), pod);
   await editorOf(page).press('Control+Enter');
-  await expect(podsOf(page)).toHaveCount(1);
+  await expect(podsOf(page)).toHaveCount(4);
   await page.reload();
   await expect(editorOf(page)).toContainText('name: mine');
-  await expect(podsOf(page)).toHaveCount(1);
+  await expect(podsOf(page)).toHaveCount(4);
 });
 
 for (const size of [desktop, phone])

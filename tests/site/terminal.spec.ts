@@ -255,6 +255,7 @@ test('the prompt says which node the next line goes to', async ({ page }) => {
 
 test('watch redraws in place, and a blocked drain is folded', async ({ page }) => {
   await page.goto('playground/');
+  await page.getByRole('button', { name: 'New cluster' }).click();
   await kubectl(page, 'create deployment web --image nginx');
   await kubectl(page, 'watch -n1 kubectl get pods');
   await expect(lastAnswer(page)).toContainText(/Running +0 +[3-9]s/, { timeout: 45_000 });

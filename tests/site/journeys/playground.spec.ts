@@ -6,8 +6,13 @@ import { kubectl, podsOf, scrubberOf } from '../run-column.ts';
 test('the Playground plays its YAML, and runs a reader’s program one tab away', async ({ page }) => {
   await chooseEditor(page, 'codemirror');
   await page.goto('playground/');
+  await expect(podsOf(page)).toHaveCount(3);
+  await page.getByRole('button', { name: 'New cluster' }).click();
+  await expect(podsOf(page)).toHaveCount(0);
   await page.getByRole('button', { name: 'Apply' }).click();
-  await expect(await kubectl(page, 'rollout status deployment web')).toContainText('successfully rolled out');
+  await expect(await kubectl(page, 'rollout status deployment sample')).toContainText(
+    'successfully rolled out',
+  );
   await scrubberOf(page).press('End');
   await expect(podsOf(page)).toHaveCount(3);
 

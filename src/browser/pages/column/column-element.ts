@@ -84,10 +84,14 @@ export class ColumnElement extends HTMLElement {
     }
   }
 
-  /** The headline run for a chapter, and for any other page the cluster that it started with. */
+  /** The headline run for a chapter, its empty cluster for a step, or the end of the Playground's first run. */
   async #opening(root: string): Promise<Opening> {
     const { position } = this.dataset;
     const fetched = async (name: string) => (await fetch(`${root}traces/${name}.json`)).json();
+    if (this.dataset['opensWith'] === 'sample') {
+      const run = await fetched('playground');
+      return { ...run, position: run.events.length };
+    }
     const [{ untraced }, events] = await Promise.all([
       fetched('headline-beginning'),
       position ? fetched('headline') : [],

@@ -3,6 +3,7 @@ import { effect, type Signal, signal } from '@preact/signals';
 import type { KubeObject } from '#engine';
 import { objectsAt } from '../../../engine/history/history.ts';
 import { type Fleet, fleetsAt } from '../../../explain/questions/fleet.ts';
+import type { RunRequest } from '../../state/run/run.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import { commandsFor, deploymentIn, type Experiment } from './experiments.ts';
 import { firstManifest, MANIFEST_NAME } from './manifest.ts';
@@ -17,6 +18,8 @@ export class Bench {
   /** What went wrong, until the next button is pressed. */
   readonly problem: Signal<string> = signal('');
   readonly #terminal: Terminal;
+  /** An experiment applies the YAML first if it differs from this. */
+  #applied: string = firstManifest;
   #turn: Promise<void> = Promise.resolve();
 
   constructor(terminal: Terminal, file = { name: MANIFEST_NAME, text: firstManifest }) {
@@ -44,9 +47,11 @@ export class Bench {
 
   async apply(): Promise<void> {
     this.problem.value = '';
+    const text = this.text.value;
     await this.#terminal.submit(`kubectl apply -f ${this.name}`);
     const { exitCode = 0, stderr = '' } = this.#terminal.store.answer.value ?? {};
-    if (exitCode !== 0) this.problem.value = stderr.trim().split('\n')[0] ?? '';
+    if (exitCode === 0) this.#applied = text;
+    else this.problem.value = stderr.trim().split('\n')[0] ?? '';
   }
 
   /** Waits for the experiment before it, because its commands depend on the cluster. */
@@ -59,7 +64,7 @@ export class Bench {
     this.problem.value = '';
     if (login.value) await this.#terminal.submit('exit');
     await store.open();
-    if (!deploymentIn(this.#shown().objects)) {
+    if (this.text.value !== this.#applied || !deploymentIn(this.#shown().objects)) {
       await this.apply();
       if (this.problem.value) return;
       await this.#terminal.submit('sleep 10s');
@@ -70,10 +75,9 @@ export class Bench {
     else await this.#terminal.submit(commands.join('\n'));
   }
 
-  async startOver(): Promise<void> {
-    const { store } = this.#terminal;
+  async startOver(run: RunRequest): Promise<void> {
     this.problem.value = '';
-    await store.start(await store.firstRun());
+    await this.#terminal.store.start(run);
   }
 
   /** The cluster at the moment on the screen. */

@@ -1,8 +1,9 @@
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Brought } from '../../state/terminal/brought-manifest.ts';
+import sampleApp from './sample-app.ts?raw';
 
-const PLAYGROUND_PROGRAM = `import { Cluster } from '#engine';
+const EMPTY_CLUSTER = `import { Cluster } from '#engine';
 
 const cluster = new Cluster({ kubeSystem: true });
 await cluster.sleep('0s');
@@ -19,13 +20,17 @@ await cluster.sleep('1s');
 `;
 }
 
-/** The Playground's cluster. Unlike the ones in the book's steps, it has what kubeadm puts in kube-system. */
-export const playgroundRun = (brought?: Brought | null): RunRequest => ({
-  program: {
-    files: { 'cluster.ts': brought ? fittedProgram(brought) : PLAYGROUND_PROGRAM },
-    entry: 'cluster.ts',
-  },
+const runOf = (text: string): RunRequest => ({
+  program: { files: { 'cluster.ts': text }, entry: 'cluster.ts' },
   origin: 'prompt',
   title: 'a new cluster',
   timeoutMs: BOOK_RUN_TIMEOUT_MS,
 });
+
+/** The cluster for "New cluster". Unlike the ones in the book's steps, it has what kubeadm puts in kube-system. */
+export const emptyRun = (brought?: Brought | null): RunRequest =>
+  runOf(brought ? fittedProgram(brought) : EMPTY_CLUSTER);
+
+/** The first cluster runs a sample app, unless the reader has brought a manifest from the story. */
+export const playgroundRun = (brought?: Brought | null): RunRequest =>
+  brought ? emptyRun(brought) : runOf(sampleApp);

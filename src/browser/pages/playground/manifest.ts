@@ -1,19 +1,7 @@
+import sampleApp from './sample-app.ts?raw';
+
 /** The file that the Playground opens on. It's one of the terminal's files. */
 export const MANIFEST_NAME = 'playground.yaml';
 
-export const firstManifest = `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: web
-spec:
-  replicas: 3
-  selector:
-    matchLabels: { app: web }
-  template:
-    metadata:
-      labels: { app: web }
-    spec:
-      containers:
-      - name: nginx
-        image: nginx
-`;
+/** The YAML that the first cluster already runs. */
+export const firstManifest: string = sampleApp.split('`')[1] ?? '';

@@ -8,7 +8,7 @@ import { type Brought, broughtManifest } from '../../state/terminal/brought-mani
 import { keptFiles } from '../../state/terminal/page-files.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import type { Experiment } from './experiments.ts';
-import { playgroundRun } from './first-run.ts';
+import { emptyRun, playgroundRun } from './first-run.ts';
 import { MANIFEST_NAME } from './manifest.ts';
 import { connectTabs } from './tabs.ts';
 
@@ -52,7 +52,7 @@ export class PlaygroundElement extends HTMLElement {
       }
     };
     onPress('button.apply', () => bench.apply());
-    onPress('button.start-over', () => bench.startOver());
+    onPress('button.start-over', () => bench.startOver(emptyRun(brought)));
     onPress('button[data-experiment]', ({ dataset }) => bench.try(dataset['experiment'] as Experiment));
     if (brought === null) bench.problem.value = "Your browser didn't keep your manifest. Paste it here.";
     else if (brought && isNew) await bench.apply();
