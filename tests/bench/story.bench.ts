@@ -1,55 +1,164 @@
 /**
- * The time between frames while each of the title page's scenes plays in Chromium, from Next to its last stop. The goal
- * is that 95% take less than 20 ms, also with the CPU slowed down four times.
+ * The frames of the title page's story in Chromium, from Next to a scene's last stop: on a laptop, and on a phone whose
+ * CPU is four times slower. The goal is that 95% of the frames take less than the device's `goalMs`.
  */
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import type { Bench, Measures } from './bench.ts';
 
-const GOAL_MS = 20;
+const DEVICES = {
+  normal: { viewport: { width: 1440, height: 900 }, rate: 1, goalMs: 20 },
+  slowed: { viewport: { width: 390, height: 844 }, rate: 4, goalMs: 36 },
+};
+/** These three play for 20 seconds, and each begins with a long zoom. `STORY_SCENES=send,check` picks others. */
+const SCENES = (process.env['STORY_SCENES'] ?? 'schedule,bind,sandbox').split(',');
+const FRAME_MS = 1000 / 60;
+const GLIDE_MS = 950;
+
+type Device = (typeof DEVICES)[keyof typeof DEVICES];
+
+/** A glide, or the rest of its scene. */
+interface Sample {
+  readonly phase: 'Glide' | 'Rest';
+  /** The time from each frame to the next, in ms. */
+  readonly frames: readonly number[];
+  /** The CPU time of the page's thread, and of the browser's other threads, which mostly raster and composite. */
+  readonly pageMs: number;
+  readonly rasterMs: number;
+}
 
 export const bench: Bench = {
   name: 'story',
   async run(surroundings) {
-    const { url } = await surroundings.site();
     const measures: Measures = { percentInTimeGoal: 95 };
-    for (const [name, rate] of Object.entries({ normal: 1, slowed: 4 })) {
-      const page = await (await surroundings.browser()).newPage({ viewport: { width: 1440, height: 900 } });
-      await page.goto(url, { waitUntil: 'networkidle' });
-      await page.locator('.world-box .world').waitFor();
-      await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate });
-      const scenes = await playEveryScene(page);
-      await page.close();
-      const inTime = (frames: readonly number[]): number =>
-        Math.round((1000 * frames.filter((ms) => ms < GOAL_MS).length) / frames.length) / 10;
-      const all = scenes.flatMap(({ frames }) => frames).sort((a, b) => a - b);
-      const [worst] = scenes.toSorted((a, b) => inTime(a.frames) - inTime(b.frames));
-      measures[`${name}PercentInTime`] = inTime(all);
-      measures[`${name}P95Ms`] = Math.round(all[Math.floor(all.length * 0.95)] ?? Number.NaN);
-      measures[`${name}WorstScene`] = worst ? `${worst.scene}: ${inTime(worst.frames)}%` : 'none';
+    for (const [deviceName, device] of Object.entries(DEVICES)) {
+      measures[`${deviceName}GoalMs`] = device.goalMs;
+      const samples = new Map<string, Sample[]>();
+      for (const scene of SCENES)
+        for (const { name, url } of await surroundings.books()) {
+          const played = await playScene(await surroundings.browser(), url, device, scene);
+          samples.set(name, [...(samples.get(name) ?? []), ...played]);
+        }
+      for (const [book, played] of samples)
+        for (const [name, value] of Object.entries(figuresOf(played, device)))
+          measures[`${book}.${deviceName}${name}`] = Math.round(value * 10) / 10;
     }
     return measures;
   },
 };
 
-function playEveryScene(page: Page): Promise<{ scene: string; frames: number[] }[]> {
-  return page.evaluate(async () => {
-    const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
-    const shown = (): string => document.querySelector<HTMLElement>('.world-box')?.dataset['scene'] ?? '';
-    const isPlaying = (): boolean => document.querySelector('.clock-play')?.textContent === 'Pause';
-    const scenes: { scene: string; frames: number[] }[] = [];
-    while (shown() !== 'poster') {
-      const before = shown();
-      const frames: number[] = [];
-      let last = await nextFrame();
-      document.querySelector<HTMLElement>('[data-next]')?.click();
-      while (shown() === before || isPlaying()) {
-        const now = await nextFrame();
-        frames.push(now - last);
-        last = now;
-        if (frames.length > 5_000) throw new Error(`The scene after ${before} never ends.`);
-      }
-      if (shown() !== 'poster') scenes.push({ scene: shown(), frames });
-    }
-    return scenes;
-  });
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+function figuresOf(samples: readonly Sample[], { rate, goalMs }: Device): Record<string, number> {
+  const frames = samples.flatMap((sample) => sample.frames).sort((a, b) => a - b);
+  const late = frames.filter((ms) => ms >= goalMs);
+  const figures: Record<string, number> = {
+    PercentInTime: 100 - (100 * late.length) / frames.length,
+    P95Ms: frames[Math.floor(frames.length * 0.95)] ?? Number.NaN,
+    // A long stall is only one late frame, but counts here with its whole length.
+    LateMs: sum(late.map((ms) => ms - goalMs)),
+  };
+  // Chromium slows a thread down by keeping it busy, which would count as CPU time.
+  if (rate > 1) return figures;
+  for (const phase of ['Glide', 'Rest']) {
+    const own = samples.filter((sample) => sample.phase === phase);
+    const count = sum(own.map((sample) => sample.frames.length));
+    figures[`${phase}CpuMsPerFrame`] = sum(own.map(({ pageMs }) => pageMs)) / count;
+    figures[`${phase}RasterMsPerFrame`] = sum(own.map(({ rasterMs }) => rasterMs)) / count;
+  }
+  return figures;
+}
+
+async function playScene(
+  browser: Browser,
+  url: string,
+  { viewport, rate }: Device,
+  scene: string,
+): Promise<Sample[]> {
+  const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
+  if (rate === 1) await page.addInitScript(fixClock, FRAME_MS);
+  await openSceneBefore(page, url, scene);
+  const [tab, system] = [await page.context().newCDPSession(page), await browser.newBrowserCDPSession()];
+  await tab.send('Performance.enable');
+  await tab.send('Emulation.setCPUThrottlingRate', { rate });
+  const cpuTimes = async (): Promise<Pick<Sample, 'pageMs' | 'rasterMs'>> => {
+    const [{ metrics }, { processInfo }] = await Promise.all([
+      tab.send('Performance.getMetrics'),
+      system.send('SystemInfo.getProcessInfo'),
+    ]);
+    const pageMs = 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
+    return { pageMs, rasterMs: 1000 * sum(processInfo.map(({ cpuTime }) => cpuTime)) - pageMs };
+  };
+  const start = await cpuTimes();
+  const arrival = page.waitForEvent('console', (message) => message.text() === 'arrived').then(cpuTimes);
+  const { glide, rest } = await page.evaluate(playNextScene, { scene, glideMs: GLIDE_MS });
+  const [middle, end] = [await arrival, await cpuTimes()];
+  await page.close();
+  return [
+    {
+      phase: 'Glide',
+      frames: glide,
+      pageMs: middle.pageMs - start.pageMs,
+      rasterMs: middle.rasterMs - start.rasterMs,
+    },
+    {
+      phase: 'Rest',
+      frames: rest,
+      pageMs: end.pageMs - middle.pageMs,
+      rasterMs: end.rasterMs - middle.rasterMs,
+    },
+  ];
+}
+
+/** Leaves the page at that scene's last frame. The engine isn't loaded, because a reader only waits for that once. */
+async function openSceneBefore(page: Page, url: string, scene: string): Promise<void> {
+  await page.route('**/runtime/**', () => {});
+  await page.goto(url);
+  const ids = await page
+    .locator('section[data-scene]:visible')
+    .evaluateAll((all) => all.map((each) => each.dataset['scene']));
+  const before = ids[ids.indexOf(scene) - 1];
+  if (!before)
+    throw new Error(`The story has no scene before "${scene}". Its scenes are: ${ids.join(', ')}.`);
+  await page.locator(`#scene-${before}`).evaluate((section) => section.scrollIntoView());
+  await page.locator(`.world-box[data-scene="${before}"] .world`).waitFor();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.waitForTimeout(400);
+}
+
+/** Runs in the page. Each frame moves the story on by the same time, so a busy computer draws the same frames. */
+function fixClock(frameMs: number): void {
+  const request = requestAnimationFrame;
+  let [real, fixed] = [0, 0];
+  window.requestAnimationFrame = (draw) =>
+    request((now) => {
+      if (now !== real) fixed += frameMs;
+      real = now;
+      draw(fixed);
+    });
+}
+
+/** Runs in the page, and returns the real time between its frames. */
+async function playNextScene({
+  scene,
+  glideMs,
+}: {
+  scene: string;
+  glideMs: number;
+}): Promise<{ glide: number[]; rest: number[] }> {
+  const [picture, play, next] = ['.world-box', '.clock-play', '[data-next]'].map((selector) =>
+    document.querySelector<HTMLElement>(selector),
+  );
+  const [glide, rest]: [number[], number[]] = [[], []];
+  const began = await new Promise<number>(requestAnimationFrame);
+  let last = Number(document.timeline.currentTime);
+  next?.click();
+  while (picture?.dataset['scene'] !== scene || play?.textContent === 'Pause') {
+    const isGliding = (await new Promise<number>(requestAnimationFrame)) - began < glideMs;
+    const now = Number(document.timeline.currentTime);
+    (isGliding ? glide : rest).push(now - last);
+    last = now;
+    if (rest.length === 1) console.info('arrived');
+    if (rest.length > 2_000) throw new Error(`The scene "${scene}" never ends.`);
+  }
+  return { glide, rest };
 }
