@@ -56,6 +56,7 @@ claims:
     - { claim: bind/a-write-like-any-other }
   own-node:
     - { claim: watch-fan-out/own-node }
+    - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
     - { ledger: c17 }
   sync:
     - { claim: sync-pod/cri }

@@ -292,7 +292,7 @@ test('a step that was read to its end stays so: in the contents, in both overvie
     return link.getAttribute('aria-label');
   };
   await expect.poll(reading).toBe('Step 13: Filter, read');
-  for (const overview of ['3-handoff/', '']) {
+  for (const overview of ['3-handoff/', '#contents']) {
     await page.goto(overview);
     const read = page.getByRole('main').getByRole('link', { name: /✓ read/ });
     await expect(read).toHaveAttribute('href', /\bfilter\/$/);

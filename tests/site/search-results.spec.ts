@@ -36,6 +36,7 @@ const firsts: Readonly<Record<string, string>> = {
   OOMKilled: '/errors/#oomkilled',
   'exec format error': '/errors/#exec-format-error',
   'why is my pod pending': '/why/',
+  'scheduler down': '/#scene-watch',
   'fix my pod': '/fix/',
 };
 

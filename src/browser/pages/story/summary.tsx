@@ -18,6 +18,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
   const { telling } = page;
   const { summary } = telling.story.value;
   const { input } = telling.premise.value;
+  const rehearsal = document.querySelector<HTMLAnchorElement>('a[data-rehearsal]')?.href ?? '';
   const text = exampleOf(input) ? undefined : input.manifest;
   useEffect(() => {
     if (!summary || text === undefined) return;
@@ -104,12 +105,10 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
         </fieldset>
       )}
       <p class="actions">
-        <a
-          class="main-button"
-          href={document.querySelector<HTMLAnchorElement>('a[data-rehearsal]')?.href ?? ''}
-        >
-          What happens to it on a bad day?
+        <a class="main-button" href={rehearsal}>
+          Open the rehearsal
         </a>
+        <a href={rehearsal.replace(/rehearsal(?=\/[^/]*$)/, 'playground')}>Open the Playground</a>
         <button type="button" onClick={() => openManifest(page, text)}>
           Edit your YAML
         </button>
