@@ -1,7 +1,9 @@
 /** The story on the title page. tests/story checks what it says, and these tests check the page around it. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { cell } from './cell-card.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
+import { look } from './screen.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
 
@@ -128,7 +130,7 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });
 
-test('shutting the scheduler’s eye is a real run, in a link and as code, and Next undoes it', async ({
+test('stopping the scheduler is a real run, in a link and as code, and Next undoes it', async ({
   page,
   context,
 }) => {
@@ -149,7 +151,7 @@ test('shutting the scheduler’s eye is a real run, in a link and as code, and N
   await button(page, 'Close').click();
   await button(page, 'Next').click();
   await button(page, 'Cordon node-1').click();
-  await expect(scene(page, 'schedule')).toContainText('Yours goes to node-2');
+  await expect(scene(page, 'schedule')).toContainText('The scheduler picks node-2');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-2');
 
   const friend = await context.newPage();
@@ -182,7 +184,7 @@ test('on a phone, Next undoes a change and still arrives at the next heading', a
   await page.setViewportSize({ width: 390, height: 760 });
   await page.goto('');
   await button(page, 'Follow it').click();
-  // While the ring glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
+  // While the camera glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
   await button(page, 'Stop the API server').click({ scroll: 'none' });
   await expect(scene(page, 'send')).toContainText('was refused');
   await button(page, 'Next').click();
@@ -197,6 +199,53 @@ test('on a phone, Next undoes a change and still arrives at the next heading', a
       return heading.contains(document.elementFromPoint(left + 4, top + 8));
     });
   expect(isUncovered).toBe(true);
+});
+
+test('on a phone, a result is in view with its heading, and the focus stays in the scene that’s shown', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 760 });
+  await page.goto('#scene-watch');
+  await at(page, 'watch');
+  const watch = scene(page, 'watch');
+  await button(watch, 'Stop the scheduler.').click();
+  await expect(watch).toContainText('The older Pod keeps serving');
+  const readable = async () => (await look(page, watch)).readable.join(' ');
+  await expect.poll(readable).toContain('No component is in charge');
+  expect(await readable()).toContain('The older Pod keeps serving');
+  await button(watch, 'Undo').press('Enter');
+  await expect(button(watch, 'Stop the scheduler.')).toBeFocused();
+  await page.keyboard.press('ArrowLeft');
+  await at(page, 'store');
+  await expect(scene(page, 'store').getByRole('heading')).toBeFocused();
+});
+
+test('a result’s sentence only shows once the picture has got there', async ({ page }) => {
+  await page.goto('#scene-schedule');
+  await button(page, 'Cordon node-1').click();
+  const sentence = page.getByText('The scheduler picks node-2.');
+  const transparent = 'rgba(0, 0, 0, 0)';
+  await expect(sentence).not.toHaveCSS('color', transparent);
+  await page.getByRole('slider', { name: 'Time' }).press('Home');
+  await expect(sentence).toHaveCSS('color', transparent);
+});
+
+test('the first screen leads to code, the story ends with three offers, and a link shows the steps', async ({
+  page,
+}) => {
+  await page.goto('');
+  const toCode = page.getByRole('link', { name: 'write a scheduler plugin' });
+  await expect(toCode).toBeInViewport();
+  await expect(scene(page, 'onward').getByRole('link')).toHaveText([
+    /^Read the/,
+    /^Write your own plugin/,
+    /^Try your manifest/,
+  ]);
+  await expect(page.locator('#contents')).toBeHidden();
+  await page.goto('#contents');
+  await expect(page.locator('#phase-1')).toBeInViewport();
+  await toCode.click();
+  await expect(cell(page, 'steps/score.ts')).toBeInViewport();
 });
 
 test('the poster can be saved, and printed by itself', async ({ page }) => {

@@ -4,10 +4,12 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
+import { lengthOf, readingOf } from '../../src/browser/pages/story/second-bar.tsx';
 import { resultIn } from '../../src/browser/pages/story/words/interventions.ts';
+import { onScreen } from '../../src/browser/pictures/world/camera.ts';
 import { frameOf, scriptOf } from '../../src/browser/pictures/world/story/frame.ts';
 import { handlesOf } from '../../src/browser/pictures/world/story/handles.ts';
-import { World } from '../../src/browser/pictures/world/story/world.tsx';
+import { framingOf, labelsIn, World } from '../../src/browser/pictures/world/story/world.tsx';
 import type { StoryInput } from '../../src/explain/story/input.ts';
 import type { Intervention } from '../../src/explain/story/interventions/intervention.ts';
 import type { Story, StoryScene } from '../../src/explain/story/story.ts';
@@ -30,6 +32,10 @@ const inputs: Readonly<Record<string, StoryInput>> = {
 
 const sceneOf = ({ scenes }: Story, id: string): StoryScene =>
   scenes.find((each) => each.id === id) as StoryScene;
+const wordsIn = (story: Story, id: string): string =>
+  Object.values(resultIn(story, sceneOf(story, id)))
+    .filter(Boolean)
+    .join(' ');
 const stuckIn = ({ scenes }: Story): string | undefined => scenes.find(({ state }) => state === 'stuck')?.id;
 
 /** Runs a story's program, and returns what it displays. */
@@ -48,12 +54,18 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   ['store', ['stop etcd-3'], undefined, 'still a majority', /Running/],
   ['store', ['stop etcd-3', 'stop etcd-2'], 'store', 'waits for 34 s,', /Timeout/],
   ['watch', ['stop kube-scheduler'], 'watch', 'just waits, as `Pending`', /Pending/],
-  ['watch', ['pause kube-scheduler'], undefined, 'runs on node-1', /Running/],
-  ['watch', ['stop kube-controller-manager'], undefined, 'runs on node-1', /Running/],
-  ['schedule', ['cordon node-1'], undefined, 'goes to node-2', /Running.*node-2/],
+  ['watch', ['pause kube-scheduler'], undefined, '`Running` on node-1', /Running/],
+  ['watch', ['stop kube-controller-manager'], undefined, '`Running` on node-1', /Running/],
+  ['schedule', ['cordon node-1'], undefined, 'picks node-2', /Running.*node-2/],
   ['schedule', ['cordon node-1', 'cordon node-2', 'cordon node-3'], 'schedule', 'No node is left', /Pending/],
-  ['bind', ['assign node-2', 'stop kube-scheduler'], undefined, 'runs on node-2', /Running.*node-2/],
-  ['sandbox', ['stop containerd/node-1'], 'sandbox', 'stays `ContainerCreating`', /ContainerCreating/],
+  [
+    'bind',
+    ['assign node-2', 'stop kube-scheduler'],
+    undefined,
+    'on node-2 still gets its copy',
+    /Running.*node-2/,
+  ],
+  ['sandbox', ['stop containerd/node-1'], 'sandbox', 'is `ContainerCreating`', /ContainerCreating/],
   ['image', ['stop registry'], 'image', 'keeps its sandbox', /Image.*10\.244\.1\.2/],
   [
     'process',
@@ -73,9 +85,15 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   const story = await tellStory(nginx, { interventions });
   expect(stuckIn(story)).toBe(stuck);
   expect(story.verdict?.isIntended).toBe(stuck && true);
-  expect(resultIn(story, sceneOf(story, scene)).words).toContain(words);
+  expect(wordsIn(story, scene)).toContain(words);
   expect(await printedBy(story)).toMatch(printed);
   expect(story.program).toContain('new Cluster({\n  etcd: { members: 3 },\n});');
+
+  const frame = frameOf(scriptOf(story), scene);
+  const { at, status } = readingOf(story, frame.moment);
+  expect(at, 'the clock is within its bar').toBeLessThanOrEqual(lengthOf(story));
+  const named = wordsIn(story, scene).match(/Pending|ContainerCreating|Running|Terminating/g);
+  if (named) expect(status, 'the words end where the picture does').toBe(named.at(-1));
 });
 
 describe.each(Object.entries(inputs))('for %s', (_, input) => {
@@ -93,7 +111,7 @@ describe.each(Object.entries(inputs))('for %s', (_, input) => {
         handlesOf(changed, sceneOf(story, scene.id)).some(({ isOn }) => isOn),
         scene.id,
       ).toBe(true);
-      const { words } = resultIn(story, sceneOf(story, scene.id));
+      const words = wordsIn(story, scene.id);
       const picture = renderToString(h(World, { script: changed, scene: scene.id, width: 900, height: 700 }));
       expect(words + picture, scene.id).not.toMatch(/NaN|undefined|``/);
       expect(await printedBy(story), scene.id).toContain(story.printed.text.split('\n').at(-1));
@@ -101,16 +119,51 @@ describe.each(Object.entries(inputs))('for %s', (_, input) => {
   }, 120_000);
 });
 
-test('a stopped scheduler gets no copy, and a running Pod doesn’t need it', async () => {
-  const script = scriptOf(await tellStory(nginx, { interventions: ['stop kube-scheduler'] }));
-  expect(frameOf(script, 'watch').state.movers.filter(({ on }) => on === 'scheduler')).toEqual([]);
-  const cluster = new Cluster();
-  await cluster.kubectl(nginx.command);
-  await cluster.until({ pod: 'nginx', condition: 'Ready' });
-  await cluster.stop('kube-scheduler');
-  await cluster.sleep('10m');
-  expect((await cluster.kubectl('get pods')).stdout).toMatch(/1\/1 +Running +0/);
-});
+test.for(Object.entries(inputs))(
+  'without the scheduler, an older Pod serves while %s waits',
+  async ([, input]) => {
+    const story = await tellStory(input, { interventions: ['stop kube-scheduler'] });
+    const { state, labels } = frameOf(scriptOf(story), 'watch');
+    expect(state.movers.filter(({ on }) => on === 'scheduler')).toEqual([]);
+    expect(labels.map(({ text, note }) => [text, note])).toEqual([
+      ['API server', undefined],
+      ['scheduler', 'stopped'],
+      ['Pending', 'Your new Pod waits.'],
+      ['an older Pod', 'answers 3 of 3 requests'],
+    ]);
+    expect(wordsIn(story, 'watch')).toContain('keeps serving');
+    expect((await printedBy(story)).match(/200 OK/g)).toHaveLength(3);
+  },
+);
+
+test.for<[string, Intervention[]]>([
+  ['watch', []],
+  ['watch', ['stop kube-scheduler']],
+  ['watch', ['pause kube-scheduler']],
+  ['watch', ['cordon node-1', 'pause kube-scheduler']],
+  ['bind', []],
+  ['bind', ['assign node-2', 'stop kube-scheduler']],
+  ['report', ['cut node-1']],
+])(
+  'on a phone, %s with %j shows the stored Pod, the kubelets and the Pods',
+  async ([scene, interventions]) => {
+    const frame = frameOf(scriptOf(await tellStory(nginx, { interventions })), scene);
+    const framing = framingOf(frame, { width: 390, height: 354 });
+    const stored = frame.state.movers.filter(({ on }) => on === 'etcd');
+    expect(stored).toHaveLength(1);
+    for (const {
+      at: [u, v, z],
+    } of [...stored, ...frame.keepClear]) {
+      const [x, y] = onScreen(framing.camera, [u, v, z + 30]);
+      expect(Math.min(x, y, 390 - x, 354 - y)).toBeGreaterThan(24);
+      expect(
+        labelsIn(frame, framing).filter(
+          ({ box }) => box.left < x && x < box.right && box.top < y && y < box.bottom,
+        ),
+      ).toEqual([]);
+    }
+  },
+);
 
 test('the story ends with the page that nginx serves, but not with a stand-in’s', async () => {
   expect((await tellStory(nginx)).page).toBe('Welcome to nginx!');

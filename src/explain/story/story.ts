@@ -6,7 +6,7 @@
 import type { Call } from '../questions/calls.ts';
 import type { GateName } from '../questions/requests.ts';
 import type { Role } from '../questions/versions.ts';
-import type { Aftermath, Intervention } from './interventions/intervention.ts';
+import type { Aftermath, Intervention, OlderPod } from './interventions/intervention.ts';
 import type { Summary } from './summary.ts';
 import type { StoryVerdict } from './verdict.ts';
 
@@ -67,6 +67,7 @@ export interface Story {
   readonly interventions?: readonly Intervention[];
   readonly program?: string;
   readonly aftermath?: Aftermath;
+  readonly olderPod?: OlderPod;
   readonly scenes: readonly StoryScene[];
   /** Why the story stops early. Missing if the Pod got all the way. */
   readonly verdict?: StoryVerdict;

@@ -25,6 +25,7 @@ import type { StoryInput } from './input.ts';
 import { afterwards } from './interventions/afterwards.ts';
 import { type Intervention, isLasting } from './interventions/intervention.ts';
 import { FILE, Meddler, objectsOfCommand } from './interventions/meddler.ts';
+import { callOlderPod, startOlderPod } from './interventions/older-pod.ts';
 import { programOf } from './interventions/program.ts';
 import { verdictAfter } from './interventions/verdict.ts';
 import { judge } from './judge/judge.ts';
@@ -87,6 +88,7 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   const meddler = new Meddler(cluster, code.interventions);
   const text = manifest ? withNewPods(manifest) : '';
   const order = await meddler.changed({ command, file: text }, manifest !== undefined);
+  const olderIp = await startOlderPod(meddler, run);
   await meddler.beforeEnter();
   run.enter(cluster.now);
   const { stdout, stderr, exitCode } = await meddler.enter(order, pullsAt);
@@ -102,14 +104,19 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
       "Nothing was stored, so there's no story to tell. If this is a dry run, leave out `--dry-run`.",
     );
 
-  await meddler.afterKubectl();
+  const olderPod = olderIp ? await callOlderPod(meddler, run, olderIp) : undefined;
+  await meddler.resume(olderPod !== undefined);
   const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? []) };
   const endingOf = async (attempt: Attempt): Promise<Ending & { table: string }> => {
     const outcome = await outcomeOf(applied, attempt);
     // Judging takes time on the cluster's clock, in which the Pods could change.
     const table = tableOf(outcome.family.pods, cluster.now);
     const usual = () => judge(outcome, code.webhook?.name, gaps.slice(gapsInFields));
-    return { outcome, table, verdict: await verdictAfter(meddler, outcome, printed, usual) };
+    return {
+      outcome,
+      table,
+      verdict: await verdictAfter(meddler, outcome, { printed, ...(olderPod && { olderPod }) }, usual),
+    };
   };
   const ending = await endingOf(followed);
   const { outcome, table, verdict } = ending;
@@ -121,7 +128,7 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
     code,
   );
   const { interventions } = meddler;
-  const ended = { ...facts, ...(await afterwards(meddler, outcome, facts)) };
+  const ended = { ...facts, ...(olderPod && { olderPod }), ...(await afterwards(meddler, outcome, facts)) };
   const setting = { options, objects: fit.objects, hasWebhook: !!code.webhook, hasPlugin: !!code.plugin };
   const story =
     interventions.length > 0

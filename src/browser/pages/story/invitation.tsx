@@ -4,7 +4,8 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { handlesOf } from '../../pictures/world/story/handles.ts';
 import type { PageProps } from './page.ts';
-import { invitationIn, resultIn } from './words/interventions.ts';
+import { Result } from './result.tsx';
+import { invitationIn } from './words/invitations.ts';
 import { Words } from './words.tsx';
 
 export function Invitation({ page, id }: PageProps & { readonly id: string }): ComponentChildren {
@@ -15,47 +16,48 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
   const scene = story.scenes.find((each) => each.id === id);
   const handles = useMemo(() => (scene ? handlesOf(script, scene) : []), [script, scene]);
   const done = story.interventions ?? [];
-  // An eye that's shut is there to be opened. Elsewhere, there may be a second thing to try.
+  // In the scene about watches, the reader starts the scheduler again. Elsewhere, there may be a second thing to try.
   const next = (scene?.kind !== 'watch' && handles.find(({ isOn }) => !isOn)) || handles[0];
   const isTouched = handles.some(({ isOn }) => isOn) || !done.every(isLasting);
   const box = useRef<HTMLDivElement>(null);
-  // On a phone, the result may be below the window when the reader touches the picture.
+  const button = useRef<HTMLButtonElement>(null);
+  // Brings the result into view. If the heading doesn't fit on a phone with all of it, the heading wins.
   useEffect(() => {
-    if (isTouched && isHere) box.current?.scrollIntoView({ block: 'nearest' });
+    if (!isTouched || !isHere) return;
+    for (const part of [box.current, document.querySelector(`#scene-${id} > h2`)])
+      part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   }, [String(done)]);
   if (!scene || (!next && !isTouched)) return null;
-  const { words, quote } = isTouched ? resultIn(story, scene) : { words: '', quote: undefined };
   // An invitation that's been taken up heads its result. One for a second thing to try comes after it.
   const isDone = next?.isOn === true && scene.kind !== 'watch';
   const isRunning = isHere && telling.pending.value !== undefined;
-  const undo = () =>
-    telling.intervene(
+  const undo = (): void => {
+    // Undo is about to disappear, and would take the focus with it.
+    button.current?.focus({ preventScroll: true });
+    void telling.intervene(
       done.filter(
         (each) => isLasting(each) && !handles.some(({ isOn, leadsTo }) => isOn && !leadsTo.includes(each)),
       ),
     );
+  };
   return (
     <div ref={box} class="invitation" data-tone="reader" data-touched={isTouched ? '' : undefined}>
       <button
+        ref={button}
         type="button"
         data-follows={isTouched && !isDone ? '' : undefined}
         aria-pressed={isDone}
         onClick={() => next && telling.intervene(next.leadsTo, id)}
       >
-        {invitationIn(story, scene)}
+        <span>
+          <Words text={invitationIn(story, scene)} />
+        </span>
       </button>
       <div role="status">
         {isRunning ? (
           <p>Running it again…</p>
         ) : (
-          words && (
-            <>
-              <p>
-                <Words text={words} />
-              </p>
-              {quote && <pre tabIndex={0}>{quote}</pre>}
-            </>
-          )
+          isTouched && <Result page={page} script={script} scene={scene} />
         )}
       </div>
       {isTouched && (

@@ -4,17 +4,18 @@ import { useCallback } from 'preact/hooks';
 import { PlayButton, StopBar } from '../../pictures/clock/clock-bar.tsx';
 import type { Handle } from '../../pictures/world/story/handles.ts';
 import { StoryWorld } from '../../pictures/world/story/story-world.tsx';
-import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { CopyLink } from './copy-link.tsx';
 import type { PageProps, StoryPage } from './page.ts';
 import { SecondBar } from './second-bar.tsx';
 
-/** Goes forward or back by one scene, or first through the rest of its text. After the poster come the ways into the book. */
-export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): void {
-  if (by === 1 && readOn()) return;
-  const route = telling.route.peek();
-  const index = route.indexOf(telling.scene.peek()) + by;
-  if (index >= 0) goTo(route[index] ?? 'onward');
+/** Goes forward or back by one scene, or first through the rest of its text. Returns the id of the scene that it shows. */
+export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): string {
+  const [route, here] = [telling.route.peek(), telling.scene.peek()];
+  const index = route.indexOf(here) + by;
+  if (index < 0 || (by === 1 && readOn())) return here;
+  const next = route[index] ?? 'onward';
+  goTo(next);
+  return next;
 }
 
 /** An intervention can stop the story before it gets to the reader's scene. Then the picture shows where. */
@@ -56,24 +57,14 @@ export function Ruler({ page }: PageProps): ComponentChildren {
   const isTitle = page.telling.scene.value === 'title';
   return (
     <>
-      <Time page={page} />
+      <PlayButton clock={page.clock} />
+      <SecondBar script={page.script.value} scene={pictured(page)} clock={page.clock} />
       <button type="button" hidden={isTitle} onClick={() => step(page, -1)}>
         Back
       </button>
       <button type="button" class="main-button" hidden={isTitle} data-next onClick={() => step(page, 1)}>
         {page.hasMoreText.value ? 'More' : 'Next'}
       </button>
-    </>
-  );
-}
-
-/** The part of the ruler that changes in every frame. */
-function Time({ page }: PageProps): ComponentChildren {
-  const { story, timeline } = page.script.value;
-  return (
-    <>
-      <PlayButton clock={page.clock} />
-      <SecondBar story={story} moment={instantOf(timeline, pictured(page), page.clock.time.value)} />
     </>
   );
 }

@@ -6,7 +6,7 @@ import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
 import { CopyLink } from './copy-link.tsx';
-import { Dialogs, runFiles } from './dialogs.tsx';
+import { DialogSlot, loadDialogs } from './dialog-slot.tsx';
 import { Poster, Unreached } from './ending.tsx';
 import { FirstScreen } from './first-screen.tsx';
 import { follow, pageOf, type StoryPage } from './page.ts';
@@ -93,7 +93,7 @@ export class StoryElement extends HTMLElement {
     for (const section of sections) drawInto(section, 'copy-link', <CopyLink page={page} />);
     drawInto(this, 'unreached', <Unreached page={page} />);
     drawInto(this, 'poster', <Poster page={page} />);
-    drawInto(this, 'dialogs', <Dialogs page={page} />);
+    drawInto(this, 'dialogs', <DialogSlot page={page} />);
   }
 
   #listen(page: StoryPage, signal: AbortSignal): void {
@@ -104,7 +104,8 @@ export class StoryElement extends HTMLElement {
       (event) => {
         if (!hasFiles(event)) return;
         event.preventDefault();
-        void runFiles(page, [...(event.dataTransfer?.files ?? [])]);
+        const files = [...(event.dataTransfer?.files ?? [])];
+        void loadDialogs(page).then((dialogs) => dialogs?.runFiles(page, files));
       },
       { signal },
     );
@@ -124,9 +125,10 @@ export class StoryElement extends HTMLElement {
       )
     )
       return;
-    if (key === 'Enter' && target === document.body && page.telling.scene.peek() === 'title')
+    if (key === 'Enter' && target.matches('body, h1') && page.telling.scene.peek() === 'title')
       this.querySelector<HTMLFormElement>('form.command')?.requestSubmit();
-    else if (key === 'ArrowRight' || key === 'ArrowLeft') step(page, key === 'ArrowRight' ? 1 : -1);
+    else if (key === 'ArrowRight' || key === 'ArrowLeft')
+      focusHeading(step(page, key === 'ArrowRight' ? 1 : -1));
     else return;
     event.preventDefault();
   }
@@ -137,6 +139,13 @@ export class StoryElement extends HTMLElement {
     if (!response?.ok) throw new Error("Couldn't load that example. Check your connection and try again.");
     return response.json();
   }
+}
+
+/** Makes Tab go on from this scene, and not from the one that the reader has left. */
+function focusHeading(scene: string): void {
+  const heading = document.querySelector<HTMLElement>(`#scene-${scene} :is(h1, h2)`);
+  heading?.setAttribute('tabindex', '-1');
+  heading?.focus({ preventScroll: true });
 }
 
 const loadSandbox = (): Promise<typeof import('./run-in-sandbox.ts')> =>

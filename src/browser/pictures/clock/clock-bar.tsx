@@ -1,6 +1,8 @@
 /** A clock's controls: Play, and a bar with named stops that you can drag, click, or move by keyboard. */
+
+import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Clock } from './clock.ts';
 
 /** A pointer that moves less than this, in px, is a click. */
@@ -55,9 +57,18 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
   const track = useRef<HTMLDivElement>(null);
   const press = useRef<{ x: number; isDrag: boolean } | undefined>(undefined);
   const stops = clock.stops.value;
-  const time = clock.time.value;
-  const nearest = Math.round(time);
   const last = Math.max(1, stops.length - 1);
+  // In most frames, only two styles change. As signals, they do so without a render.
+  const live = useMemo(
+    () => ({
+      halfStop: computed(() => Math.floor(2 * clock.time.value) / 2),
+      past: computed(() => `transform:scaleX(${clock.time.value / last})`),
+      thumb: computed(() => `transform:translateX(${(100 * clock.time.value) / last}cqi)`),
+    }),
+    [clock, last],
+  );
+  const time = live.halfStop.value;
+  const nearest = Math.round(time);
   const timeAt = ({ clientX }: PointerEvent): number => {
     const box = track.current?.getBoundingClientRect();
     return box ? ((clientX - box.left) / box.width) * last : time;
@@ -93,7 +104,7 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
       }}
     >
       <div class="clock-track" ref={track}>
-        <i class="clock-past" style={{ scale: `${time / last} 1` }} />
+        <i class="clock-past" style={live.past} />
         {stops.map(({ name, isMissed }, index) => (
           <span
             key={index}
@@ -104,7 +115,7 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
             <span>{name}</span>
           </span>
         ))}
-        <i class="clock-thumb" style={{ translate: `${(100 * time) / last}cqi` }} />
+        <i class="clock-thumb" style={live.thumb} />
       </div>
     </div>
   );

@@ -7,20 +7,23 @@ import type { Camera } from './camera.ts';
 import { noteSizeOf, type PlacedLabel } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { type Piece, piecesOf, sheets } from './pieces.tsx';
-import { FADE, Land, Veil } from './scenery/ground.tsx';
+import { Land, Veil } from './scenery/ground.tsx';
 import type { WorldState } from './state.ts';
 
 interface SceneryProps {
   readonly layout: Layout;
   readonly state: WorldState;
   readonly camera: Camera;
-  /** How far a part has faded, from 0 to 1. */
-  readonly fadeOf?: (part: string) => number;
+  /** The parts that keep their color. By default, all do. */
+  readonly focus?: readonly string[] | undefined;
 }
 
 export function Scenery(props: SceneryProps): ComponentChildren {
   return <g transform={transformOf(props.camera)}>{sheetsOf(props)}</g>;
 }
+
+export const isFaded = (focus: SceneryProps['focus'], part: string | undefined): boolean =>
+  focus !== undefined && part !== undefined && !focus.includes(part);
 
 export const transformOf = ({ x, y, zoom }: Camera): string =>
   `translate(${rounded(x)} ${rounded(y)}) scale(${rounded(zoom, 4)})`;
@@ -29,15 +32,10 @@ export const transformOf = ({ x, y, zoom }: Camera): string =>
  * The scenery from back to front, in sheets that change at different times: first the land with what has faded,
  * and then those of the pieces.
  */
-export function sheetsOf({ layout, state, camera, fadeOf = () => 0 }: SceneryProps): ComponentChildren[] {
+export function sheetsOf({ layout, state, camera, focus }: SceneryProps): ComponentChildren[] {
   const pieces = piecesOf(layout, state, camera.zoom);
-  const fade = ({ part }: Piece): number => (part === undefined ? 0 : fadeOf(part));
-  const draw = (piece: Piece): ComponentChildren => (
-    <g key={piece.key} opacity={fade(piece) % 1 ? rounded(1 - FADE * fade(piece), 2) : undefined}>
-      {piece.drawing}
-    </g>
-  );
-  const faded = pieces.filter((piece) => fade(piece) >= 1);
+  const draw = ({ key, drawing }: Piece): ComponentChildren => <g key={key}>{drawing}</g>;
+  const faded = pieces.filter(({ part }) => isFaded(focus, part));
   const ground = [
     <Land key="land" end={layout.end} />,
     ...faded.map(draw),
@@ -45,7 +43,9 @@ export function sheetsOf({ layout, state, camera, fadeOf = () => 0 }: SceneryPro
   ];
   return [
     ground,
-    ...sheets.map((sheet) => pieces.filter((piece) => piece.sheet === sheet && fade(piece) < 1).map(draw)),
+    ...sheets.map((sheet) =>
+      pieces.filter((piece) => piece.sheet === sheet && !faded.includes(piece)).map(draw),
+    ),
   ];
 }
 

@@ -28,6 +28,13 @@ export const targetsOf = (interventions: readonly Intervention[] | undefined, ac
 /** These only send the Pod another way, so the story goes on with them. The others end with their scene. */
 export const isLasting = (intervention: Intervention): boolean => /^(?:cordon|assign) /.test(intervention);
 
+/** A Pod that was running before the scheduler stopped, and the requests that we sent it afterward. */
+export interface OlderPod {
+  readonly node: string;
+  readonly clientNode: string;
+  readonly requests: readonly { readonly at: number; readonly isAnswered: boolean }[];
+}
+
 /** What came of `kill` or `cut`. Times are microseconds after Enter. */
 export interface Aftermath {
   readonly at: number;

@@ -80,9 +80,10 @@ export class Meddler {
     return this.cluster.kubectl(command, { files: { [FILE]: file }, interruptAfter: '2m' });
   }
 
-  async afterKubectl(): Promise<void> {
+  /** Starts the paused components again. With `hasWaited`, the pause is already over. */
+  async resume(hasWaited: boolean): Promise<void> {
     for (const component of this.targets('pause')) {
-      await this.call('sleep', PAUSE);
+      if (!hasWaited) await this.call('sleep', PAUSE);
       await this.call('start', component);
     }
   }

@@ -11,7 +11,7 @@ import type { Meddler } from './meddler.ts';
 export async function verdictAfter(
   meddler: Meddler,
   { followed, family }: Outcome,
-  printed: Story['printed'],
+  { printed, olderPod }: Pick<Story, 'printed' | 'olderPod'>,
   judge: () => Promise<StoryVerdict | undefined>,
 ): Promise<StoryVerdict | undefined> {
   const own = cause({ step: 12, title: 'Stopped on purpose', blame: 'missing', isIntended: true });
@@ -24,7 +24,8 @@ export async function verdictAfter(
   if (!verdict) return undefined;
   const stopped = meddler.targets('stop');
   const [pod] = family.pods;
-  const waits = { ...own, at: Math.max(printed.at, pod?.first.at ?? 0) };
+  const at = Math.max(printed.at, pod?.first.at ?? 0, olderPod?.requests.at(-1)?.at ?? 0);
+  const waits = { ...own, at };
   if (stopped.includes(CONTROLLERS) && family.owners.length > 0 && !pod)
     return { ...waits, obstacle: 'no watcher', label: 'No Pod' };
   if (stopped.includes(SCHEDULER) && pod && !pod.last.spec.nodeName)

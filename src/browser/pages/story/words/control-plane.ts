@@ -80,7 +80,7 @@ export function owners(story: Story, scene: StoryScene): string {
 
 /** What a plugin's points are for, after "because". */
 const advantages: Readonly<Record<string, string>> = {
-  NodeResourcesFit: 'it has more room left',
+  NodeResourcesFit: 'more of its CPU and memory stay free',
   NodeResourcesBalancedAllocation: 'the Pod uses its CPU and memory more evenly',
   TaintToleration: 'it has no taint',
   PodTopologySpread: 'that spreads the Pods out',
@@ -123,7 +123,7 @@ export function bind(story: Story): string {
   ].sort();
   const away = others.filter(({ node }) => node && node !== pod?.node).length;
   return sentences(
-    cameWithNode(story) && 'This Pod had that line from the start.',
+    cameWithNode(story) && 'This Pod had a `nodeName` from the start.',
     away > 0 && `${away === 1 ? 'Another Pod' : `Another ${number(away)}`} went to ${list(elsewhere)}.`,
   );
 }

@@ -18,32 +18,33 @@ const pictures: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => 
     `A laptop with the ${followedKind(story)} as a sheet of paper. A road leads from it to the API server.`,
   check: ({ passage }) =>
     sentences(
-      `Inside the API server are five gates, for ${list(Object.values(gateWords))}.`,
+      `Inside the API server are five checks, drawn as gates: for ${list(Object.values(gateWords))}.`,
       passage?.webhook && 'Your webhook is attached to the third.',
       passage?.storedAt === undefined
-        ? `The sheet is stopped at the gate for ${gateWords[passage?.gates.find(({ outcome }) => outcome === 'rejected')?.name ?? 'validation']}.`
-        : 'The sheet passes them all.',
+        ? `The object fails the check for ${gateWords[passage?.gates.find(({ outcome }) => outcome === 'rejected')?.name ?? 'validation']}.`
+        : 'The object passes them all.',
     ),
-  store: ({ etcd }) => `The sheet moves on to etcd, drawn as ${count(etcd.length, 'disk')}, and stays there.`,
+  store: ({ etcd }) =>
+    `The object moves on to etcd, which has ${count(etcd.length, 'member')}, and stays there.`,
   watch: ({ owners }) =>
-    `Pipes lead from the API server to towers with one eye each. A copy of the sheet slides to ${owners.length > 0 ? 'a controller' : 'the scheduler'}.`,
+    `Watches, drawn as pipes, lead from the API server to the scheduler, the controllers and the kubelets. A copy of the object goes to ${owners.length > 0 ? 'a controller' : 'the scheduler'}.`,
   owners: ({ owners }, { owner = 0 }) =>
-    `The tower of the controller for ${owners[owner]?.kind}s. Its road, for a new ${owners[owner]?.makes}, leads through the same five gates.`,
+    `The controller for ${owners[owner]?.kind}s. A new ${owners[owner]?.makes} has to pass the API server's five checks.`,
   schedule: ({ nodes }) =>
     `Next to the scheduler is a list of the nodes, with ${nodes.some(({ total }) => total) ? 'stacks of' : 'no'} points. ${nodes
       .map(({ name, refused, total }) => `${name}: ${refused ? 'ruled out' : (total ?? 'not scored')}.`)
       .join(' ')}`,
   bind: ({ pods: [pod] }) =>
-    `The stored Pod names ${pod?.node}. The only way to that node is a pipe from the API server to its kubelet.`,
+    `The stored Pod names ${pod?.node}. The only way to that node is its kubelet's watch on the API server.`,
   sandbox: ({ pods: [pod] }) =>
-    `Inside ${pod?.node}, the kubelet is next to containerd, which has no eye.${pod?.sandbox.readyAt === undefined ? '' : ' A tray appears for the sandbox, with the pause process in it.'}`,
+    `Inside ${pod?.node}, the kubelet is next to containerd.${pod?.sandbox.readyAt === undefined ? '' : ' The sandbox appears, with the pause process in it.'}`,
   image: ({ pods: [pod] }, { state }) =>
     `A registry is outside the cluster.${state === 'done' ? ` The image's layers end up in a stack on ${pod?.node}.` : ''}`,
   process: (_, { state }) =>
     state === 'done'
-      ? 'In the sandbox, a ball appears for each process, with a glass wall around it.'
+      ? 'In the sandbox, each process appears as a ball, inside its cgroup and its namespaces.'
       : 'The sandbox on the node.',
-  report: () => "Slips of paper travel on the kubelet's road, through the five gates, to the stored Pod.",
+  report: () => "The kubelet's status updates go through the API server to the stored Pod.",
   request: ({ request }) =>
     `A request leaves ${request?.fromNode}${request?.pod ? `, and goes straight to the Pod ${request.pod}` : ''}.`,
 };

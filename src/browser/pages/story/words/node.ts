@@ -41,7 +41,7 @@ export function process({ pods: [pod] }: Story): string {
       `First, the init container${inits.length > 1 ? 's' : ''} ${list(inits)} had to finish.`,
     sidecars.length > 0 && `The sidecar${sidecars.length > 1 ? 's' : ''} ${list(sidecars)} started early.`,
     main?.isStandIn && `A stand-in runs in place of ${code(main.name)}.`,
-    main?.hasMemoryLimit && 'The first wall also enforces your memory limit.',
+    main?.hasMemoryLimit && 'The cgroup enforces your memory limit.',
     followers.length > 0 &&
       `${list(followers.map(({ name, isReaders }) => (isReaders ? `Your webhook's ${code(name)}` : code(name))))} followed, at the same address.`,
   );

@@ -8,7 +8,7 @@ import type { Layout } from '../layout.ts';
 export const LAND_HEIGHT = 24;
 export const LAND_CORNER: Point = [-88, -454, -LAND_HEIGHT];
 /** How much of a faded thing's color is gone. */
-export const FADE = 0.7;
+const FADE = 0.7;
 
 export const landOf = ([u, v]: Layout['end']): Footprint => [u - LAND_CORNER[0], v - LAND_CORNER[1], 140];
 

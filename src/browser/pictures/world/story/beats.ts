@@ -1,5 +1,5 @@
 /** What moves in each scene, and in which order. */
-import { targetsOf } from '../../../../explain/story/interventions/intervention.ts';
+import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { StoryContainer, StoryScene, Write } from '../../../../explain/story/story.ts';
 import { type Cast, rejectingGateOf, writesTo } from './cast.ts';
 import { type Beat, type Timeline, timelineOf } from './timeline.ts';
@@ -42,7 +42,7 @@ function epilogueOf(
   if (kind !== 'report' || state !== 'done') return [];
   if (aftermath && isCut)
     return [
-      beat('cut', 'Cut off', 1.4),
+      beat('cut', 'Disconnected', 1.4),
       ...(isNoticed ? [beat('notice', 'NotReady', 2.4)] : []),
       ...(aftermath.evictedAt === undefined ? [] : [beat('evict', aftermath.status, 3)]),
     ];
@@ -71,6 +71,28 @@ export const reportsIn = (cast: Cast, { from, to }: Pick<StoryScene, 'from' | 't
   writesTo(cast, cast.pod).filter(
     ({ author, storedAt }) => author === 'kubelet' && storedAt > from && storedAt <= to,
   );
+
+/** Whether the reader has paused the component that acts on the object of this level. The Pod has the last level. */
+export const isPausedAt = ({ story: { interventions, owners } }: Cast, level: number): boolean =>
+  targetsOf(interventions, 'pause').some((name) =>
+    level === owners.length ? name === SCHEDULER : level === 0 && name === CONTROLLERS,
+  );
+
+/** While an object waits for a stopped component, the older Pod serves. A paused component then starts, and lists. */
+function outageBeatsOf(cast: Cast, level: number): Beat[] {
+  const { story, pod } = cast;
+  const podWaits = level === story.owners.length && pod?.boundAt !== pod?.storedAt;
+  const lastRequest = podWaits && story.olderPod?.requests.at(-1);
+  return [
+    ...(lastRequest ? [beat('serve', 'Served', 4, lastRequest.at)] : []),
+    ...(isPausedAt(cast, level)
+      ? [
+          beat('wake', 'Started', 1, story.owners[level]?.madeAt ?? pod?.decidedAt),
+          beat('relist', 'Listed', 2.4),
+        ]
+      : []),
+  ].map((each) => ({ ...each, isUnhurried: true }));
+}
 
 function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
   const { story, pod } = cast;
@@ -106,11 +128,8 @@ function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
       ];
     case 'watch':
       return [
-        beat('match', 'Matched', 2.2),
-        ...(targetsOf(story.interventions, 'pause').length > 0
-          ? [beat('wake', 'Started', 1.8, story.owners[0]?.madeAt ?? pod?.decidedAt)]
-          : []),
-        beat('copy 0', isStuck ? 'Waiting' : 'Copied', 3, scene.to),
+        beat('copy 0', 'Copied', 3.2, isStuck || isPausedAt(cast, 0) ? undefined : scene.to),
+        ...outageBeatsOf(cast, 0),
       ];
     case 'owners': {
       const level = (scene.owner ?? 0) + 1;
@@ -122,6 +141,7 @@ function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
         ...(hasWaited ? [beat('wait', 'Due', 1.2, write.sentAt)] : []),
         beat(write, 'Written', 4.2, write.storedAt),
         beat(`copy ${level}`, 'Copied', 2.4),
+        ...outageBeatsOf(cast, level),
       ];
     }
     case 'schedule':
@@ -207,7 +227,7 @@ function containerBeatsOf(container: StoryContainer, isMain: boolean): Beat[] {
   return [
     ...(isMain ? [beat(keyOf('ask', container), 'Asked', 0.9, pull?.from)] : []),
     beat(keyOf('pull', container), pull?.failed ? 'Refused' : 'Pulled', pullSeconds, pull?.to),
-    ...(isMain ? [beat(keyOf('create', container), 'Walls', 7, runs[0]?.createdAt)] : []),
+    ...(isMain ? [beat(keyOf('create', container), 'Isolated', 7, runs[0]?.createdAt)] : []),
     ...runs
       .slice(0, 2)
       .flatMap(({ startedAt, exitedAt }, run) => [

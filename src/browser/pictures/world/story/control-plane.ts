@@ -8,7 +8,7 @@ import { WEBHOOK } from '../scenery/api-server.tsx';
 import { screenLinesOf } from '../scenery/outside.tsx';
 import type { WorldState } from '../state.ts';
 import { STOPPING_DISTANCE, sendCopy, sendWrite } from '../traffic.ts';
-import { creationOf, decisionOf } from './beats.ts';
+import { creationOf, decisionOf, isPausedAt } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf, stationOf, writerOf, writesTo } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
@@ -171,7 +171,7 @@ export function actorFor(cast: Cast, level: number): Station | undefined {
 }
 
 /** The engine starts a controller with its first object, but a real controller manager always watches all Pods. */
-export function othersWatching(cast: Cast, level: number): Station[] {
+function othersWatching(cast: Cast, level: number): Station[] {
   const { story, layout } = cast;
   if (story.owners.length === 0) return [layout.scheduler, ...layout.controllers];
   const write = story.writes.indexOf(creationOf(cast, level) as Write);
@@ -188,9 +188,10 @@ export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void
     const cargo = { shape: 'copy', bars: barsAt(cast, level).stored } as const;
     const isLit = moment.isShown(key);
     const times = level < story.owners.length ? [0] : drawnPods.map(({ storedAt }) => storedAt);
+    const actorsKey = isPausedAt(cast, level) ? 'relist' : key;
     for (const [pile] of times.entries()) {
-      const share = moment.shareAmong(key, times, pile);
-      if (actor && !state.stopped.has(actor.id) && (moment.share(key) > 0 || pile > 0))
+      const share = moment.shareAmong(actorsKey, times, pile);
+      if (actor && !state.stopped.has(actor.id) && (moment.share(actorsKey) > 0 || pile > 0))
         sendCopy(state, actor, { key: `${key} ${pile}`, cargo, share, isLit, pile: Math.min(pile, 2) });
     }
     // The other watchers of this kind get a copy too, and have nothing to do with it.

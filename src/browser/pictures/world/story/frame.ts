@@ -1,5 +1,6 @@
 /** One frame of the story, as a pure function of the run, the scene and the time. */
 import type { Story } from '../../../../explain/story/story.ts';
+import type { Spot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { emptyState, type WorldState } from '../state.ts';
 import { timelineFor } from './beats.ts';
@@ -8,7 +9,7 @@ import { drawCopies, drawOriginal, drawWrites } from './control-plane.ts';
 import type { Direction, Take } from './direction.ts';
 import { report, request } from './last-scenes.ts';
 import { image, process, sandbox } from './node-scenes.ts';
-import { drawNodes } from './on-nodes.ts';
+import { drawNodes, spotsOnNodes } from './on-nodes.ts';
 import { drawOutages, markNodes } from './outages.ts';
 import { poster, title } from './overview.ts';
 import { scoresOf } from './scores.ts';
@@ -31,6 +32,8 @@ export interface Frame extends Omit<Direction, 'labels'> {
   readonly state: WorldState;
   readonly moment: Instant;
   readonly labels: readonly Label[];
+  /** The kubelets and Pods, which no label may cover. */
+  readonly keepClear: readonly Spot[];
 }
 
 /** `id` is a scene's id, `title` or `poster`. A scene that was never reached shows the poster. `time` counts its stops. */
@@ -47,7 +50,13 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   state.scores = scoresOf(script, moment);
   const take = { cast: script, moment, state };
   const direction = scene ? direct({ ...take, scene }) : id === 'title' ? title(take) : poster(take);
-  return { ...direction, state, moment, labels: direction.labels.flatMap((label) => label || []) };
+  return {
+    ...direction,
+    state,
+    moment,
+    labels: direction.labels.flatMap((label) => label || []),
+    keepClear: scene ? spotsOnNodes(state, script) : [],
+  };
 }
 
 function direct(take: Take): Direction {

@@ -44,7 +44,7 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
   const stop = (component: string, name: string, at: Point, radius = 0): Handle =>
     toggle(`stop ${component}`, [`Stop ${name}`, `Start ${name}`], at, radius);
   /** A watcher that's started again finds the work that has been waiting. */
-  const eye = (component: string, name: string, station: Station): Handle => {
+  const watcher = (component: string, name: string, station: Station): Handle => {
     const handle = stop(component, name, eyeOf(station), 20);
     const others = handle.leadsTo.filter((each) => !each.startsWith('pause '));
     const isAwaited =
@@ -56,11 +56,11 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
   switch (scene.kind) {
     case 'send': {
       const handle = stop(API_SERVER, 'the API server', [50, 70, 20]);
-      return [{ ...handle, text: `power: ${handle.isOn ? 'off' : 'on'}` }];
+      return [{ ...handle, text: handle.isOn ? 'start' : 'stop' }];
     }
     case 'check': {
       const handle = toggle('as jane', ['Send it as Jane', 'Send it as yourself'], [34, 78, 0]);
-      return [{ ...handle, text: `badge: ${handle.isOn ? 'Jane' : 'you'}` }];
+      return [{ ...handle, text: `user: ${handle.isOn ? 'jane' : 'you'}` }];
     }
     case 'store':
       return story.etcd
@@ -68,8 +68,8 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
         .toReversed();
     case 'watch':
       return [
-        eye(SCHEDULER, 'the scheduler', layout.scheduler),
-        ...layout.controllers.map((station) => eye(CONTROLLERS, 'the controllers', station)),
+        watcher(SCHEDULER, 'the scheduler', layout.scheduler),
+        watcher(CONTROLLERS, 'the controllers', layout.controllers[0]),
       ];
     case 'schedule':
       return listedNodes(cast)
@@ -92,7 +92,7 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
         [`Write nodeName: ${node} yourself`, 'Leave it to the scheduler'],
         [-170, 130, 0],
       );
-      const text = `${line.isOn ? 'remove' : 'try'} nodeName: ${node}`;
+      const text = `${line.isOn ? 'remove' : 'set'} nodeName`;
       const leadsTo = line.leadsTo.filter((each) => !each.startsWith('stop '));
       const scheduler = line.isOn ? [stop(SCHEDULER, 'the scheduler', eyeOf(layout.scheduler), 20)] : [];
       return node ? [{ ...line, id: 'assign', text, leadsTo }, ...scheduler] : [];
@@ -102,14 +102,7 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
         ? [stop(`containerd/${pod?.node}`, 'containerd', inPlot(plot, shifted(CONTAINERD, 28, 25, 36)), 20)]
         : [];
     case 'image':
-      return [
-        toggle(
-          'stop registry',
-          ['Close the registry', 'Open the registry'],
-          shifted(layout.registry, 44, 50, 36),
-          38,
-        ),
-      ];
+      return [stop('registry', 'the registry', shifted(layout.registry, 44, 50, 36), 38)];
     case 'process': {
       if (!plot || !main || main.runs.at(-1)?.exitedAt !== undefined) return [];
       const { at, radius } = sandboxIn(cast, plot).spotOf(main);
@@ -123,7 +116,9 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
       ];
     }
     case 'report':
-      return [toggle(`cut ${pod?.node}`, [`Cut ${pod?.node} off`, `Reconnect ${pod?.node}`], ROAD_CUT, 16)];
+      return [
+        toggle(`cut ${pod?.node}`, [`Disconnect ${pod?.node}`, `Reconnect ${pod?.node}`], ROAD_CUT, 16),
+      ];
     default:
       return [];
   }

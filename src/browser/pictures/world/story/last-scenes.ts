@@ -13,9 +13,9 @@ import { containerOf } from './containers.ts';
 import { slipOn } from './control-plane.ts';
 import { type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
 import { lastReport } from './node-scenes.ts';
-import { sandboxIn } from './on-nodes.ts';
+import { drawExtraPod, sandboxIn } from './on-nodes.ts';
 import { clientOn, drawRequest, proxyOn } from './request.ts';
-import { busyShot, kubeletsWithPods, STORED } from './watcher-scenes.ts';
+import { busyShot, kubeletsWithPods, STORED, STORED_SHOT } from './watcher-scenes.ts';
 
 const LAPTOP_SHOT: readonly Point[] = [
   shifted(LAPTOP, -8, 0, 104),
@@ -24,7 +24,7 @@ const LAPTOP_SHOT: readonly Point[] = [
   [-30, 90, 0],
 ];
 
-/** Where the reader can cut a kubelet's road. Every such road passes it. */
+/** Where the reader can disconnect a node. Every kubelet's road passes this point. */
 export const ROAD_CUT: Point = [-42, 74, 0];
 
 /** The story ends where it began: the reader asks for the Pod, and then for its page. */
@@ -67,10 +67,9 @@ function atHome({ cast, moment, state }: Take, plot: Plot): Direction['labels'] 
     },
     share('home') >= 1 && {
       tone: 'kubelet',
-      text: `${plot.nodes[0]}’s road`,
+      text: `${plot.nodes[0]}’s connection`,
       at: shifted(ROAD_CUT, 0, 30),
       offset: [-20, 70],
-      isMinor: true,
     },
   ];
 }
@@ -81,6 +80,7 @@ function cutOff({ cast, moment, state }: Take, plot: Plot, below: Point): Direct
   const isEvicted = moment.share('evict') >= 1;
   const size = 1.6 * pop(between(moment.share('cut'), 0, 0.5));
   state.movers.push({ key: 'cut', at: ROAD_CUT, cargo: { shape: 'barrier', tone: 'bad' }, size });
+  const replacement = isEvicted && drawExtraPod(state, cast, { size: 1, tone: 'runtime', mark: 'waiting' });
   return [
     serverLabel,
     {
@@ -101,7 +101,22 @@ function cutOff({ cast, moment, state }: Take, plot: Plot, below: Point): Direct
       offset: [-130, 50],
       look: 'loud',
     },
-    { tone: 'good', text: cast.main?.name ?? '', note: 'gets no news', at: below, offset: [10, 80] },
+    {
+      tone: 'good',
+      text: cast.main?.name ?? '',
+      note: statusOf(cast.pod, moment.now).isReady ? 'keeps running' : undefined,
+      at: below,
+      offset: [10, 80],
+      look: 'loud',
+      isMinor: Boolean(replacement),
+    },
+    replacement && {
+      tone: 'runtime',
+      text: 'its replacement',
+      at: replacement.at,
+      offset: [60, 80],
+      look: 'loud',
+    },
   ];
 }
 
@@ -114,12 +129,19 @@ export function report(take: Take, plot: Plot): Direction {
   const below = shifted(at, 0, radius * 1.4, 2);
   const probe = probesOf(main).findLast((_, index) => moment.share(keyOf('probe', main, index)) >= 1);
   const { status } = statusOf(cast.pod, moment.now);
+  const replacedOn = plotOf(cast.layout, cast.story.aftermath?.replacedOn);
   const home = moment.share('home');
   const direction = {
     shot: busyShot(cast),
-    crop: [[-60, 150, 0], [-50, 0, 90], STORED, below],
+    crop: [
+      [-60, 150, 0],
+      [-50, 0, 90],
+      ...STORED_SHOT,
+      shifted(below, 0, 0, -90),
+      ...(replacedOn ? [inPlot(replacedOn, [250, 215, 0])] : []),
+    ],
     move: { shot: LAPTOP_SHOT, share: ease(home) },
-    focus: ['kubectl', 'roads', 'server', 'etcd', ...kubeletsWithPods(cast)],
+    focus: ['kubectl', 'roads', 'server', 'etcd', (replacedOn ?? plot).kubelet.id, ...kubeletsWithPods(cast)],
   } as const;
   if (home > 0) return { ...direction, labels: atHome(take, plot) };
   if (moment.share('cut') > 0) return { ...direction, labels: cutOff(take, plot, below) };

@@ -109,7 +109,7 @@ export function sandbox(take: Take, plot: Plot): Direction {
       share('pause') > 0.5 && {
         tone: 'quiet',
         text: 'pause',
-        note: 'keeps it open',
+        note: 'holds its namespaces',
         isMinor: true,
         at: shifted(pause.at, -9, -4, 8),
         offset: [-70, 120],
@@ -134,7 +134,7 @@ export function image(take: Take, plot: Plot): Direction {
   const pulled = container ? moment.share(keyOf('pull', container), container.pull?.to) : 0;
   const isAsked = container !== undefined && (moment.share(keyOf('ask', container)) > 0.6 || pulled > 0);
   const landed = state.nodes[cast.pod?.node ?? '']?.images?.[place]?.layers ?? 0;
-  const isClosed = state.stopped.has('registry');
+  const isStopped = state.stopped.has('registry');
   const shot = [
     inPlot(plot, [90, 20, 100]),
     inPlot(plot, [208, 44, 170]),
@@ -151,12 +151,12 @@ export function image(take: Take, plot: Plot): Direction {
     focus: ['registry', ...kubeletsWithPods(cast)],
     labels: [
       {
-        tone: isClosed ? 'reader' : 'runtime',
+        tone: isStopped ? 'reader' : 'runtime',
         text: 'registry',
-        note: isClosed ? 'closed' : 'outside the cluster',
+        note: isStopped ? 'stopped' : 'outside the cluster',
         at: shifted(registry, -22, 70, -24),
         offset: [-66, 14],
-        look: 'plain',
+        look: isStopped ? 'loud' : 'plain',
       },
       {
         tone: 'runtime',
@@ -191,7 +191,7 @@ export function image(take: Take, plot: Plot): Direction {
           offset: [-60, -66],
           look: 'loud',
         },
-      verdictLabel(take, shifted(plot.pull.at(0), 12, 0, 18), [120, -20]),
+      verdictLabel(take, shifted(plot.pull.at(0), 12, 0, 18), [120, -70]),
     ],
   };
 }
@@ -288,7 +288,7 @@ export function process(take: Take, plot: Plot): Direction {
       (main?.cgroup ?? 0) > 0.5 && {
         tone: 'runtime',
         text: 'cgroup',
-        note: cast.main?.hasMemoryLimit ? 'limits what it can use' : 'counts what it uses',
+        note: cast.main?.hasMemoryLimit ? 'limits its memory' : 'measures CPU and memory',
         at: shifted(at, radius * 0.9, radius * 0.8, radius * 1.3),
         offset: [150, 60],
       },

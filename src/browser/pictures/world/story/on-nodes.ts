@@ -4,7 +4,16 @@ import { between, ease, pop, pulse } from '../../clock/motion.ts';
 import { LAYER_PITCH } from '../../shapes/layer.tsx';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
-import { type Area, imageAt, inPlot, type Spot, sandboxArea, spotsIn } from '../floor-plan.ts';
+import {
+  type Area,
+  imageAt,
+  inPlot,
+  middleOf,
+  placeOf,
+  type Spot,
+  sandboxArea,
+  spotsIn,
+} from '../floor-plan.ts';
 import { type Plot, plotOf } from '../layout.ts';
 import type { NodeState, SmallPod, WorldState } from '../state.ts';
 import { arcBetween } from '../way.ts';
@@ -24,12 +33,51 @@ const PULL_ARC = 90;
 const othersOn = ({ story }: Cast, node: string | undefined): StoryPod[] =>
   story.pods.slice(1).filter((pod) => pod.node === node);
 
+/** The node of the one Pod that an intervention adds: the older Pod, or the replacement for an evicted one. */
+const extraPodsNode = ({ story }: Cast): string | undefined =>
+  story.olderPod?.node ?? story.aftermath?.replacedOn;
+
+const placesOn = (cast: Cast, node: string | undefined): number =>
+  othersOn(cast, node).length + Number(node === extraPodsNode(cast));
+
+/** Draws that Pod, and returns its plot and where it stands. */
+export function drawExtraPod(
+  state: WorldState,
+  cast: Cast,
+  look: Pick<SmallPod, 'size' | 'tone' | 'mark'>,
+): { plot: Plot; at: Point } | undefined {
+  const name = extraPodsNode(cast);
+  const plot = plotOf(cast.layout, name);
+  if (!name || !plot) return undefined;
+  const others = state.nodes[name]?.pods ?? [];
+  const place = others.length;
+  const pods = [...others, { id: 'extra Pod', place, tray: 1, ...look }];
+  const node = (state.nodes[name] = { ...state.nodes[name], open: 1, pods, places: pods.length });
+  return { plot, at: inPlot(plot, middleOf(placeOf(plot, name, node, place))) };
+}
+
+/** The kubelets and the running Pods on the open nodes. */
+export function spotsOnNodes(state: WorldState, cast: Cast): Spot[] {
+  return Object.entries(state.nodes).flatMap(([name, node]) => {
+    const plot = plotOf(cast.layout, name);
+    if (!plot || !node.open) return [];
+    const places = node.pods.filter(({ size }) => size).map(({ place }) => placeOf(plot, name, node, place));
+    return [
+      { at: shifted(plot.kubelet.at, 30, 28), radius: 38 },
+      ...places.map((place) => ({ at: inPlot(plot, middleOf(place)), radius: place.width / 3 })),
+      ...cast.containers
+        .filter((_, index) => node.sandbox?.containers[index]?.size)
+        .map(sandboxIn(cast, plot).spotOf),
+    ];
+  });
+}
+
 /** The followed Pod's sandbox and its processes, as points in the world. */
 export function sandboxIn(
   cast: Cast,
   plot: Plot,
 ): { area: Area; pause: Spot; spotOf(container: StoryContainer): Spot } {
-  const local = sandboxArea({ places: othersOn(cast, cast.pod?.node).length });
+  const local = sandboxArea({ places: placesOn(cast, cast.pod?.node) });
   const area = { ...local, at: inPlot(plot, local.at) };
   const spots = spotsIn(
     area,
@@ -71,7 +119,11 @@ export function drawNodes(state: WorldState, cast: Cast, moment: Instant): void 
       const size = look.tone === 'bad' ? 1 : pop(between(started, 0.7, 1));
       return { id: other.name, place, tray: moment.shareAmong('tray', times.tray, index), size, ...look };
     });
-    const node: NodeState = { open: moment.shareAmong('open', times.open, first), pods, places: pods.length };
+    const node: NodeState = {
+      open: moment.shareAmong('open', times.open, first),
+      pods,
+      places: placesOn(cast, name),
+    };
     const pulls = story.pods.map(
       ({ containers }) => containers.find((each) => each.name === cast.main?.name)?.pull,
     );

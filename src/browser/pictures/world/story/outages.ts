@@ -1,4 +1,4 @@
-/** Marks what the reader has stopped or taped off. */
+/** Marks what the reader has stopped or cordoned. */
 import {
   API_SERVER,
   CONTROLLERS,

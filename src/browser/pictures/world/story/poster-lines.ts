@@ -35,7 +35,7 @@ function wordsFor(story: Story, scene: StoryScene): [tone: Tone, who: string, do
     case 'store':
       return ['server', 'etcd', 'stores it', 'can’t store it'];
     case 'watch':
-      return ['scheduler', 'Watches', 'carry copies out', 'carry nothing'];
+      return ['scheduler', 'Watches', 'tell other components about it', 'reach no component that acts on it'];
     case 'owners': {
       const makes =
         story.owners[scene.owner ?? 0]?.makes ??
@@ -67,12 +67,7 @@ function wordsFor(story: Story, scene: StoryScene): [tone: Tone, who: string, do
     case 'process':
       return ['runtime', 'The container', 'starts as an ordinary process', 'doesn’t get going'];
     case 'report':
-      return [
-        'kubelet',
-        'The kubelet',
-        'writes back how the Pod is doing',
-        'writes back that it isn’t ready',
-      ];
+      return ['kubelet', 'The kubelet', 'reports the Pod’s status', 'reports that it isn’t ready'];
     case 'request':
       return ['kubectl', 'A request', 'to the Service reaches a Pod', 'to the Service gets no answer'];
   }

@@ -1,3 +1,4 @@
+/** The camera and the labels of the first three scenes, from kubectl to etcd. */
 import { shifted } from '../../shapes/projection.ts';
 import { around } from '../camera.ts';
 import type { Label } from '../labels.ts';
@@ -136,10 +137,10 @@ export function store(take: Take): Direction {
       {
         tone: 'server',
         text: 'etcd',
-        note:
-          running < etcd.length ? `${running} of ${etcd.length} running` : counted(etcd.length, 'machine'),
+        note: running < etcd.length ? `${running} of ${etcd.length} running` : counted(etcd.length, 'member'),
         at: [ETCD - 10, 24 + 32 * Math.min(3, etcd.length), 6],
         offset: [6, 50],
+        ...(running < etcd.length && { tone: 'reader', look: 'loud' }),
       },
       moment.share('save') > 0.66 && {
         tone: 'server',

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { Key } from '../key.tsx';
 import { Labels, Scenery } from '../picture.tsx';
 import { frameOf, type Script } from './frame.ts';
-import { fadeIn, framingOf, labelsIn, type Size } from './world.tsx';
+import { framingOf, labelsIn, type Size } from './world.tsx';
 
 /** A scene's last frame, as the content of an SVG. */
 export function Still({
@@ -15,12 +15,7 @@ export function Still({
   const { camera, key, isSmall } = framing;
   return (
     <>
-      <Scenery
-        layout={script.layout}
-        state={frame.state}
-        camera={camera}
-        fadeOf={(part) => fadeIn(frame.focus, part)}
-      />
+      <Scenery layout={script.layout} state={frame.state} camera={camera} focus={frame.focus} />
       <Labels labels={labelsIn(frame, framing)} />
       {key && <Key x={key.left} y={key.top} isSmall={isSmall} />}
     </>

@@ -4,9 +4,11 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useSize } from '../../../base/dom/use-size.ts';
 import { browserDisplay, type Clock, createClock } from '../../clock/clock.ts';
+import type { Camera } from '../camera.ts';
+import { transformOf } from '../picture.tsx';
 import type { Script } from './frame.ts';
 import { stopBefore, stopsOf } from './timeline.ts';
-import { type Sight, type Size, sightOf, World, type WorldProps } from './world.tsx';
+import { sightOf, World, type WorldProps } from './world.tsx';
 
 export interface StoryWorldProps {
   readonly script: Script;
@@ -14,18 +16,25 @@ export interface StoryWorldProps {
   readonly scene: string;
   /** It gets the scene's stops. */
   readonly clock: Clock;
-  readonly inset?: Size['inset'];
   readonly onOpenDocument?: () => void;
   readonly onTouch?: WorldProps['onTouch'];
 }
 
 const GLIDE_SECONDS = 0.9;
 
+/** The camera of the picture on the screen, unless the next picture has the same. */
+function startOfGlide(
+  drawn: WorldProps,
+  next: Pick<WorldProps, 'script' | 'scene' | 'time'>,
+): Camera | undefined {
+  const [from, to] = [sightOf(drawn).camera, sightOf({ ...drawn, ...next, glide: undefined }).camera];
+  return transformOf(from) === transformOf(to) ? undefined : from;
+}
+
 export function StoryWorld({
   script,
   scene,
   clock,
-  inset,
   onOpenDocument,
   onTouch,
 }: StoryWorldProps): ComponentChildren {
@@ -36,7 +45,7 @@ export function StoryWorld({
     [],
   );
   // The scene on the screen changes together with the clocks, so that no frame has one without the other.
-  const [shown, setShown] = useState<{ script: typeof script; scene: string; from?: Sight | undefined }>({
+  const [shown, setShown] = useState<{ script: typeof script; scene: string; from?: Camera | undefined }>({
     script,
     scene,
   });
@@ -44,14 +53,15 @@ export function StoryWorld({
 
   useLayoutEffect(() => {
     const isCalm = browserDisplay.prefersReducedMotion();
-    const from = drawn.current && !isCalm ? sightOf(drawn.current) : undefined;
+    // These beats come after everything that the reader has just seen.
+    const time = stopBefore(script.timeline, scene, ['wake', 'kill', 'cut']);
+    const from = drawn.current && !isCalm ? startOfGlide(drawn.current, { script, scene, time }) : undefined;
     batch(() => {
       setShown({ script, scene, from });
       clock.load(stopsOf(script.timeline, scene));
       glide.seek(from ? 0 : 1);
       if (from) glide.play();
-      // `kill` and `cut` come after everything that the reader has just seen.
-      if (!isCalm) clock.seek(stopBefore(script.timeline, scene, ['kill', 'cut']));
+      if (!isCalm) clock.seek(time);
       if (!isCalm && clock.end.peek() > 0) clock.play();
     });
     return () => [clock, glide].forEach((each) => void each.pause());
@@ -60,7 +70,6 @@ export function StoryWorld({
   const share = glide.time.value;
   const props: WorldProps | undefined = size && {
     ...size,
-    inset,
     script: shown.script,
     scene: shown.scene,
     time: clock.time.value,

@@ -15,6 +15,8 @@ export interface Beat {
   readonly at?: number | undefined;
   /** Only its own scene plays it. */
   readonly isEpilogue?: boolean;
+  /** It keeps its length in fast motion. */
+  readonly isUnhurried?: boolean;
 }
 
 interface PlacedBeat extends Beat {
@@ -76,13 +78,19 @@ const beatsIn = (timeline: Timeline, scene: string): Timeline =>
 /** The poster has no beats. It shows the end. */
 export function stopsOf(timeline: Timeline, scene: string): Stop[] {
   const beats = beatsIn(timeline, scene);
-  const stops = beats.map(({ name, end, fastIn }, index) => ({
+  const stops = beats.map(({ name, end, fastIn, isUnhurried }, index) => ({
     name,
     seconds:
       (end - (beats[index - 1]?.end ?? beats[0]?.sceneStart ?? 0)) *
-      (fastIn.includes(scene) ? FAST_MOTION : 1),
+      (fastIn.includes(scene) && !isUnhurried ? FAST_MOTION : 1),
   }));
   return [{ name: 'Start' }, ...stops];
+}
+
+/** The stop at the end of a beat, or the scene's last stop if it doesn't have that beat. */
+export function stopAfter(timeline: Timeline, scene: string, key: unknown): number {
+  const beats = beatsIn(timeline, scene);
+  return beats.findIndex((beat) => beat.key === key) + 1 || beats.length;
 }
 
 /** The stop before the first of these beats, or the scene's start if it has none of them. */

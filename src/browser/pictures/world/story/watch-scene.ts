@@ -1,118 +1,92 @@
-/** The scene about watches. Each pipe says what its watcher asked for, and gets a tick or a cross for the new object. */
-import { between, pop } from '../../clock/motion.ts';
-import { type Point, shifted } from '../../shapes/projection.ts';
-import { clusterShot } from '../camera.ts';
+/** The scene about watches: which components get a copy of the new object, and what goes on while one is stopped. */
+import { type ScreenPoint, shifted } from '../../shapes/projection.ts';
+import { inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
-import { type Station, TOWER } from '../layout.ts';
-import { actorFor, othersWatching } from './control-plane.ts';
+import { type Plot, plotOf, type Station } from '../layout.ts';
+import { statusOf } from './cast.ts';
+import { actorFor } from './control-plane.ts';
 import { type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
-import { STORED } from './watcher-scenes.ts';
-
-/** Where a pipe's filter is drawn. The API server applies it, so that's close to the tower. */
-const filterOn = ({ pipe }: Station, distance: number): Point =>
-  shifted(pipe.at(distance / pipe.length), 0, 0, 4);
+import { drawOlderPod } from './older-pod.ts';
+import { sandboxIn } from './on-nodes.ts';
+import { busyShot, STORED, STORED_SHOT } from './watcher-scenes.ts';
 
 export function watch(take: Take): Direction {
-  const { cast, moment, state, scene } = take;
-  const { layout, story, pod } = cast;
+  const { cast, moment, state } = take;
+  const { layout, story, plot = layout.plots[0] as Plot } = cast;
   const { scheduler, controllers, plots } = layout;
   const actor = actorFor(cast, 0);
-  const stations = [scheduler, ...controllers, ...plots.map(({ kubelet }) => kubelet)];
-  const ownKubelet = story.owners.length === 0 && !actor ? cast.plot?.kubelet : undefined;
-  const matching = [actor, ownKubelet, ...othersWatching(cast, 0)];
-  const isOn = ({ id }: Station): boolean => !state.stopped.has(id);
-  const hasRunOn = moment.playing !== scene.id;
-  const checked = (station: Station): number => {
-    const start = (0.8 * stations.indexOf(station)) / stations.length;
-    return hasRunOn ? 0 : between(moment.share('match'), start, start + 0.2);
+  const hasOutage = state.stopped.size > 0 || moment.isShown('wake');
+  const olderLabel = drawOlderPod(take);
+  // The scores belong to the next scene.
+  state.scores = [];
+
+  const labelOf = (station: Station, text: string, offset: ScreenPoint): Label | false => {
+    const label = { text, at: shifted(station.at, 0, 26, 70), offset, look: 'loud' } as const;
+    if (state.stopped.has(station.id)) return { ...label, tone: 'reader', note: 'stopped' };
+    const isRestarted =
+      moment.isShown('wake') &&
+      (station === scheduler) === story.interventions?.includes('pause kube-scheduler');
+    if (hasOutage) return isRestarted && { ...label, tone: 'scheduler', note: 'started again' };
+    if (station !== actor) return { ...label, tone: 'scheduler', look: undefined, isMinor: true };
+    const note = moment.share('copy 0') < 1 ? `watches ${story.owners[0]?.kind ?? 'Pod'}s` : 'gets a copy';
+    return { ...label, tone: 'scheduler', note };
   };
-  for (const [index, station] of stations.entries())
-    if (isOn(station) && checked(station) > 0)
-      state.movers.push({
-        key: `filter ${station.id}`,
-        at: filterOn(station, station.tone === 'kubelet' ? 50 + 44 * (index % 2) : 120 + 36 * index),
-        cargo: matching.includes(station)
-          ? { shape: 'badge', tone: 'good', mark: 'tick' }
-          : { shape: 'badge', tone: 'bad', mark: 'cross' },
-        size: pop(checked(station)),
-      });
-  const name = (station: Station, text: string, offset: Label['offset'] & {}): Label => ({
-    text,
-    at: shifted(station.at, 0, 26, 50),
-    offset,
-    ...(isOn(station)
-      ? { tone: 'scheduler' }
-      : { tone: 'reader', note: 'stopped, so no watch', look: 'loud' }),
-    isMinor: isOn(station) && station !== (actor ?? scheduler),
-  });
-  const kind = story.owners[0]?.kind ?? 'Pod';
-  const hasStarted = hasRunOn && moment.playing === 'report' && cast.plot;
+  const shownPlots = plots.filter(({ nodes: [name = ''], isSmall }) =>
+    hasOutage ? state.nodes[name]?.open : !isSmall,
+  );
+  const stations = [scheduler, ...controllers, ...shownPlots.map(({ kubelet }) => kubelet)];
   return {
-    shot: clusterShot(layout),
+    shot: busyShot(cast),
     crop: [
-      shifted(scheduler.at, -70, 0, 170),
-      shifted(controllers[1].roof, 0, 0, 50),
-      STORED,
-      [TOWER - 40, 200, 0],
+      shifted(scheduler.at, -90, -60),
+      ...STORED_SHOT,
+      hasOutage ? inPlot(plot, [150, 215, 0]) : inPlot(plots[0] ?? plot, [20, 80, 20]),
+      ...(olderLabel ? [inPlot(plotOf(layout, story.olderPod?.node) ?? plot, [320, 240, 0])] : []),
     ],
     focus: ['server', 'etcd', 'controllers', ...stations.flatMap(({ id }) => [id, `pipe ${id}`])],
     labels: [
       { ...serverLabel, isMinor: true },
-      verdictLabel(take, STORED, [0, -30], `Your ${pod ? 'Pod' : kind} waits here.`) || {
-        tone: 'server',
-        text: `your ${kind}`,
-        note:
-          story.owners.length > 0
-            ? undefined
-            : pod?.node && (!actor || hasStarted)
-              ? `is on ${pod.node}`
-              : 'has no node yet',
-        at: STORED,
-        offset: [0, -26],
-        isMinor: true,
-      },
-      name(scheduler, 'scheduler', [-110, -30]),
-      name(controllers[0], 'controllers', [-50, -100]),
-      isOn(scheduler) && {
-        tone: 'scheduler',
-        text: '“Pods that haven’t ended”',
-        at: filterOn(scheduler, 270),
-        offset: [-110, 50],
-      },
-      isOn(controllers[1]) && {
-        tone: 'scheduler',
-        text: story.owners.length > 0 ? `“${kind}s, and more”` : '“All Pods, and more”',
-        at: filterOn(controllers[1], 300),
-        offset: [120, -110],
-        isMinor: true,
-      },
-      ...plots.map(
-        ({ nodes, kubelet }, index): Label => ({
-          tone: 'kubelet',
-          text: `“Pods on ${nodes.length > 1 ? 'my node' : nodes[0]}”`,
-          note: checked(kubelet) > 0.5 && !matching.includes(kubelet) ? 'no match, no copy' : undefined,
-          at: filterOn(kubelet, index === 0 ? 150 : kubelet.pipe.length - 10),
-          offset: index === 0 ? [-130, 20] : [50, 86],
-          isMinor: index > 0,
-        }),
+      labelOf(
+        controllers[0],
+        story.owners.length > 0 && !hasOutage ? 'a controller' : 'controllers',
+        [-70, -110],
       ),
-      hasStarted
-        ? {
-            tone: 'good',
-            text: `${cast.main?.name} runs`,
-            at: shifted(hasStarted.at, 190, 170),
-            offset: [60, 70],
-            look: 'loud',
-          }
-        : actor &&
-          isOn(actor) &&
-          moment.share('copy 0') >= 1 && {
-            tone: 'scheduler',
-            text: moment.share('wake') > 0 ? 'from its first list' : 'a copy',
-            at: shifted(actor.roof, 0, 0, 74),
-            offset: [-30, -20],
-            isMinor: true,
-          },
+      labelOf(scheduler, 'scheduler', [-110, -70]),
+      yourLabel(take),
+      olderLabel,
+      !hasOutage && {
+        tone: 'kubelet',
+        text: 'kubelets',
+        note:
+          moment.share('copy 0') < 1 ? 'watch their Pods' : actor ? 'no match, no copy' : 'one watch matches',
+        at: inPlot(plots[0] ?? plot, [20, 46, 60]),
+        offset: [-150, 40],
+        look: 'loud',
+      },
     ],
   };
+}
+
+/** Names the reader's object: in etcd, and on its node once the story has run on that far. */
+function yourLabel(take: Take): Label {
+  const { cast, moment } = take;
+  const { story, pod, plot, main } = cast;
+  const kind = story.owners[0]?.kind;
+  const stuck = verdictLabel(take, STORED, [0, -30], `Your ${pod ? 'new Pod' : kind} waits.`);
+  if (stuck) return stuck;
+  const { status, isReady } = statusOf(pod, moment.now);
+  if (plot && main && (isReady || status === 'Completed')) {
+    const { at } = sandboxIn(cast, plot).spotOf(main);
+    return {
+      tone: 'good',
+      text: 'your Pod',
+      note: `${status} on ${pod?.node}`,
+      at,
+      offset: [-290, 60],
+      look: 'loud',
+    };
+  }
+  const isBound = pod?.boundAt !== undefined && pod.boundAt <= moment.now;
+  const note = kind ? 'is stored' : isBound ? `names ${pod.node}` : 'has no node yet';
+  return { tone: 'server', text: `your ${kind ?? 'Pod'}`, note, at: STORED, offset: [0, -30], look: 'loud' };
 }

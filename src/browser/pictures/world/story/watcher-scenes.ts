@@ -2,7 +2,7 @@
 
 import type { StoryNode } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
-import { type Point, shifted } from '../../shapes/projection.ts';
+import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
 import { inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
@@ -18,6 +18,8 @@ import { TOGETHER_MICROS } from './timeline.ts';
 
 /** Just above the stored objects. */
 export const STORED: Point = [ETCD, 0, 220];
+/** The stored objects with room for their label, for a phone's crop. */
+export const STORED_SHOT: readonly Point[] = [shifted(STORED, 0, 0, 90), sideways(STORED, 130)];
 
 export const kubeletsWithPods = ({ story, layout }: Cast): string[] => [
   ...new Set(story.pods.flatMap(({ node }) => plotOf(layout, node)?.kubelet.id ?? [])),
@@ -139,9 +141,10 @@ export function schedule(take: Take): Direction {
         const total = node.total === undefined ? undefined : String(node.total);
         return [
           {
-            tone: isOut ? 'bad' : 'quiet',
+            tone: stack?.isCordoned ? 'reader' : isOut ? 'bad' : 'quiet',
             text: node.name,
             note: stack?.isCordoned ? 'cordoned' : remarkOn(node, isOut),
+            look: stack?.isCordoned ? 'loud' : undefined,
             isMinor: node.name !== cast.pod?.node && !stack?.isCordoned,
             at: shifted(scoreAt(index), 2, 39),
             offset: [node.isControlPlane ? -30 : 0, 52],
@@ -158,7 +161,13 @@ export function schedule(take: Take): Direction {
             },
         ];
       }),
-      { tone: 'scheduler', text: 'scheduler', at: shifted(scheduler.at, 14, 56, 4), offset: [-10, 76] },
+      {
+        tone: 'scheduler',
+        text: 'scheduler',
+        at: shifted(scheduler.at, 14, 56, 4),
+        offset: [-10, 76],
+        isMinor: state.scores.some(({ isCordoned }) => isCordoned),
+      },
       {
         tone: 'scheduler',
         text: 'its copy of the Pod',
@@ -186,8 +195,8 @@ export function bind(take: Take): Direction {
     crop: [
       shifted(layout.scheduler.roof, 0, 0, 40),
       [-50, -180, 0],
-      STORED,
-      inPlot(plot ?? (layout.plots[0] as Plot), [60, 90, 0]),
+      ...STORED_SHOT,
+      inPlot(plot ?? (layout.plots[0] as Plot), [40, 110, 0]),
     ],
     focus: ['scheduler', 'server', 'etcd', ...kubeletsWithPods(cast).flatMap((id) => [id, `pipe ${id}`])],
     hasCard: true,
@@ -195,6 +204,7 @@ export function bind(take: Take): Direction {
       {
         tone: 'scheduler',
         text: 'scheduler',
+        ...(state.stopped.has('scheduler') && { tone: 'reader', note: 'stopped', look: 'loud' }),
         at: shifted(layout.scheduler.at, 0, 26, 60),
         offset: [-76, -76],
       },
@@ -208,22 +218,21 @@ export function bind(take: Take): Direction {
         look: 'loud',
         isCode: true,
       },
-      isWritten && {
+      (isWritten || !decision) && {
         tone: 'server',
         text: 'The stored Pod',
-        note: 'gains a line',
+        note: `names ${pod?.node}`,
         at: STORED,
         offset: [0, -26],
         look: 'loud',
-        isMinor: true,
       },
       plot &&
         moment.share('hear') >= 1 && {
           tone: 'kubelet',
-          text: `The kubelet on ${pod?.node}`,
+          text: `kubelet on ${pod?.node}`,
           note: here > 1 ? `gets ${here} copies` : 'gets a copy',
-          at: inPlot(plot, [20, 60, 30]),
-          offset: [-110, 76],
+          at: inPlot(plot, [60, 74, 30]),
+          offset: [120, 84],
           look: 'loud',
         },
       verdictLabel(take, [TOWER, 70, 20], [60, 90], 'No kubelet watches for this Pod.'),

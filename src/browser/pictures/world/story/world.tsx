@@ -1,14 +1,15 @@
 /** The story's picture: a pure function of the run, the scene, the time and its size. */
 import type { ComponentChildren } from 'preact';
-import { between, ease, mix } from '../../clock/motion.ts';
+import { ease } from '../../clock/motion.ts';
 import { DOCUMENT_HEIGHT } from '../../shapes/document.tsx';
 import { type Box, type Camera, cameraOn, mixCameras, onScreen } from '../camera.ts';
 import { Key, keySizeOf } from '../key.tsx';
 import { type Label, type PlacedLabel, placeLabels } from '../labels.ts';
-import { Labels, sheetsOf, transformOf } from '../picture.tsx';
+import { isFaded, Labels, sheetsOf, transformOf } from '../picture.tsx';
 import { boostAt } from '../pieces.tsx';
 import { Card, cardOf } from './card.tsx';
 import { type Frame, frameOf, type Script } from './frame.ts';
+import { canvasFor, type Glide, placementOf } from './glide.ts';
 import { type Handle, handlesOf } from './handles.ts';
 import { boxOfRing, Rings } from './rings.tsx';
 
@@ -19,19 +20,13 @@ export interface Size {
   readonly inset?: Partial<Box> | undefined;
 }
 
-/** What the picture showed when the scene changed. */
-export interface Sight {
-  readonly camera: Camera;
-  readonly focus: readonly string[] | undefined;
-}
-
 export interface WorldProps extends Size {
   readonly script: Script;
   readonly scene: string;
   /** Counts the scene's stops. The default is its last frame. */
   readonly time?: number;
   /** While the camera is still on its way here: where it comes from, and how far it has come. */
-  readonly glide?: { readonly from: Sight; readonly share: number } | undefined;
+  readonly glide?: { readonly from: Camera; readonly share: number } | undefined;
   readonly onOpenDocument?: (() => void) | undefined;
   /** With this, the scene's handles get their rings. */
   readonly onTouch?: ((handle: Handle) => void) | undefined;
@@ -46,6 +41,8 @@ export interface Framing {
   readonly isSmall: boolean;
   readonly camera: Camera;
   readonly key: Box | undefined;
+  /** The camera's move within the scene, once it has begun. */
+  readonly glide: Glide | undefined;
 }
 
 /** `top` is how much of the picture's top is kept clear. */
@@ -71,27 +68,32 @@ export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0)
     bottom: bounds.bottom - margin - (key ? 26 : 0),
   };
   const first = cameraOn((isSmall && crop) || shot, view);
-  const camera = move?.share ? mixCameras(first, cameraOn(move.shot, view), move.share) : first;
-  return { bounds, isSmall, key, camera };
+  const glide = move?.share ? { from: first, to: cameraOn(move.shot, view), share: move.share } : undefined;
+  return { bounds, isSmall, key, glide, camera: glide ? mixCameras(first, glide.to, glide.share) : first };
 }
 
-/** Labels keep clear of the key, and of the documents that rest on something. */
+/** Labels keep clear of the key, the kubelets, the Pods, and the documents that rest on something. */
 export function labelsIn(
   frame: Frame,
   { bounds, isSmall, camera, key }: Framing,
   taken: readonly Box[] = [],
 ): PlacedLabel[] {
   const documents = frame.state.movers
-    .filter(({ on }) => on !== undefined && !fadeIn(frame.focus, on))
+    .filter(({ on }) => on !== undefined && !isFaded(frame.focus, on))
     .map(({ at, size }): Box => {
       const [x, y] = onScreen(camera, at);
       const height = DOCUMENT_HEIGHT * size * camera.zoom * boostAt(camera.zoom);
       return { left: x - height / 3, top: y - height, right: x + height / 3, bottom: y };
     });
+  const spots = frame.keepClear.map(({ at, radius }): Box => {
+    const [x, y] = onScreen(camera, at);
+    const half = radius * camera.zoom;
+    return { left: x - half, top: y - 2.3 * half, right: x + half, bottom: y };
+  });
   return placeLabels(isSmall ? fewOf(frame.labels) : frame.labels, camera, {
     bounds,
     isSmall,
-    taken: [...(key ? [key] : []), ...documents, ...taken],
+    taken: [...(key ? [key] : []), ...documents, ...spots, ...taken],
   });
 }
 
@@ -104,26 +106,31 @@ function fewOf(labels: readonly Label[]): Label[] {
   return labels.filter((label) => label.look === 'number' || kept.includes(label));
 }
 
-export const fadeIn = (focus: readonly string[] | undefined, part: string): number =>
-  Number(focus !== undefined && !focus.includes(part));
-
 /** Without room for the card in a corner, it shrinks to one line, and goes above the scene. */
 const isTight = ({ left, top, right, bottom }: Box): boolean => right - left < 740 || bottom - top < 520;
 
 /** The frame, and the camera that sees it. */
-export function sightOf(props: WorldProps): Sight & { frame: Frame; framing: Framing } {
+export function sightOf(props: WorldProps): {
+  frame: Frame;
+  framing: Framing;
+  camera: Camera;
+  glide: Glide | undefined;
+} {
   const frame = frameOf(props.script, props.scene, props.time);
   const whole = framingOf(frame, props);
   const isCovered = !frame.isOverview && !whole.isSmall && isTight(whole.bounds);
   const framing = isCovered ? framingOf(frame, props, 34) : whole;
-  const { glide } = props;
-  const camera = glide ? mixCameras(glide.from.camera, framing.camera, ease(glide.share)) : framing.camera;
-  return { frame, framing, camera, focus: frame.focus };
+  const glide = props.glide
+    ? { from: props.glide.from, to: framing.camera, share: ease(props.glide.share) }
+    : framing.glide;
+  return glide && glide.share < 1
+    ? { frame, framing, glide, camera: mixCameras(glide.from, glide.to, glide.share) }
+    : { frame, framing, glide: undefined, camera: framing.camera };
 }
 
 export function World(props: WorldProps): ComponentChildren {
-  const { script, scene, width, height, glide, onOpenDocument, onTouch } = props;
-  const { frame, framing, camera } = sightOf(props);
+  const { script, scene, width, height, onOpenDocument, onTouch } = props;
+  const { frame, framing, camera, glide } = sightOf(props);
   const { bounds, isSmall, key } = framing;
   const isCompact = isTight(bounds);
   const current = script.story.scenes.find(({ id, state }) => id === scene && state !== 'unreached');
@@ -142,26 +149,37 @@ export function World(props: WorldProps): ComponentChildren {
         right: width,
         bottom: height,
       };
-  const faded = glide ? between(glide.share, 0, 0.7) : 1;
-  const hasArrived = !glide || glide.share > 0.85;
   const rings = (current && onTouch ? handlesOf(script, current) : []).map((handle) => ({
     handle,
-    box: boxOfRing(handle, camera, bounds),
+    box: boxOfRing(handle, glide?.to ?? camera, bounds),
   }));
-  const fadeOf = (part: string): number =>
-    mix(fadeIn(glide?.from.focus, part), fadeIn(frame.focus, part), faded);
-  const sheets = sheetsOf({ layout: script.layout, state: frame.state, camera, fadeOf });
+  const canvas = glide ? canvasFor(glide, width, height) : { camera, width, height };
+  const { x, y, scale } = placementOf(canvas, camera);
+  const sheets = sheetsOf({
+    layout: script.layout,
+    state: frame.state,
+    camera: glide?.to ?? camera,
+    focus: frame.focus,
+  });
   const taken = [...(whole ? [card] : []), ...rings.map(({ box }) => box)];
   return (
-    <div class="world" data-small={isCompact ? '' : undefined}>
-      {sheets.map((sheet, index) => (
-        <svg key={index} class="world-scenery" width={width} height={height} aria-hidden="true">
-          <g transform={transformOf(camera)}>{sheet}</g>
-        </svg>
-      ))}
+    <div class="world" data-small={isCompact ? '' : undefined} data-gliding={glide && ''}>
+      <div class="world-canvas" style={glide && { transform: `translate(${x}px,${y}px) scale(${scale})` }}>
+        {sheets.map((sheet, index) => (
+          <svg
+            key={index}
+            class="world-scenery"
+            width={canvas.width}
+            height={canvas.height}
+            aria-hidden="true"
+          >
+            <g transform={transformOf(canvas.camera)}>{sheet}</g>
+          </svg>
+        ))}
+      </div>
       <svg key={scene} class="world-labels" width={width} height={height} aria-hidden="true">
-        {hasArrived && <Labels labels={labelsIn(frame, framing, taken)} />}
-        {hasArrived && key && <Key x={key.left} y={key.top} isSmall={isSmall} />}
+        {!glide && <Labels labels={labelsIn(frame, framing, taken)} />}
+        {!glide && key && <Key x={key.left} y={key.top} isSmall={isSmall} />}
       </svg>
       <div
         class="world-overlay"

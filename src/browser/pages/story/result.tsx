@@ -1,0 +1,40 @@
+/** What came of an intervention. A sentence has its place from the start, and appears when the picture gets there. */
+import { useComputed } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import type { StoryScene } from '../../../explain/story/story.ts';
+import type { Script } from '../../pictures/world/story/frame.ts';
+import { stopAfter } from '../../pictures/world/story/timeline.ts';
+import type { PageProps } from './page.ts';
+import { resultIn } from './words/interventions.ts';
+import { Words } from './words.tsx';
+
+interface Props extends PageProps {
+  readonly script: Script;
+  readonly scene: StoryScene;
+}
+
+export function Result({ page, script: { story, timeline }, scene }: Props): ComponentChildren {
+  const stop = useComputed(() => Math.floor(page.clock.time.value)).value;
+  const isEarly = (beat: string): boolean =>
+    page.telling.scene.value === scene.id && beat !== 'start' && stop < stopAfter(timeline, scene.id, beat);
+  const quote = story.verdict?.isIntended && story.verdict.quote;
+  return (
+    <>
+      <p>
+        {Object.entries(resultIn(story, scene)).map(
+          ([beat, text]) =>
+            text && (
+              <span key={text} class={isEarly(beat) ? 'upcoming' : undefined}>
+                <Words text={`${text} `} />
+              </span>
+            ),
+        )}
+      </p>
+      {quote && (
+        <pre tabIndex={0} class={isEarly('end') ? 'upcoming' : undefined}>
+          {quote}
+        </pre>
+      )}
+    </>
+  );
+}
