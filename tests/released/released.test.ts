@@ -27,5 +27,8 @@ test('no list was edited or deleted', () => {
   expect(Object.fromEntries(digests), 'add a line for a new release, but never change one').toEqual({
     'b396dbc.txt': '927ccabfeac131ae',
     '9a6b3e88.txt': 'd4bb2e295c91fa62',
+    '8d309067.txt': '6dfcaed2583a65f1',
+    'ec37a16e.txt': '35a263ef76a5b940',
+    '3221cb0f.txt': '1156f7f17e1e6fc3',
   });
 });
