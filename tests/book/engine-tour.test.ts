@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { steps } from '#engine';
-import { engineTour } from '../../src/build/book/engine-tour.ts';
+import { componentSizes, engineTour } from '../../src/build/book/engine-tour.ts';
 
 const tour = engineTour();
 const sources = tour.map(({ file }) => readFileSync(`src/engine/${file}`, 'utf8'));
@@ -23,4 +24,24 @@ test('the files have at most 4,000 lines in all', () => {
 test('a row with a function that its file lacks is an error', () => {
   const row = '| 14 Score | [scheduler/score.ts](scheduler/score.ts) | `syncPod` | Picks a node. |';
   expect(() => engineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
+});
+
+test('the headline run loads at most 33,000 lines, and the table of sizes is right within 500', () => {
+  const loaded = execFileSync(process.execPath, ['tests/book/headline-modules.ts'], {
+    encoding: 'utf8',
+  }).split('\n');
+  const linesIn = (patterns: string[], isLoaded: boolean): number =>
+    globSync(patterns, { cwd: 'src/engine' })
+      .filter(
+        (file) => !file.includes('generated') && loaded.includes(file.replaceAll('\\', '/')) === isLoaded,
+      )
+      .reduce((sum, file) => sum + readFileSync(`src/engine/${file}`, 'utf8').split('\n').length - 1, 0);
+  expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(33_000);
+  const sizes = componentSizes();
+  expect(sizes.flatMap(({ folders }) => folders)).toHaveLength(globSync('src/engine/*/').length);
+  for (const { name, folders, headlineLines, onDemandLines } of sizes) {
+    const patterns = folders.map((folder) => `${folder}/**/*.ts`);
+    expect(linesIn(patterns, true), name).toBeCloseTo(headlineLines, -3);
+    expect(linesIn(patterns, false), name).toBeCloseTo(onDemandLines, -3);
+  }
 });

@@ -1,4 +1,4 @@
-/** Reads the table in src/engine/README.md: the file and the function for each step. */
+/** Reads the tables in src/engine/README.md: each component's size, and the file and the function for each step. */
 import { readFileSync } from 'node:fs';
 
 export interface TourStop {
@@ -24,3 +24,22 @@ export function engineTour(readme: string = readFileSync('src/engine/README.md',
     return { step: Number(step), file, entry, summary, path: `source/${file}/#L${line}` };
   });
 }
+
+export interface ComponentSize {
+  readonly name: string;
+  readonly folders: readonly string[];
+  readonly headlineLines: number;
+  readonly onDemandLines: number;
+}
+
+const sizeRow = /^\| ([^|]+) \| `([^|]+)` \| ([\d,]+) \| ([\d,]+) \|\r?$/gm;
+
+export const componentSizes = (): ComponentSize[] =>
+  [...readFileSync('src/engine/README.md', 'utf8').matchAll(sizeRow)].map(
+    ([, name = '', folders = '', headline = '', onDemand = '']) => ({
+      name,
+      folders: folders.split('`, `'),
+      headlineLines: Number(headline.replace(',', '')),
+      onDemandLines: Number(onDemand.replace(',', '')),
+    }),
+  );
