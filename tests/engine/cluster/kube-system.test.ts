@@ -1,4 +1,4 @@
-/** The option `kubeSystem`. The messages are those that docs/evidence.md lists. */
+/** The option `kubeSystem`. docs/evidence.md says which real programs the messages come from. */
 import { describe, expect, test, vi } from 'vitest';
 import { Cluster, type ClusterOptions, host } from '#engine';
 
