@@ -12,4 +12,16 @@ export function wholeNumber(flag: string, text: string, min: number, max: number
   throw new UsageError(`${flag} must be a whole number from ${min} to ${max}, not "${text}".`);
 }
 
+export function oneOf<const Choice extends string>(
+  flag: string,
+  text: string,
+  choices: readonly Choice[],
+): Choice {
+  const choice = choices.find((each) => each === text);
+  if (choice) return choice;
+  throw new UsageError(
+    `${flag} must be ${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}, not "${text}".`,
+  );
+}
+
 export const parsePort = (text: string): number => wholeNumber('--port', text, 0, 65_535);

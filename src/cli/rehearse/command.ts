@@ -3,31 +3,42 @@ import { parseArgs } from 'node:util';
 import { BadInput } from '../../explain/manifest/bad-input.ts';
 import { rehearse } from '../../explain/rehearsal/rehearse.ts';
 import {
-  isFatal,
+  type Finding,
   NODES_MAX,
   type Report,
+  ranks,
   type Setup,
   START_SECONDS_MAX,
   sigterms,
+  urgencyOf,
   usualSetup,
   worstFirst,
 } from '../../explain/rehearsal/report.ts';
 import { reportText } from '../../explain/rehearsal/report-text.ts';
-import { wholeNumber } from '../arguments.ts';
+import type { Sources } from '../../explain/rehearsal/sources/sources.ts';
+import { oneOf, wholeNumber } from '../arguments.ts';
 import { surroundings } from '../surroundings.ts';
 import { UsageError } from '../user-error.ts';
-import { readSources, type Sources } from './files.ts';
+import { annotationOfError, annotationsOf, sarifOf, workflowCommandsOf } from './annotations.ts';
+import { readArguments } from './files.ts';
 
 export const help = `Usage: one-pod rehearse FILE... [OPTIONS]
 
 Applies a manifest to a simulated cluster, and tries a rollout, a drain of the
-nodes and the loss of a node. A FILE can be a folder, or "-" for stdin.
+nodes and the loss of a node. A FILE can be a folder, or "-" for stdin. A
+folder with a kustomization is built first, as with kubectl -k.
 
-Exits with 1 if a workload is stuck, blocked or unreachable, with 2 if the
-input can't be used, and otherwise with 0.
+Exits with 1 for a finding at the --fail-on level or above, with 2 if the input
+can't be used, and otherwise with 0. To accept a finding, annotate its workload
+with "one-pod/accept: RULE". Each finding names its rule.
 
 Options:
-  --json             Print the result as JSON
+  -n, --namespace NAME
+                     The namespace to apply to, as with kubectl
+  --fail-on LEVEL    "fatal" for stuck, blocked or unreachable (default),
+                     "outage", "depends" (on your app), or "quiet" for all
+  --format FORMAT    "text" (default), "json", "sarif" or "github"
+  --json             The same as --format json
   --nodes COUNT      The number of workers, up to ${NODES_MAX} (default: ${usualSetup.nodes})
   --start SECONDS    How long your app takes to start (default: ${usualSetup.startSeconds})
   --sigterm WHAT     On SIGTERM, your app "stops" listening (default), "lingers"
@@ -36,6 +47,9 @@ Options:
 
 const options = {
   json: { type: 'boolean' },
+  format: { type: 'string' },
+  namespace: { type: 'string', short: 'n' },
+  'fail-on': { type: 'string', default: 'fatal' },
   quick: { type: 'boolean' },
   nodes: { type: 'string', default: String(usualSetup.nodes) },
   start: { type: 'string', default: String(usualSetup.startSeconds) },
@@ -45,57 +59,106 @@ const options = {
 export async function run(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   if (positionals.length === 0) throw new UsageError('Name a file or a folder, or "-" for stdin.');
-  if (!Object.hasOwn(sigterms, values.sigterm))
-    throw new UsageError(`--sigterm must be stops, lingers or ignores, not "${values.sigterm}".`);
+  const { namespace, json } = values;
+  if (namespace && !/^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(namespace))
+    throw new UsageError(`--namespace must be a name like "my-team", not "${namespace}".`);
+  const format = oneOf('--format', values.format ?? (json ? 'json' : 'text'), [
+    'text',
+    'json',
+    'sarif',
+    'github',
+  ]);
+  if (json && format !== 'json') throw new UsageError('Use either --json or --format.');
+  const level = oneOf('--fail-on', values['fail-on'], ranks);
   const setup: Setup = {
     nodes: wholeNumber('--nodes', values.nodes, 1, NODES_MAX),
     startSeconds: wholeNumber('--start', values.start, 0, START_SECONDS_MAX),
-    sigterm: values.sigterm as Setup['sigterm'],
+    sigterm: oneOf('--sigterm', values.sigterm, Object.keys(sigterms) as Setup['sigterm'][]),
+    namespace,
   };
+  const fails = (finding: Finding): boolean =>
+    !finding.isAccepted && urgencyOf(finding) <= ranks.indexOf(level);
+  const annotate = format === 'sarif' ? sarifOf : format === 'github' ? workflowCommandsOf : undefined;
+  let sources: Sources | undefined;
   try {
-    const sources = await readSources(positionals);
-    const report = await rehearse(sources.text, setup, { isQuick: values.quick });
-    const { nameLine } = sources;
-    console.log(
-      values.json
-        ? JSON.stringify(jsonOf(report, sources), null, 2)
-        : printable(reportText(report, { site: surroundings.site, nameLine })),
-    );
-    return report.workloads.some(({ results }) => results.some(({ ending }) => isFatal(ending))) ? 1 : 0;
-  } catch (error) {
-    const { syscall, code, path, message } = error as NodeJS.ErrnoException;
-    if (!(error instanceof BadInput) && !syscall) throw error;
-    const quote = error instanceof BadInput && error.quote ? `\n${error.quote}` : '';
-    console.error(
-      printable(
-        `one-pod rehearse: ${code === 'ENOENT' ? `There's no file or folder ${path}.` : message}${quote}`,
-      ),
-    );
+    sources = await readArguments(positionals);
+    const report = withOverlays(await rehearse(sources.text, setup, { isQuick: values.quick }), sources);
+    const nameLine = lineNamer(sources);
+    if (annotate) console.log(printable(annotate(annotationsOf(report, sources, fails), caveatsOf(report))));
+    else if (format === 'json') console.log(JSON.stringify(jsonOf(report, nameLine), null, 2));
+    else console.log(printable(reportText(report, { site: surroundings.site, nameLine })));
+    return report.workloads.some(({ findings }) => findings.some(fails)) ? 1 : 0;
+  } catch (thrown) {
+    const error = asBadInput(thrown);
+    const place = sources && error.line ? `${lineNamer(sources)(error.line)}: ` : '';
+    if (annotate) console.log(printable(annotate([annotationOfError(error, sources)], [])));
+    // GitHub also reads commands from stderr, and the quote may have the manifest's own lines.
+    if (format !== 'github')
+      console.error(
+        printable(`one-pod rehearse: ${place}${error.message}${error.quote ? `\n${error.quote}` : ''}`),
+      );
     return 2;
   }
+}
+
+/** Throws the error again unless it's about the reader's files. */
+function asBadInput(error: unknown): BadInput {
+  if (error instanceof BadInput) return error;
+  const { syscall, code, path, message } = error as NodeJS.ErrnoException;
+  if (!syscall) throw error;
+  return new BadInput(code === 'ENOENT' ? `There's no file or folder ${path}.` : message);
 }
 
 /** A manifest's own lines could hold commands for the terminal. */
 const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd');
 
-function jsonOf(report: Report, { nameLine }: Sources): object {
+const lineNamer =
+  ({ locate }: Sources) =>
+  (number: number): string => {
+    const { file, line } = locate(number);
+    return `${file}:${line}`;
+  };
+
+const withOverlays = (report: Report, { overlays }: Sources): Report => ({
+  ...report,
+  assumptions: [
+    ...overlays.map(
+      (folder) => `We built \`${folder}\` with Kustomize. The quoted lines and the fixes show its output.`,
+    ),
+    ...report.assumptions,
+  ],
+});
+
+/** The assumptions, and what we didn't check. The text says the latter under each workload. */
+const caveatsOf = ({ assumptions, workloads }: Report): string[] => [
+  ...assumptions,
+  ...workloads.flatMap(({ kind, name, unchecked }) => (unchecked ? `${kind} \`${name}\`: ${unchecked}` : [])),
+];
+
+/** Version 1 is released, so it names each of its fields. */
+function jsonOf(report: Report, nameLine: (number: number) => string): object {
   const workloads = worstFirst(report).map(({ key, kind, name, results, findings }) => ({
     kind,
     namespace: key.split('/')[1],
     name,
     outcomes: Object.fromEntries(results.map(({ event, ending }) => [event, ending])),
     sentences: Object.fromEntries(results.map(({ event, sentence }) => [event, sentence])),
-    findings: findings.map(({ id, lines, fix, ...finding }) => ({
-      ...finding,
+    findings: findings.map(({ rank, title, text, step, events, lines, fix }) => ({
+      rank,
+      title,
+      text,
+      step,
+      events,
       lines: lines.map(({ number, text }) => ({ at: nameLine(number), text })),
       fix: fix && { title: fix.title, cost: fix.cost, diff: fix.diff },
     })),
   }));
+  const { nodes, startSeconds, sigterm } = report.setup;
   return {
     version: 1,
     outcomes: workloads[0]?.outcomes,
     workloads,
-    setup: report.setup,
-    assumptions: report.assumptions,
+    setup: { nodes, startSeconds, sigterm },
+    assumptions: caveatsOf(report),
   };
 }

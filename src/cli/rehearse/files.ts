@@ -1,73 +1,65 @@
-/** Reads files, folders and standard input as one manifest. */
-import { readdir, readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import { BadInput, checkSize } from '../../explain/manifest/bad-input.ts';
+/** Reads the files, the folders and the standard input that a command line names. */
+import { createReadStream } from 'node:fs';
+import { readdir, stat } from 'node:fs/promises';
+import { isAbsolute, join, relative, resolve, sep } from 'node:path';
+import type { Readable } from 'node:stream';
+import { checkSize } from '../../explain/manifest/bad-input.ts';
 import { textOfFiles } from '../../explain/manifest/file-text.ts';
-import { partsOf } from '../../explain/manifest/read.ts';
+import type { Disk } from '../../explain/rehearsal/sources/disk.ts';
+import {
+  filesOfFolder,
+  readSources,
+  type SourceFile,
+  type Sources,
+} from '../../explain/rehearsal/sources/sources.ts';
 
-export interface Sources {
-  readonly text: string;
-  /** Such as `app.yaml:12`. */
-  nameLine(number: number): string;
-}
+export const STDIN = 'stdin';
 
-/** Rejects with BadInput. */
-export async function readSources(paths: readonly string[]): Promise<Sources> {
-  const files: { name: string; firstLine: number; text: string }[] = [];
-  let [firstLine, size] = [1, 0];
-  for (const path of paths) {
-    const isFolder = path !== '-' && (await stat(path)).isDirectory();
-    for (const name of isFolder ? await manifestsIn(path) : [path]) {
-      const { text, parts } = await readOne(name);
-      // A folder may also have a kustomization, a chart's values or other settings.
-      const kinds = parts.map(({ value }) => Object(value).kind);
-      if (isFolder && !kinds.some((kind) => kind && kind !== 'Kustomization')) continue;
-      checkSize((size += text.length));
-      files.push({ name: name === '-' ? 'stdin' : name, firstLine, text });
-      firstLine += text.split('\n').length + 1;
-    }
-  }
-  if (files.length === 0) throw new BadInput(`There's no manifest in ${paths.join(', ')}.`);
-  return {
-    text: files.map(({ text }) => text).join('\n---\n'),
-    nameLine(number) {
-      const file = files.findLast((each) => each.firstLine <= number);
-      return `${file?.name}:${number - (file?.firstLine ?? 1) + 1}`;
+/** On Windows, `C:\shop` becomes `/C:/shop`. */
+const diskPath = (name: string): string => resolve(name).replaceAll(sep, '/').replace(/^\/?/, '/');
+const systemPath = (path: string): string => resolve(path.replace(/^\/(?=[a-z]:\/)/i, ''));
+
+/** Rejects with BadInput, or with the system's error. */
+export async function readArguments(names: readonly string[]): Promise<Sources> {
+  const files: SourceFile[] = [];
+  for (const name of names)
+    if (name === '-') files.push({ path: STDIN, isFromFolder: false });
+    else if ((await stat(name)).isDirectory())
+      files.push(...filesOfFolder(diskPath(name), (await filesBelow(name)).map(diskPath)));
+    else files.push({ path: diskPath(name), isFromFolder: false });
+  const disk: Disk = {
+    async read(path) {
+      if (path === STDIN) return textOf(process.stdin);
+      const found = await stat(systemPath(path)).catch(() => undefined);
+      return found && !found.isDirectory() ? textOf(createReadStream(systemPath(path))) : undefined;
+    },
+    nameOf(path) {
+      if (path === STDIN) return STDIN;
+      const typed = names.find((name) => diskPath(name) === path);
+      return typed ?? (names.some(isAbsolute) ? systemPath(path) : relative('.', systemPath(path)) || '.');
     },
   };
+  return readSources(disk, files);
 }
 
-async function manifestsIn(folder: string): Promise<string[]> {
+async function filesBelow(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { withFileTypes: true });
   const found: string[] = [];
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) found.push(...(await manifestsIn(path)));
-    else if (/\.(?:ya?ml|json)$/i.test(entry.name)) found.push(path);
+    found.push(...(entry.isDirectory() ? await filesBelow(path) : [path]));
   }
   return found;
 }
 
-async function readOne(name: string): Promise<ReturnType<typeof partsOf>> {
-  try {
-    // In UTF-16, a character takes two bytes.
-    if (name !== '-') checkSize((await stat(name)).size / 2);
-    const chunks = name === '-' ? await standardInput() : [await readFile(name)];
-    return partsOf(await textOfFiles([new Blob(chunks)]));
-  } catch (error) {
-    throw error instanceof BadInput
-      ? new BadInput(`${name === '-' ? 'stdin' : name}: ${error.message}`, error.quote)
-      : error;
-  }
-}
-
-async function standardInput(): Promise<Buffer<ArrayBuffer>[]> {
+async function textOf(stream: Readable): Promise<string> {
   const chunks: Buffer<ArrayBuffer>[] = [];
   let size = 0;
-  for await (const chunk of process.stdin) {
+  for await (const chunk of stream) {
+    // In UTF-16, a character takes two bytes.
     checkSize((size += chunk.length) / 2);
     chunks.push(chunk);
   }
-  return chunks;
+  return textOfFiles([new Blob(chunks)]);
 }

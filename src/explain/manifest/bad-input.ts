@@ -13,10 +13,13 @@ export interface Problem {
 
 export class BadInput extends Error implements Problem {
   readonly quote: string | undefined;
+  /** The manifest's line with the mistake, counted from 1. */
+  readonly line: number | undefined;
 
-  constructor(message: string, quote?: string) {
+  constructor(message: string, quote?: string, line?: number) {
     super(message);
     this.quote = quote;
+    this.line = line;
   }
 }
 

@@ -110,10 +110,16 @@ export function classesFor(
     );
     return storageClass(
       name,
-      isShared ? SHARED_FOLDERS : provisioner,
+      isShared ? SHARED_FOLDERS : (provisionerNamedIn(name) ?? provisioner),
       needsDefault && name === DEFAULT_CLASS,
     );
   });
+}
+
+/** A class called `nfs-client` or `local-path` has no disks to attach. */
+function provisionerNamedIn(name: string): string | undefined {
+  if (/nfs|efs|cephfs|file|smb|gluster|\bnas\b/.test(name)) return SHARED_FOLDERS;
+  return /local|host-?path|lvm|manual/.test(name) ? 'rancher.io/local-path' : undefined;
 }
 
 const storageClass = (name: string, provisioner: string, isDefault = false): StandIn => ({

@@ -51,6 +51,8 @@ export interface Fleet {
   readonly pods: readonly FleetPod[];
   /** Why the API server rejects the next Pod. */
   readonly rejection: string | undefined;
+  /** Only in a rehearsal: other workloads have ready Pods behind the same Service, as they do for a canary. */
+  readonly hasReadyPeers?: boolean;
 }
 
 export const workloadKey = ({ kind, metadata }: Pick<KubeObject, 'kind' | 'metadata'>): string =>

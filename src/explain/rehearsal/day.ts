@@ -3,12 +3,15 @@
 import type { Cause } from '../why/causes/cause.ts';
 import { busiestNode } from './commands.ts';
 import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './events.ts';
-import { type Fault, faultOf, sideFaultOf, warningsOf } from './faults.ts';
-import type { Plan, Subject } from './plan.ts';
-import { type EventName, type EventResult, eventNames, isFatal } from './report.ts';
+import type { Fault } from './fault.ts';
+import { faultOf, sideFaultOf, unnoticedFaultOf, warningsOf } from './faults.ts';
+import { hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
+import { type Plan, planOf, type Subject } from './plan.ts';
+import { type Ending, type EventName, type EventResult, eventNames, isFatal } from './report.ts';
 import { sentenceOf } from './sentences.ts';
 import { shotsOf } from './shots.ts';
 import { Stage } from './stage.ts';
+import { claimsOf, waitsForDisk } from './unlucky-node.ts';
 
 export interface Entry {
   readonly key: string;
@@ -27,11 +30,16 @@ export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}
   const day: Day = { entries: [], refused: [] };
   const skip = ({ key }: Subject, event: EventName, sentence: string): void =>
     void day.entries.push({ key, result: { event, ending: null, sentence, shots: [] }, faults: [] });
+  const unlucky = await unluckyEntries(plan);
+  const unluckyEntry = ({ key }: Subject, event: EventName): Entry | undefined =>
+    unlucky.find((entry) => entry.key === key && entry.result.event === event);
   const play = async (event: EventName, act: typeof start, stage: Stage, subjects: readonly Subject[]) => {
     if (subjects.length > 0)
       await act(stage, subjects, async (subject, ending) => {
-        const cause = ending === 'ok' ? undefined : await stage.causeOf(subject);
-        day.entries.push(entryOf({ stage, subject, event, ending, cause, takes: stage.takesOf(subject) }));
+        day.entries.push(
+          (!isFatal(ending) && unluckyEntry(subject, event)) ||
+            (await entryOf(stage, subject, event, ending)),
+        );
       });
     onEvent(day);
   };
@@ -45,7 +53,7 @@ export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}
   const first = new Stage(plan);
   await play('start', start, first, plan.subjects);
   day.refused = first.refused;
-  const running = plan.subjects.filter((each) => first.isWhole(each));
+  const running = plan.subjects.filter((each) => first.isWhole(each) && !unluckyEntry(each, 'start'));
   const victims = new Map(running.map((each) => [each, busiestNode(first.fleetOf(each))]));
   for (const subject of plan.subjects) {
     const reason = withoutRollout(subject);
@@ -71,13 +79,41 @@ export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}
   return day;
 }
 
-function entryOf(played: Played): Entry {
-  const { event, subject } = played;
+/** The starts and rollouts that get stuck if the scheduler picks another node than the one that has the disk. */
+async function unluckyEntries({ manifest, setup, subjects }: Plan): Promise<Entry[]> {
+  const hasClaim = (subject: Subject): boolean => claimsOf(subject).length > 0;
+  if (setup.nodes === 1 || !subjects.some(hasClaim)) return [];
+  const stage = new Stage(planOf(manifest.text, setup, { isUnlucky: true }));
+  const entries: Entry[] = [];
+  const play = (event: EventName, act: typeof start, tried: readonly Subject[]): Promise<void> =>
+    act(stage, tried, async (subject, ending) => {
+      if (ending === 'stuck' && waitsForDisk(stage.fleetOf(subject)))
+        entries.push(await entryOf(stage, subject, event, ending));
+    });
+  const claiming = stage.plan.subjects.filter(hasClaim);
+  await play('start', start, claiming);
+  stage.begin();
+  await play(
+    'rollout',
+    rollout,
+    claiming.filter((each) => stage.isWhole(each) && !withoutRollout(each)),
+  );
+  return entries;
+}
+
+async function entryOf(stage: Stage, subject: Subject, event: EventName, ending: Ending): Promise<Entry> {
+  const cause = ending === 'ok' ? undefined : await stage.causeOf(subject);
+  const played: Played = { stage, subject, event, ending, cause, takes: stage.takesOf(subject) };
   const doubt = doubtAbout(played);
   const sentence = doubt ? `We can't tell. ${doubt}` : sentenceOf(played);
-  const result = { event, ending: doubt ? null : played.ending, sentence, shots: shotsOf(played, sentence) };
-  const faults = doubt ? [] : [faultOf(played), sideFaultOf(played)].flatMap((fault) => fault ?? []);
-  return { key: subject.key, result, faults: [...faults, ...warningsOf(played)] };
+  const faults = [
+    ...(doubt ? [] : [faultOf(played), sideFaultOf(played)]),
+    unnoticedFaultOf(played),
+    ...warningsOf(played),
+  ].flatMap((fault) => fault ?? []);
+  const shots = shotsOf(played, sentence, faults[0]?.idleBudget);
+  const result = { event, ending: doubt ? null : played.ending, sentence, shots };
+  return { key: subject.key, result, faults };
 }
 
 const dependsOnCluster = ({ kind, blame }: Cause): boolean =>
@@ -88,6 +124,7 @@ function doubtAbout(played: Played): string | undefined {
   if (played.ending === 'stuck' && played.cause && dependsOnCluster(played.cause)) return played.cause.text;
   const unknown = played.subject.unknowns[played.event];
   if (unknown && !isFatal(played.ending)) return unknown;
+  if (trustsCommandProbe(played)) return "It depends on your probe's command, which we can't run.";
   const hasUnknownHook = played.subject.containers.some(({ container: { lifecycle } }) => {
     const hook = lifecycle?.preStop;
     return hook && !/\bsleep\b/.test(JSON.stringify(hook));
@@ -96,3 +133,12 @@ function doubtAbout(played: Played): string | undefined {
     ? "It depends on your preStop hook, which we can't run."
     : undefined;
 }
+
+/** A stand-in passes an `exec` probe even before it listens, which the real app may not. */
+const trustsCommandProbe = ({ subject, ending, takes }: Played): boolean =>
+  (ending === 'outage' || ending === 'loses-requests') &&
+  subject.containers.some(
+    ({ container }) => container.readinessProbe?.exec || container.startupProbe?.exec,
+  ) &&
+  microsWhile(takes, hasEarlyPod) > 0 &&
+  microsWhile(takes, hasOutage) === 0;

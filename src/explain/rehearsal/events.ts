@@ -1,7 +1,7 @@
 import type { Mismatch } from '../manifest/mismatch.ts';
 import type { Cause } from '../why/causes/cause.ts';
 import { busiestNode, drainTurn, rolloutCommand } from './commands.ts';
-import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
+import { hasDeadRoute, hasNoListener, hasOutage, microsWhile } from './measures.ts';
 import type { Subject } from './plan.ts';
 import type { Ending, EventName } from './report.ts';
 import { readyPods, type Stage, type Take } from './stage.ts';
@@ -20,7 +20,7 @@ export interface Played {
 type Tell = (subject: Subject, ending: Ending) => Promise<void> | void;
 type Play = (stage: Stage, subjects: readonly Subject[], tell: Tell) => Promise<void>;
 
-/** In seconds. Noticing a dead node takes 50, and a disk or a quota is released about 6 minutes after the eviction. */
+/** In seconds. Noticing a dead node takes 50, and a quota is released about 6 minutes after the eviction. */
 const NOTICED = 60;
 const USUAL_TOLERATION = 300;
 const RELEASED = 480;
@@ -28,8 +28,6 @@ const RELEASED = 480;
 export const start: Play = async (stage, subjects, tell) => {
   await stage.apply();
   await stage.until(() => subjects.every((each) => stage.isWhole(each)));
-  // Without a readiness probe, a Pod is ready before its app listens.
-  await stage.cluster.sleep(`${stage.plan.setup.startSeconds}s`);
   // An autoscaler says what it lacks once it has seen the Pods' metrics.
   if (subjects.some(({ autoscaler }) => autoscaler)) await stage.cluster.sleep('45s');
   for (const subject of subjects)
@@ -59,6 +57,8 @@ function smoothness(stage: Stage, subject: Subject): Ending {
   if (microsWhile(takes, hasOutage) > 0) return 'outage';
   // If the Service never worked, the first start has said so.
   const hasWorked = takes[0] && !hasDeadRoute(takes[0].fleet);
+  if (hasWorked && stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasNoListener) > 0)
+    return 'outage';
   return hasWorked && microsWhile(takes, hasDeadRoute) > 0 ? 'loses-requests' : 'ok';
 }
 

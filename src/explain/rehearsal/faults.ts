@@ -9,16 +9,13 @@ import { type Cause, cause, withBestFix } from '../why/causes/cause.ts';
 import { missingRequestIn } from '../why/messages/clues.ts';
 import { code, count } from '../words.ts';
 import { deadEndOf, type Played } from './events.ts';
-import { hasDeadRoute, microsWhile } from './measures.ts';
+import type { Fault } from './fault.ts';
+import { hasDeadRoute, hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
 import type { Autoscaler } from './plan.ts';
+import { impatientProbe, readyTooEarly } from './probe-faults.ts';
 import * as remedies from './remedies.ts';
-import { field, type Remedy, strategyOf } from './remedies.ts';
-import type { Finding } from './report.ts';
-
-export interface Fault extends Pick<Finding, 'id' | 'rank' | 'title' | 'text' | 'step'> {
-  readonly places: readonly Place[];
-  readonly remedies: readonly Remedy[];
-}
+import { field, strategyOf } from './remedies.ts';
+import { sharesFolder } from './volumes.ts';
 
 const replicasOf = ({ subject }: Played): Place =>
   subject.autoscaler
@@ -26,10 +23,17 @@ const replicasOf = ({ subject }: Played): Place =>
     : field(subject.document, 'spec.replicas');
 
 export function faultOf(played: Played): Fault | undefined {
-  const { ending, event, stage, subject } = played;
+  const { ending, event, stage, subject, takes } = played;
+  if (ending === 'stuck' && stage.killedByProbe(subject)) return impatientProbe(played);
   if (ending === 'unreachable') return unreachable(played);
   if (ending === 'stuck') return stuck(played);
   if (ending === 'blocked') return blocked(played);
+  const isEarly = stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasEarlyPod) > 0;
+  if (
+    isEarly &&
+    (ending === 'loses-requests' || (ending === 'outage' && microsWhile(takes, hasOutage) === 0))
+  )
+    return readyTooEarly(played);
   if (ending === 'loses-requests')
     return stage.wanted(subject) === 1 ? quiet('race', 'A rollout can lose a few requests.') : losing(played);
   const isDown = ending === 'never-recovers' || (ending === 'outage' && event !== 'rollout');
@@ -65,11 +69,13 @@ function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
 function unreachable({ stage, subject }: Played): Fault | undefined {
   const end = deadEndOf(stage, subject);
   if (!end) return undefined;
-  const [{ document, path }] = end.places;
+  const [{ document }] = end.places;
   const [service] = subject.services.find(([, index]) => index === document) ?? [];
-  const ofPort = service ? remedies.declaredPort(subject, service, document, Number(path[2])) : [];
+  const ofPort = service ? remedies.probedPort(subject, service, document) : [];
   const own =
-    end.kind === 'not selected' ? [remedies.selectPods(subject, document, 'spec.selector')] : ofPort;
+    end.kind === 'not selected'
+      ? remedies.selectPods(stage.plan, subject, field(document, 'spec.selector'))
+      : ofPort;
   return { ...faultFrom(end, 'fatal'), remedies: own };
 }
 
@@ -152,7 +158,7 @@ function blocked(played: Played): Fault {
   const obstacle = played.cause && faultFrom(played.cause, 'fatal');
   const isSingle = stage.wanted(subject) === 1;
   const second = isSingle ? remedies.secondReplica(subject) : [];
-  const looser = remedies.oneAtATime(first.document);
+  const looser = remedies.oneAtATime(subject, first.document);
   return {
     ...common,
     id: 'budget',
@@ -161,9 +167,7 @@ function blocked(played: Played): Fault {
       ? `The drain waits for a replacement that can't start. ${obstacle.title} ${obstacle.text}`
       : "So it refuses every eviction, and the node can't be emptied for an upgrade.",
     places: [replicasOf(played), ...first.limits, ...(obstacle?.places ?? [])],
-    remedies: isSingle
-      ? [...second, { ...looser, cost: 'Each drain has an outage.', settlesFor: 'outage' }]
-      : [looser],
+    remedies: [...second, ...looser],
   };
 }
 
@@ -171,8 +175,11 @@ function allAtOnce(played: Played): Fault {
   const { subject } = played;
   const isRecreate =
     (subject.workload.spec as { strategy?: { type?: string } }).strategy?.type === 'Recreate';
-  // One replica with a disk has no other choice.
-  if (remedies.sharesDisk(subject) && played.stage.wanted(subject) === 1)
+  // For a database or a worker that must not run twice, stopping first is the point.
+  if (
+    (sharesFolder(subject) || remedies.isDatabase(subject) || !remedies.takesRequests(subject)) &&
+    played.stage.wanted(subject) === 1
+  )
     return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
   return {
     id: 'strategy',
@@ -203,20 +210,25 @@ function unprotected(played: Played): Fault {
       ...common,
       title: 'The budget lets every Pod go.',
       places: [replicasOf(played), ...own.limits],
-      remedies: [remedies.oneAtATime(own.document)],
+      remedies: remedies.oneAtATime(subject, own.document),
     };
   if (!idle)
     return {
       ...common,
       title: 'No budget makes the drain wait.',
       places: [replicasOf(played)],
-      remedies: [remedies.newBudget(subject)],
+      remedies: remedies.newBudget(played.stage.plan, subject),
     };
   return {
     ...common,
     title: `The budget ${code(idle.budget.metadata.name)} selects no Pod.`,
     places: [field(subject.document, 'spec.template.metadata.labels'), field(idle.document, 'spec.selector')],
-    remedies: [remedies.selectPods(subject, idle.document, 'spec.selector.matchLabels')],
+    remedies: remedies.selectPods(
+      played.stage.plan,
+      subject,
+      field(idle.document, 'spec.selector.matchLabels'),
+    ),
+    idleBudget: idle.budget.metadata.name,
   };
 }
 
@@ -235,19 +247,28 @@ function together(played: Played): Fault {
       subject.at('nodeName'),
       subject.at('volumes'),
     ],
-    remedies: subject.spec.topologySpreadConstraints ? [] : [remedies.spreadOut(subject)],
+    remedies: remedies.spreadOut(subject),
   };
 }
 
 function lost(played: Played): Fault {
   const { subject, stage } = played;
-  if (subject.kind === 'StatefulSet')
-    return quiet('stateful', "A StatefulSet's Pod on a dead node isn't replaced until you delete the node.");
+  const isDown = hasOutage(stage.fleetOf(subject));
+  if (subject.kind === 'StatefulSet') {
+    const hasDisk = Boolean(subject.workload.spec?.volumeClaimTemplates?.length) || sharesFolder(subject);
+    return {
+      id: 'stateful',
+      rank: isDown ? 'outage' : 'quiet',
+      title: "A StatefulSet's Pod on a dead node isn't replaced until you step in.",
+      text: `If the node is off for good, delete its Node, give it the taint \`node.kubernetes.io/out-of-service\`, or delete the Pod with \`--force\`.${hasDisk ? ' With a zonal disk, the new Pod also needs another node in that zone.' : ''}`,
+      step: 28,
+      places: [field(subject.document, 'kind'), replicasOf(played)],
+      remedies: [],
+    };
+  }
   if (subject.kind === 'Pod') return quiet('bare', 'Nothing replaces a bare Pod.');
   const obstacle =
     played.cause && played.cause.kind !== 'node not ready' ? faultFrom(played.cause, 'outage') : undefined;
-  if (obstacle && stage.wanted(subject) === 1)
-    return quiet('stranded', `After a node dies, it stays down. ${obstacle.title}`);
   return {
     id: 'stranded',
     rank: 'outage',
@@ -259,25 +280,12 @@ function lost(played: Played): Fault {
   };
 }
 
-function losing({ subject, takes, stage }: Played): Fault {
+function losing({ subject, takes }: Played): Fault {
   const window = `In this run, that added up to ${timeWords(microsWhile(takes, hasDeadRoute))}.`;
   const apps = subject.containers.filter(({ isInit }) => !isInit);
   const places = apps.flatMap(({ place }) =>
     [['name'], ['lifecycle', 'preStop']].map((path) => ({ ...place, path: [...place.path, ...path] })),
   );
-  const isEarly = takes.some(({ fleet }) =>
-    fleet.pods.some(({ state, requests }) => state === 'ready' && requests === 'failed'),
-  );
-  if (isEarly && stage.plan.setup.startSeconds > 0)
-    return {
-      id: 'early',
-      rank: 'depends',
-      title: 'A Pod gets requests before its app listens.',
-      text: `Without a readiness probe, it counts as ready once its container runs. ${window}`,
-      step: 23,
-      places,
-      remedies: [],
-    };
   return {
     id: 'race',
     rank: 'depends',
@@ -344,5 +352,29 @@ function slowHook({ stage, subject, takes }: Played): Fault | undefined {
       { ...late.place, path: [...late.place.path, 'lifecycle', 'preStop'] },
     ],
     remedies: [remedies.longerGrace(subject, sleep + 30)],
+  };
+}
+
+/** Faults that a stand-in survives, because it has no data and starts on time. */
+export function unnoticedFaultOf(played: Played): Fault | undefined {
+  if (played.event === 'drain') return dataLeftBehind(played);
+  return played.event === 'start' && played.ending !== 'stuck' ? impatientProbe(played) : undefined;
+}
+
+function dataLeftBehind({ subject: { nodeData, spec }, takes }: Played): Fault | undefined {
+  const nodes = new Set(takes.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
+  if (!nodeData || nodes.size < 2) return undefined;
+  // All our nodes get the labels that a Pod asks for, but only one of the reader's may have them.
+  const picksNodes =
+    Object.keys(spec.nodeSelector ?? {}).some((key) => !/kubernetes\.io\/(?:os|arch)$/.test(key)) ||
+    spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  return {
+    id: 'host path',
+    rank: picksNodes ? 'depends' : 'outage',
+    title: `A drain moves the Pod away from its data in ${code(nodeData.path)}.`,
+    text: `A \`hostPath\` is a folder on one node, so the new Pod starts on another node without the old one's files. That's fine if ${picksNodes ? 'only one node has the labels that it asks for' : 'all your nodes mount the same storage there'}.`,
+    step: 28,
+    places: [nodeData.place],
+    remedies: [],
   };
 }

@@ -2,6 +2,7 @@
 import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
+import { resourceTypes } from '../../engine/kubectl/resource/resources.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
 import { type Fit, fitCluster } from '../manifest/fit.ts';
 import { lateLabels } from '../manifest/late-labels.ts';
@@ -15,6 +16,9 @@ import { isHelmHook } from '../manifest/workloads.ts';
 import { workloadKey } from '../questions/fleet.ts';
 import { code } from '../words.ts';
 import { type EventName, type Setup, sigterms } from './report.ts';
+import { uncheckedWorkloads } from './unchecked.ts';
+import { claimsOf } from './unlucky-node.ts';
+import { type NodeData, nodeDataOf } from './volumes.ts';
 
 export interface Autoscaler extends KubeObject {
   readonly spec?: {
@@ -31,6 +35,9 @@ export interface Subject extends Template {
   readonly name: string;
   /** The Services that select it, or that are meant to. Each has its document's index. */
   readonly services: readonly (readonly [Service, number])[];
+  /** The keys of the workloads that answer its requests while it's down, as the stable Pods do for a canary. */
+  readonly peers: readonly string[];
+  readonly nodeData: NodeData | undefined;
   readonly autoscaler: readonly [Autoscaler, number] | undefined;
   /** For the events that depend on a label that the app may add while it runs, a sentence that says so. */
   readonly unknowns: Readonly<Partial<Record<EventName, string | undefined>>>;
@@ -42,6 +49,8 @@ export interface Plan {
   readonly subjects: readonly Subject[];
   readonly fit: Fit;
   readonly mismatches: readonly Mismatch[];
+  /** All nodes are in one zone, and the scheduler separates Pods that share a disk. */
+  readonly isUnlucky: boolean;
   readonly assumptions: readonly string[];
 }
 
@@ -55,8 +64,8 @@ const keepsRunning = ({ workload, spec, containers, replicas }: Template): boole
     containers.some(({ container }) => container.ports?.length));
 
 /** Throws BadInput if there's nothing to rehearse. */
-export function planOf(text: string, setup: Setup): Plan {
-  const manifest = readManifest(text);
+export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): Plan {
+  const manifest = inNamespace(readManifest(text), setup.namespace);
   const { objects } = manifest;
   const templates = templatesOf(objects);
   // If an object is there twice, kubectl applies the second one over the first.
@@ -74,7 +83,11 @@ export function planOf(text: string, setup: Setup): Plan {
       `That asks for more than ${REPLICAS_MAX} Pods, which is the limit. Try fewer replicas.`,
     );
 
-  const fit = fitCluster(objects, { workers: setup.nodes, zones: 3, provisioner: ZONAL_DISKS });
+  const fit = fitCluster(objects, {
+    workers: setup.nodes,
+    zones: isUnlucky ? 1 : 3,
+    provisioner: ZONAL_DISKS,
+  });
   // As on a managed cluster, there are only workers. A control-plane node would count as a domain for spreading.
   const needsControlPlane = templates.some(({ spec: { nodeSelector, affinity } }) =>
     /node-role\.kubernetes\.io\/(?:control-plane|master)"(?!,"operator":"DoesNot)/.test(
@@ -97,17 +110,56 @@ export function planOf(text: string, setup: Setup): Plan {
     ...(fit.objects.some(({ provisioner }) => provisioner === ZONAL_DISKS)
       ? ["A new volume for one node is a cloud's disk, which can't leave its zone."]
       : []),
+    ...(setup.nodes > 1 && subjects.some((each) => claimsOf(each).length > 0)
+      ? [
+          "A zone can have several nodes. So we also tried the start and the rollout in one zone, with the scheduler's unluckiest pick for each disk.",
+        ]
+      : []),
+    ...uncheckedWorkloads(templates, [...running.values()]),
     ...(needsControlPlane ? ["Besides the workers, there's one control-plane node."] : []),
   ];
-  const mismatches = mismatchesOf(objects);
   return {
     manifest,
     setup,
     subjects,
-    mismatches,
+    mismatches: mismatchesOf(objects),
     assumptions,
+    isUnlucky,
     fit: { ...fit, options: { nodes, standIns } },
   };
+}
+
+/** Gives the objects the namespace that `kubectl apply --namespace` will. The text stays as it is. */
+function inNamespace(manifest: Manifest, namespace: string | undefined): Manifest {
+  if (!namespace) return manifest;
+  const objects = manifest.objects.map((object) =>
+    object.metadata.namespace ||
+    resourceTypes.some(({ kind, namespaced }) => kind === object.kind && !namespaced)
+      ? object
+      : { ...object, metadata: { ...object.metadata, namespace } },
+  );
+  return { ...manifest, objects };
+}
+
+/** A worker that only has the same labels can't answer for a server, and one canary can't answer for ten Pods. */
+function peersOf(
+  template: Template,
+  services: Subject['services'],
+  templates: readonly Template[],
+): string[] {
+  const portsOf = ({ containers }: Template): number[] =>
+    containers.flatMap(({ container }) => container.ports?.map((port) => port.containerPort) ?? []);
+  const ports = portsOf(template);
+  const peers = templates.filter(
+    (other) =>
+      workloadKey(other.workload) !== workloadKey(template.workload) &&
+      keepsRunning(other) &&
+      (ports.length === 0 || portsOf(other).some((port) => ports.includes(port))) &&
+      services.length > 0 &&
+      services.every(([service]) => selectedBy(service, service.spec?.selector ?? {}, [other]).length > 0),
+  );
+  const replicas = peers.reduce((sum, each) => sum + each.replicas, 0);
+  return replicas >= template.replicas ? peers.map(({ workload }) => workloadKey(workload)) : [];
 }
 
 function subjectOf(
@@ -149,6 +201,8 @@ function subjectOf(
     kind,
     name: String(metadata.name),
     services,
+    peers: peersOf(template, services, templates),
+    nodeData: kind === 'DaemonSet' ? undefined : nodeDataOf(template, objects),
     autoscaler,
     unknowns,
   };

@@ -5,6 +5,12 @@ import type { Line } from './report.ts';
 
 const LINES_OF_A_FIELD = 6;
 
+/** The line of the last field that the manifest has. */
+export function blamedLine(manifest: Manifest, places: readonly Place[]): number {
+  const place = places.findLast((each) => valueAt(manifest.objects, each) !== undefined);
+  return (place && lineOf(manifest, place)) ?? 1;
+}
+
 /** Each field that the manifest has, with the start of what's nested in it. */
 export function quotedLines(manifest: Manifest, places: readonly Place[]): Line[] {
   const lines = manifest.text.split('\n');

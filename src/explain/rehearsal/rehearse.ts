@@ -12,11 +12,11 @@ import { BadInput } from '../manifest/bad-input.ts';
 import { count } from '../words.ts';
 import { type Day, type Entry, playDay } from './day.ts';
 import { edited } from './edit.ts';
-import type { Fault } from './faults.ts';
-import { type Plan, planOf } from './plan.ts';
-import { quotedLines } from './quoted-lines.ts';
+import { type Plan, planOf, type Subject } from './plan.ts';
+import { blamedLine, quotedLines } from './quoted-lines.ts';
 import type { Remedy } from './remedies.ts';
 import {
+  ACCEPT_ANNOTATION,
   appWords,
   badness,
   type EventResult,
@@ -25,9 +25,11 @@ import {
   type Fix,
   isFatal,
   type Report,
+  ruleOf,
   type Setup,
   urgencyOf,
 } from './report.ts';
+import { uncheckedRequests } from './unchecked.ts';
 
 /** A liveness probe with the default settings allows 20 seconds. */
 const SLOW_START_SECONDS = 15;
@@ -62,17 +64,22 @@ async function run(
   const otherSetup = contrastTo(plan.setup);
   let other: Day | undefined;
   const report = (day: Day, stage: Report['stage']): Report => {
-    const workloads = plan.subjects.map(({ key, kind, name, services }) => {
+    const workloads = plan.subjects.map((subject) => {
+      const { key, kind, name, services } = subject;
       const entries = eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
       const results = entries.map(({ result }) =>
         other ? scoped(result, entryIn(other, key, result.event)?.result, otherSetup) : result,
       );
-      const findings = findingsOf(plan, entries, other).map((finding) => {
+      const findings = findingsOf(plan, subject, entries, other).map((finding) => {
         const fix = fixes.get(`${key} ${finding.id}`);
         return fix ? { ...finding, fix } : finding;
       });
       const service = services.find(([{ spec }]) => spec?.clusterIP !== 'None')?.[0].metadata.name;
-      return { key, kind, name, service, results, findings };
+      const unchecked = uncheckedRequests(
+        subject,
+        services.map(([each]) => each),
+      );
+      return { key, kind, name, service, results, findings, unchecked };
     });
     const left = day.refused
       .slice(0, 3)
@@ -93,6 +100,7 @@ async function run(
   other = await playDay(planOf(plan.manifest.text, otherSetup));
   const open = report(day, 'fixes')
     .workloads.flatMap(({ key, findings }) => findings.map((finding) => ({ key, finding })))
+    .filter(({ finding }) => !finding.isAccepted)
     .sort((a, b) => urgencyOf(a.finding) - urgencyOf(b.finding));
   const candidates = open.flatMap(({ key, finding }) => {
     const fault = day.entries
@@ -112,8 +120,8 @@ async function run(
 const entryIn = ({ entries }: Day, key: string, event: string): Entry | undefined =>
   entries.find((entry) => entry.key === key && entry.result.event === event);
 
-const contrastTo = ({ nodes, startSeconds, sigterm }: Setup): Setup => ({
-  nodes,
+const contrastTo = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
+  ...cluster,
   startSeconds: startSeconds > 0 ? 0 : SLOW_START_SECONDS,
   sigterm: sigterm === 'stops' ? 'lingers' : 'stops',
 });
@@ -124,25 +132,59 @@ function scoped(result: EventResult, other: EventResult | undefined, setup: Setu
     other.ending === result.ending
       ? `It ends the same way for a fast and a slow app, on ${count(setup.nodes, 'node')}.`
       : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
-  return { ...result, scope, dependsOnApp: other.ending !== result.ending };
+  return {
+    ...result,
+    scope,
+    dependsOnApp: other.ending !== result.ending,
+    isWorseForOtherApp: badness(other.ending) > badness(result.ending),
+  };
 }
 
-/** A fault that shows in several events is one finding. An outage that another app doesn't have ranks lower. */
-function findingsOf({ manifest }: Plan, entries: readonly Entry[], other: Day | undefined): Finding[] {
-  const findings = new Map<string, Finding>();
-  for (const { key, result, faults } of entries)
-    for (const { places, remedies, ...fault } of faults satisfies readonly Fault[]) {
-      const second = other && entryIn(other, key, result.event)?.result.ending;
-      const rank = fault.rank === 'outage' && second && second !== result.ending ? 'depends' : fault.rank;
-      const known = findings.get(fault.id) ?? {
-        ...fault,
-        rank,
-        events: [],
+/** A fault that shows in several events is one finding, with the words of the worst one. */
+function findingsOf(
+  { manifest, setup }: Plan,
+  subject: Subject,
+  entries: readonly Entry[],
+  other: Day | undefined,
+): Finding[] {
+  const sightings = entries.flatMap(({ key, result: { event, ending }, faults }) => {
+    const second = other && entryIn(other, key, event);
+    // An outage that the other app avoids is only a warning, unless the reader has said how slowly theirs starts.
+    const isAvoidable =
+      setup.startSeconds === 0 &&
+      ending === 'outage' &&
+      second?.result.ending &&
+      badness(second.result.ending) < badness(ending);
+    // What's only fatal for the other app, such as an impatient liveness probe, is a warning too.
+    const risks =
+      ending && !isFatal(ending) ? (second?.faults.filter(({ rank }) => rank === 'fatal') ?? []) : [];
+    return [...faults, ...risks].map((fault): Finding => {
+      const { id, rank, title, text, step, places } = fault;
+      return {
+        id,
+        rank: risks.includes(fault) || (rank === 'outage' && isAvoidable) ? 'depends' : rank,
+        title,
+        text,
+        step,
+        events: [event],
         lines: quotedLines(manifest, places),
+        line: blamedLine(manifest, [{ document: subject.document, path: ['kind'] }, ...places]),
       };
-      findings.set(fault.id, { ...known, events: [...known.events, result.event] });
-    }
-  return [...findings.values()].sort((a, b) => urgencyOf(a) - urgencyOf(b));
+    });
+  });
+  const byUrgency = (a: Finding, b: Finding): number => urgencyOf(a) - urgencyOf(b);
+  const findings = new Map<string, Finding>();
+  for (const each of sightings.sort(byUrgency)) {
+    const known = findings.get(each.id) ?? each;
+    findings.set(each.id, { ...known, events: [...new Set([...known.events, ...each.events])] });
+  }
+  const accepted = String(subject.workload.metadata.annotations?.[ACCEPT_ANNOTATION] ?? '').split(/[\s,]+/);
+  return [...findings.values()]
+    .map(
+      (each): Finding =>
+        accepted.includes(ruleOf(each)) ? { ...each, rank: 'quiet', isAccepted: true } : each,
+    )
+    .sort(byUrgency);
 }
 
 /** A remedy passes if the fault is gone, its events end well, and nothing else gets worse. */

@@ -1,10 +1,17 @@
-/** Changes that might help. None is shown until all four events have run with it. */
+/**
+ * Changes that might help. None is shown until all four events have run with it. A stand-in has no data to corrupt and
+ * no next release, so each remedy also rules out the harm that a run can't show.
+ */
 import type { Service } from '../../engine/api/generated/core-v1.ts';
+import { labelSelector } from '../../engine/api/selectors.ts';
 import type { Place } from '../manifest/lines.ts';
-import { pathOf } from '../manifest/lines.ts';
+import { pathOf, valueAt } from '../manifest/lines.ts';
+import { isNear } from '../manifest/near-names.ts';
+import { templatesOf } from '../manifest/templates.ts';
 import type { Edit } from './edit.ts';
-import type { Subject } from './plan.ts';
+import type { Plan, Subject } from './plan.ts';
 import type { Ending } from './report.ts';
+import { sharesFolder } from './volumes.ts';
 
 export interface Remedy {
   readonly title: string;
@@ -22,9 +29,57 @@ const set = (document: number, path: string, value?: unknown): Edit => ({ ...fie
 export const strategyOf = ({ kind }: Subject): string =>
   kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy';
 
-/** Replicas that share a disk could pass a run on one node, and still corrupt their data. */
-export const sharesDisk = ({ spec }: Subject): boolean =>
-  Boolean(spec.volumes?.some((each) => each.persistentVolumeClaim));
+type Labels = Readonly<Record<string, string>>;
+
+const MONITORING_PORTS = /metric|prom|health|probe|live|read[iy]|debug|pprof|telemetry|monitor|admin|manage/;
+const DATABASES =
+  /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mongo(?:db)?|redis|valkey|memcached|rabbitmq|etcd|zookeeper|kafka|nats|minio|influxdb|(?:elastic|open)search)(?:[:@]|$)/;
+/** Labels that tell an app's Pods apart on purpose, as in `color: green` or `role: primary`. */
+const VARIANT_LABELS = /version|revision|track|colou?r|slot|role|component|tier|env/;
+const SLEEP_SECONDS = 5;
+
+/** A worker has no port, or only one for its metrics and probes. */
+export function takesRequests({ services, containers }: Subject): boolean {
+  const ports =
+    services.length > 0
+      ? services.flatMap(([{ spec }]) => spec?.ports ?? [])
+      : containers.flatMap(({ container }) => container.ports ?? []);
+  return ports.some(({ name = '' }) => !MONITORING_PORTS.test(name));
+}
+
+/** Two copies behind one Service would each get half of the writes. */
+export const isDatabase = ({ containers }: Subject): boolean =>
+  containers.some(({ container, isInit }) => !isInit && DATABASES.test(container.image ?? ''));
+
+const fewestReplicas = ({ autoscaler, replicas }: Subject): number =>
+  autoscaler?.[0].spec?.minReplicas ?? replicas;
+
+/** Whether nothing in the manifest suggests that an extra Pod would get in the first one's way. */
+const canRunTwice = (subject: Subject): boolean =>
+  subject.kind === 'Deployment' &&
+  !sharesFolder(subject) &&
+  !isDatabase(subject) &&
+  !subject.spec.hostNetwork &&
+  !subject.containers.some(({ container }) => container.ports?.some(({ hostPort }) => hostPort)) &&
+  (fewestReplicas(subject) > 1 || (subject.services.length > 0 && takesRequests(subject)));
+
+/** `spec.selector` can't change, while a template's label such as `version: v1.4.2` does with each release. */
+function selectorOf({ kind, workload, labels }: Subject): { readonly matchLabels?: Labels } {
+  const selector = (workload.spec as { selector?: Labels }).selector;
+  return selector && kind !== 'ReplicationController' ? selector : { matchLabels: selector ?? labels };
+}
+
+const selectsOthers = (
+  { manifest }: Plan,
+  subject: Subject,
+  selector: ReturnType<typeof selectorOf>,
+): boolean =>
+  templatesOf(manifest.objects).some(
+    ({ document, namespace, labels }) =>
+      document !== subject.document &&
+      namespace === subject.namespace &&
+      labelSelector(selector).matches(labels),
+  );
 
 export const oldPodFirst = (subject: Subject): Remedy => ({
   title: 'Remove an old Pod first',
@@ -35,15 +90,21 @@ export const oldPodFirst = (subject: Subject): Remedy => ({
   ],
 });
 
-export const recreate = ({ document }: Subject): Remedy => ({
+/** For one replica. If an autoscaler adds more, `Recreate` would stop them all. */
+export const recreate = (subject: Subject): Remedy => ({
   title: 'Stop the old Pod before the new one starts',
-  cost: 'Each rollout has an outage.',
-  edits: [set(document, 'spec.strategy.type', 'Recreate'), set(document, 'spec.strategy.rollingUpdate')],
+  cost: 'With one Pod, each rollout has an outage.',
+  edits: subject.autoscaler
+    ? oldPodFirst(subject).edits
+    : [
+        set(subject.document, 'spec.strategy.type', 'Recreate'),
+        set(subject.document, 'spec.strategy.rollingUpdate'),
+      ],
   settlesFor: 'outage',
 });
 
 export function newPodFirst(subject: Subject, isRecreate: boolean): Remedy[] {
-  if (subject.kind !== 'Deployment' || sharesDisk(subject)) return [];
+  if (!canRunTwice(subject)) return [];
   const { document } = subject;
   const edits = isRecreate
     ? [set(document, 'spec.strategy.type', 'RollingUpdate')]
@@ -54,69 +115,129 @@ export function newPodFirst(subject: Subject, isRecreate: boolean): Remedy[] {
   return [
     {
       title: 'Start a new Pod before an old one stops',
-      cost: 'Two versions of your app will run side by side.',
+      cost: "Two versions of your app will run side by side. Don't do this if they can't, as during some database migrations.",
       edits,
     },
   ];
 }
 
 export function secondReplica(subject: Subject): Remedy[] {
-  if (subject.kind !== 'Deployment' || sharesDisk(subject)) return [];
+  const { strategy } = subject.workload.spec as {
+    strategy?: { type?: string; rollingUpdate?: { maxSurge?: unknown } };
+  };
+  const staysSingle =
+    strategy?.type === 'Recreate' || /^0%?$/.test(String(strategy?.rollingUpdate?.maxSurge));
+  if (staysSingle || !canRunTwice(subject)) return [];
   const { autoscaler, document } = subject;
   const edit = autoscaler ? set(autoscaler[1], 'spec.minReplicas', 2) : set(document, 'spec.replicas', 2);
   return [{ title: 'Run a second Pod', cost: 'Your app has to work with two copies.', edits: [edit] }];
 }
 
-export const oneAtATime = (budget: number): Remedy => ({
-  title: 'Let one Pod go at a time',
-  cost: "You'll have one Pod fewer during a drain.",
-  edits: [set(budget, 'spec.maxUnavailable', 1), set(budget, 'spec.minAvailable')],
-});
-
-export const newBudget = ({ name, workload: { metadata }, labels }: Subject): Remedy => ({
-  title: 'Add a budget that lets one Pod go at a time',
-  cost: 'A drain takes longer, because it waits for each new Pod.',
-  edits: [],
-  adds: {
-    apiVersion: 'policy/v1',
-    kind: 'PodDisruptionBudget',
-    metadata: { name, namespace: metadata.namespace },
-    spec: { maxUnavailable: 1, selector: { matchLabels: labels } },
-  },
-});
-
-export const selectPods = ({ labels }: Subject, document: number, path: string): Remedy => ({
-  title: "Select the Pods' labels",
-  cost: 'Check that no other Pods were meant.',
-  edits: [set(document, path, labels)],
-});
-
-export function declaredPort(
-  { containers }: Subject,
-  service: Service,
-  document: number,
-  index: number,
-): Remedy[] {
-  const ports = containers.flatMap(({ container }) => container.ports ?? []);
-  // With several ports, a run can't tell which one is meant.
-  if (ports.length !== 1 || service.spec?.ports?.length !== 1) return [];
-  const edits = [set(document, `spec.ports[${index}].targetPort`, ports[0]?.name ?? ports[0]?.containerPort)];
+export function oneAtATime(subject: Subject, budget: number): Remedy[] {
+  const replicas = fewestReplicas(subject);
+  // The budget may be all that keeps a Pod with its data, or keeps the quorum of a database with one or two members.
+  if (subject.nodeData || ((subject.kind === 'StatefulSet' || isDatabase(subject)) && replicas < 3))
+    return [];
   return [
-    { title: "Send requests to the container's port", cost: 'Check that your app listens there.', edits },
+    {
+      title: 'Let one Pod go at a time',
+      cost: replicas === 1 ? 'Each drain has an outage.' : "You'll have one Pod fewer during a drain.",
+      edits: [set(budget, 'spec.maxUnavailable', 1), set(budget, 'spec.minAvailable')],
+      ...(replicas === 1 && { settlesFor: 'outage' }),
+    },
   ];
 }
 
-export function sleepFirst({ containers }: Subject): Remedy {
-  const apps = containers.filter(({ isInit, container }) => !isInit && !container.lifecycle?.preStop);
-  const servers = apps.filter(({ container }) => container.ports?.length);
+export function newBudget(plan: Plan, subject: Subject): Remedy[] {
+  const {
+    name,
+    workload: {
+      metadata: { namespace },
+    },
+  } = subject;
+  const selector = selectorOf(subject);
+  const isNameTaken = plan.manifest.objects.some(
+    ({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === name,
+  );
+  if (isNameTaken || selectsOthers(plan, subject, selector)) return [];
+  return [
+    {
+      title: 'Add a budget that lets one Pod go at a time',
+      cost: 'A drain then waits for each new Pod. Check that these Pods have no budget in another file, because two block every drain.',
+      edits: [],
+      adds: {
+        apiVersion: 'policy/v1',
+        kind: 'PodDisruptionBudget',
+        metadata: { name, namespace: namespace === plan.setup.namespace ? undefined : namespace },
+        spec: { maxUnavailable: 1, selector },
+      },
+    },
+  ];
+}
+
+/** Only for a slip, such as `app: biling`. With `version: v2`, a Service may be meant for Pods in another file. */
+export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[] {
+  const owner = plan.manifest.objects[place.document];
+  const withoutDigits = (label: readonly unknown[]): string => label.join('=').replace(/\d/g, '');
+  const isSlip = Object.entries(valueAt(plan.manifest.objects, place) ?? {}).every(
+    ([key, value]) =>
+      subject.labels[key] === value ||
+      (!VARIANT_LABELS.test(key) &&
+        (owner?.metadata.name === subject.name ||
+          Object.entries(subject.labels).some((label) =>
+            isNear(withoutDigits(label), withoutDigits([key, value])),
+          ))),
+  );
+  const { matchLabels } = selectorOf(subject);
+  if (!isSlip || !matchLabels || selectsOthers(plan, subject, { matchLabels })) return [];
+  return [
+    {
+      title: "Select the Pods' labels",
+      cost: 'Check that no other Pods were meant.',
+      edits: [{ ...place, value: matchLabels }],
+    },
+  ];
+}
+
+/** A `containerPort` proves nothing about where an app listens, so the readiness probe has to use that port, too. */
+export function probedPort({ containers }: Subject, service: Service, document: number): Remedy[] {
+  const [port, ...others] = containers.flatMap(({ container }) => container.ports ?? []);
+  // With several ports, a run can't tell which one is meant.
+  if (!port || others.length > 0 || service.spec?.ports?.length !== 1) return [];
+  const { name = '', containerPort } = port;
+  const isProbed = containers.some(({ container: { readinessProbe: probe } }) => {
+    const asked = (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port;
+    return asked === name || asked === containerPort;
+  });
+  if (!isProbed || MONITORING_PORTS.test(name)) return [];
+  const edits = [set(document, 'spec.ports[0].targetPort', name || containerPort)];
+  return [
+    {
+      title: 'Send requests to the port that the probe uses',
+      cost: 'Check that this port is meant for clients.',
+      edits,
+    },
+  ];
+}
+
+export function sleepFirst({ containers, spec, at }: Subject): Remedy {
+  // Every container waits, or a database proxy would be gone while the app still answers.
+  const hooks = containers
+    .filter(({ isInit, container }) => !isInit && !container.lifecycle?.preStop)
+    .map(({ place }) => ({
+      ...place,
+      path: [...place.path, 'lifecycle', 'preStop'],
+      value: { sleep: { seconds: SLEEP_SECONDS } },
+    }));
+  // The sleep counts toward the grace period, and the app may need all of that.
+  const grace = {
+    ...at('terminationGracePeriodSeconds'),
+    value: (spec.terminationGracePeriodSeconds ?? 30) + SLEEP_SECONDS,
+  };
   return {
-    title: 'Keep answering for 5 more seconds',
-    cost: "The rollout that adds this still loses requests, because the old Pods don't have it. We play the next one.",
-    edits: (servers.length > 0 ? servers : apps).map(({ place: { document, path } }) => ({
-      document,
-      path: [...path, 'lifecycle', 'preStop'],
-      value: { sleep: { seconds: 5 } },
-    })),
+    title: `Keep answering for ${SLEEP_SECONDS} more seconds`,
+    cost: "It needs Kubernetes 1.30 or later. The rollout that adds it still loses requests, because the old Pods don't have it. We play the next one.",
+    edits: [grace, ...hooks],
     settlesFor: 'ok',
   };
 }
@@ -127,21 +248,22 @@ export const longerGrace = ({ at }: Subject, seconds: number): Remedy => ({
   edits: [{ ...at('terminationGracePeriodSeconds'), value: seconds }],
 });
 
-export const spreadOut = ({ at, labels }: Subject): Remedy => ({
-  title: 'Spread the Pods over the nodes',
-  cost: 'A Pod may wait for a node that keeps them even.',
-  edits: [
+export function spreadOut(subject: Subject): Remedy[] {
+  const { spec, at } = subject;
+  // Pods with a shared folder or with Pod affinity are together on purpose.
+  if (spec.topologySpreadConstraints || spec.affinity?.podAffinity || sharesFolder(subject)) return [];
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: 'kubernetes.io/hostname',
+    // With `DoNotSchedule`, one full node could keep new Pods off all the others.
+    whenUnsatisfiable: 'ScheduleAnyway',
+    labelSelector: selectorOf(subject),
+  };
+  return [
     {
-      ...at('topologySpreadConstraints'),
-      value: [
-        {
-          maxSkew: 1,
-          topologyKey: 'kubernetes.io/hostname',
-          whenUnsatisfiable: 'DoNotSchedule',
-          nodeTaintsPolicy: 'Honor',
-          labelSelector: { matchLabels: labels },
-        },
-      ],
+      title: 'Spread the Pods over the nodes',
+      cost: 'They can still end up together if the other nodes are full.',
+      edits: [{ ...at('topologySpreadConstraints'), value: [constraint] }],
     },
-  ],
-});
+  ];
+}

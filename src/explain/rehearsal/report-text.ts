@@ -3,6 +3,7 @@
 import { stepPaths } from '../why/steps.ts';
 import { count } from '../words.ts';
 import {
+  acceptHint,
   appWords,
   eventTitles,
   type Finding,
@@ -42,8 +43,8 @@ export function reportText(report: Report, options: TextOptions = {}): string {
 function workloadText(workload: WorkloadReport, options: TextOptions): string[] {
   const { kind, name, results, findings } = workload;
   const rows = results.map(
-    ({ event, ending, sentence, scope, dependsOnApp }) =>
-      `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}${ending === 'ok' && dependsOnApp ? ` ${scope}` : ''}`,
+    ({ event, ending, sentence, scope, isWorseForOtherApp }) =>
+      `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}${isWorseForOtherApp ? ` ${scope}` : ''}`,
   );
   return [
     `## ${kind} \`${name}\``,
@@ -56,10 +57,11 @@ function workloadText(workload: WorkloadReport, options: TextOptions): string[] 
 }
 
 function findingText(
-  { title, text, lines, fix, step, events }: Finding,
-  { results }: WorkloadReport,
+  finding: Finding,
+  { kind, results }: WorkloadReport,
   { site, nameLine = String }: TextOptions,
 ): string[] {
+  const { title, text, lines, fix, step, events } = finding;
   const scope = results.find(({ event, ending }) => event === events[0] && ending !== 'ok')?.scope;
   const width = Math.max(0, ...lines.map(({ number }) => nameLine(number).length));
   const explains = site ? `[Step ${step}](${site}${stepPaths[step]})` : `Step ${step} of the book`;
@@ -73,5 +75,6 @@ function findingText(
     ...(fix
       ? [`The fix: ${fix.title}. We ran all four events with it. ${fix.cost}`, ...fenced('diff', fix.diff)]
       : []),
+    acceptHint(kind, finding),
   ];
 }

@@ -41,6 +41,8 @@ export interface Setup {
   /** At 0, the app is ready when its probe first asks. */
   readonly startSeconds: number;
   readonly sigterm: keyof typeof sigterms;
+  /** As kubectl's `--namespace`. Only the command sets it. */
+  readonly namespace?: string | undefined;
 }
 
 export const usualSetup: Setup = { nodes: 3, startSeconds: 0, sigterm: 'stops' };
@@ -63,7 +65,11 @@ export interface Shot {
   readonly failedMicros: number;
   readonly outageMicros: number;
   /** Only in an outage's last shot: the Pods when it began, and why none of them was ready. */
-  readonly evidence?: { readonly fleet: Fleet; readonly words: string };
+  readonly evidence?: {
+    readonly fleet: Fleet;
+    readonly words: string;
+    readonly idleBudget?: string | undefined;
+  };
 }
 
 export interface EventResult {
@@ -75,6 +81,7 @@ export interface EventResult {
   /** What the other app showed. */
   readonly scope?: string;
   readonly dependsOnApp?: boolean;
+  readonly isWorseForOtherApp?: boolean;
 }
 
 /** A line of the manifest, counted from 1. */
@@ -103,9 +110,27 @@ export interface Finding {
   readonly title: string;
   readonly text: string;
   readonly lines: readonly Line[];
+  /** The line that gets the note in a pull request. */
+  readonly line: number;
+  /** The workload's annotation accepts it, so its rank is `quiet`. */
+  readonly isAccepted?: boolean;
   readonly step: ExplainingStep;
   readonly fix?: Fix;
 }
+
+/** On a workload, it lists the rules whose findings a team accepts: `one-pod/accept: budget, host-path`. */
+export const ACCEPT_ANNOTATION = 'one-pod/accept';
+
+/** A finding's name in that annotation and in SARIF: `anti-affinity` for the id `antiAffinity`. */
+export const ruleOf = ({ id }: Pick<Finding, 'id'>): string =>
+  id
+    .replace(/ `.*/s, '')
+    .replace(/([a-z])([A-Z])/g, '$1-$2')
+    .replaceAll(' ', '-')
+    .toLowerCase();
+
+export const acceptHint = (kind: string, finding: Finding): string =>
+  `To accept this, annotate the ${kind} with \`${ACCEPT_ANNOTATION}: ${ruleOf(finding)}\`.`;
 
 export interface WorkloadReport {
   readonly key: string;
@@ -116,6 +141,8 @@ export interface WorkloadReport {
   readonly results: readonly EventResult[];
   /** The most urgent comes first. */
   readonly findings: readonly Finding[];
+  /** A sentence, if we couldn't follow its requests. */
+  readonly unchecked: string | undefined;
 }
 
 export interface Report {
@@ -139,12 +166,19 @@ export function worstFirst({ workloads }: Report): WorkloadReport[] {
   );
 }
 
-/** The findings that most manifests have, in one line. */
-export function quietLine({ findings, results }: WorkloadReport): string {
-  const quiet = findings.filter(({ rank }) => rank === 'quiet').map(({ title }) => title);
-  if (quiet.length < findings.length) return quiet.join(' ');
-  if (quiet.length > 0) return `${quiet.join(' ')} We found nothing worse.`;
-  if (results.some(({ dependsOnApp }) => dependsOnApp))
-    return 'We found nothing to fix for this app, but another one fares worse.';
-  return results[0]?.ending ? 'We found nothing to fix.' : '';
+/** In one line: the findings that most manifests have, the accepted ones, and what we didn't check. */
+export function quietLine(workload: WorkloadReport): string {
+  const quiet = workload.findings
+    .filter(({ rank }) => rank === 'quiet')
+    .map(({ title, isAccepted }) => (isAccepted ? `Accepted: ${title}` : title));
+  return [...quiet, conclusionOf(workload), workload.unchecked].filter(Boolean).join(' ');
+}
+
+function conclusionOf({ findings, results, unchecked }: WorkloadReport): string {
+  if (findings.some(({ rank }) => rank !== 'quiet')) return '';
+  if (results.some(({ isWorseForOtherApp }) => isWorseForOtherApp))
+    return 'An app that starts or stops differently does worse.';
+  if (results.some(({ ending }) => ending === null)) return "We didn't get a verdict for every event.";
+  if (unchecked) return '';
+  return findings.length > 0 ? 'We found nothing worse.' : 'We found nothing to fix.';
 }

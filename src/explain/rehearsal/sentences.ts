@@ -2,8 +2,9 @@
 import { timeWords } from '../../runtime/time-words.ts';
 import { count } from '../words.ts';
 import type { Played } from './events.ts';
-import { hasDeadRoute, hasOutage, microsWhile } from './measures.ts';
+import { hasDeadRoute, hasNoListener, hasOutage, microsWhile } from './measures.ts';
 import { readyPods } from './stage.ts';
+import { waitsForDisk } from './unlucky-node.ts';
 
 export function sentenceOf({ event, ending, takes, stage, subject }: Played): string {
   const fleet = stage.fleetOf(subject);
@@ -15,15 +16,23 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
         ? "The Pod runs, but requests don't reach it."
         : "The Pods run, but requests don't reach them.";
     case 'stuck':
+      if (waitsForDisk(fleet))
+        return event === 'rollout'
+          ? 'The rollout can get stuck, if the new Pod lands on another node.'
+          : 'A Pod can get stuck, if it lands on another node than its disk.';
+      if (stage.killedByProbe(subject)) return 'The app is killed each time before it has started.';
       if (event === 'rollout') return 'The rollout never finishes.';
       return ready > 0 ? `Only ${ready} of ${wanted} Pods ever get ready.` : 'No Pod ever gets ready.';
     case 'blocked':
       return 'The drain never finishes.';
     case 'outage':
+      if (microsWhile(takes, hasOutage) === 0)
+        return `No Pod listens for at least ${timeWords(microsWhile(takes, hasNoListener))}.`;
       return `No Pod is ready for at least ${timeWords(microsWhile(takes, hasOutage))}.`;
     case 'loses-requests':
       return `It finishes, but some requests fail.`;
     case 'never-recovers':
+      if (fleet.hasReadyPeers) return "The lost Pod isn't replaced, but the Service's other Pods answer.";
       return ready > 0
         ? `The lost Pod isn't replaced, so ${ready} of ${wanted} ${ready === 1 ? 'is' : 'are'} left.`
         : 'It goes down, and stays down.';
@@ -44,5 +53,7 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
   }
   if (event === 'drain' && subject.kind === 'DaemonSet') return "A drain leaves a DaemonSet's Pods alone.";
   const fewest = Math.min(...takes.map((take) => readyPods(take.fleet).length));
+  if (fewest === 0 && subject.peers.length > 0)
+    return "It finishes, and the Service's other Pods answer meanwhile.";
   return `It finishes, with at least ${count(fewest, 'Pod')} ready throughout.`;
 }

@@ -1,7 +1,7 @@
 /** Cuts a recording down to a picture's stops. The first change of each kind plays slowly, and the others hurry. */
 import type { Fleet, FleetPod } from '../questions/fleet.ts';
 import type { Played } from './events.ts';
-import { hasOutage, losesRequests, microsWhile } from './measures.ts';
+import { hasNoListener, hasOutage, losesRequests, microsWhile } from './measures.ts';
 import type { EventName, Shot } from './report.ts';
 
 const SLOW_SECONDS = 1.7;
@@ -54,9 +54,15 @@ function beatOfPod(
 }
 
 /** By the end, the Pods are usually back, so the last shot keeps the outage's first moment. */
-function evidenceOf({ event, ending, takes }: Played): Pick<Shot, 'evidence'> {
-  const take = ending === 'outage' && takes.find(({ fleet }) => hasOutage(fleet));
+function evidenceOf(
+  { event, ending, takes }: Played,
+  idleBudget: string | undefined,
+): Pick<Shot, 'evidence'> {
+  if (ending !== 'outage') return {};
+  const take = takes.find(({ fleet }) => hasOutage(fleet)) ?? takes.find(({ fleet }) => hasNoListener(fleet));
   if (!take) return {};
+  if (!hasOutage(take.fleet))
+    return { evidence: { fleet: take.fleet, words: 'Ready, but not listening yet' } };
   const { nodes, pods } = take.fleet;
   const dead = nodes.find(({ isDown }) => isDown)?.name;
   const isSingle = pods.filter(({ state }) => state === 'stopping' || state === 'ready').length === 1;
@@ -65,10 +71,10 @@ function evidenceOf({ event, ending, takes }: Played): Pick<Shot, 'evidence'> {
     : event === 'drain'
       ? 'The last ready Pod was evicted'
       : `The old ${isSingle ? 'Pod' : 'Pods'} stopped first`;
-  return { evidence: { fleet: take.fleet, words } };
+  return { evidence: { fleet: take.fleet, words, idleBudget } };
 }
 
-export function shotsOf(played: Played, sentence: string): Shot[] {
+export function shotsOf(played: Played, sentence: string, idleBudget?: string): Shot[] {
   const { event, takes } = played;
   const beats = takes.flatMap(({ fleet }, index) => {
     const before = takes[index - 1];
@@ -83,7 +89,13 @@ export function shotsOf(played: Played, sentence: string): Shot[] {
   return [
     { index: 0, name: 'Before', caption: openings[event], seconds: 0 },
     ...kept.map((beat) => ({ ...beat, seconds: firsts.includes(beat) ? SLOW_SECONDS : QUICK_SECONDS })),
-    { index: takes.length - 1, name: 'The end', caption: sentence, seconds: 1, ...evidenceOf(played) },
+    {
+      index: takes.length - 1,
+      name: 'The end',
+      caption: sentence,
+      seconds: 1,
+      ...evidenceOf(played, idleBudget),
+    },
   ].flatMap(({ index, ...shot }) => {
     const [take, past] = [takes[index], takes.slice(0, index + 1)];
     const failedMicros = hasRequests ? microsWhile(past, losesRequests) : 0;

@@ -1,5 +1,6 @@
 /** A new cluster with the manifest on it. It records how each workload's fleet changes. */
 import { Cluster, type Pod } from '#engine';
+import type { Event } from '../../engine/api/generated/core-v1.ts';
 import { BadInput } from '../manifest/bad-input.ts';
 import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../manifest/diagnosis.ts';
 import { prepare } from '../manifest/fit.ts';
@@ -9,6 +10,7 @@ import { stateOf } from '../questions/pod-state.ts';
 import type { Cause } from '../why/causes/cause.ts';
 import { readKinds } from '../why/read/fields.ts';
 import type { Plan, Subject } from './plan.ts';
+import { UnluckyNode } from './unlucky-node.ts';
 
 export interface Take {
   /** Since the event began. */
@@ -41,7 +43,11 @@ export class Stage {
 
   constructor(plan: Plan) {
     this.plan = plan;
-    this.cluster = new Cluster({ ...plan.fit.options, explainsWaits: false });
+    this.cluster = new Cluster({
+      ...plan.fit.options,
+      ...(plan.isUnlucky && { scheduler: { score: [{ plugin: UnluckyNode, weight: 100 }] } }),
+      explainsWaits: false,
+    });
   }
 
   /** Throws BadInput if the API server rejects a workload, or a Service or budget. */
@@ -53,7 +59,10 @@ export class Stage {
     cluster.trace.subscribe((event) => watch.take(event) && this.#record());
     await prepare(cluster, plan.fit);
     this.begin();
-    const { stderr } = await cluster.kubectl(`apply -f ${FILE}`, { files: { [FILE]: plan.manifest.text } });
+    const flags = plan.setup.namespace ? ` --namespace ${plan.setup.namespace}` : '';
+    const { stderr } = await cluster.kubectl(`apply -f ${FILE}${flags}`, {
+      files: { [FILE]: plan.manifest.text },
+    });
     this.refused = stderr.split('\n').filter((line) => /^(?:error|The |resource mapping)/i.test(line));
     const needed = plan.manifest.objects.filter(
       (object, document) =>
@@ -87,8 +96,22 @@ export class Stage {
     ];
   }
 
-  fleetOf({ key }: Subject): Fleet {
-    return this.watch.fleet(key);
+  fleetOf({ key, peers }: Subject): Fleet {
+    const hasReadyPeers = peers.some((peer) =>
+      readyPods(this.watch.fleet(peer)).some(({ requests }) => requests !== 'failed'),
+    );
+    return { ...this.watch.fleet(key), hasReadyPeers };
+  }
+
+  /** The name of a container that a probe has killed while it was starting. Without a readiness probe, it looks ready. */
+  killedByProbe(subject: Subject): string | undefined {
+    if (this.plan.setup.startSeconds === 0) return undefined;
+    const uids = this.podsOf(subject).map(({ metadata }) => metadata.uid);
+    return this.watch
+      .list<Event>('Event')
+      .filter(({ reason, involvedObject }) => reason === 'Killing' && uids.includes(involvedObject.uid))
+      .map(({ message = '' }) => /(\S+) failed (?:liveness|startup) probe/.exec(message)?.[1])
+      .find(Boolean);
   }
 
   podsOf({ key }: Subject): Pod[] {
@@ -117,7 +140,11 @@ export class Stage {
   /** Whether it has all its Pods, they're ready, and no other is on its way out. */
   isWhole(subject: Subject): boolean {
     const fleet = this.fleetOf(subject);
-    return fleet.pods.length >= this.wanted(subject) && readyPods(fleet).length === fleet.pods.length;
+    return (
+      fleet.pods.length >= this.wanted(subject) &&
+      readyPods(fleet).length === fleet.pods.length &&
+      !this.killedByProbe(subject)
+    );
   }
 
   /** The longest that one of the manifest's Pods may take to stop, and its successor to become available, in seconds. */
@@ -158,8 +185,8 @@ export class Stage {
       if (quiet > this.patience && cluster.now - from > atLeastSeconds * 1e6) return;
       await cluster.sleep(quiet > 10 ? '5s' : '1s');
     }
-    // kube-proxy writes its rules once a second.
-    await cluster.sleep('2s');
+    // kube-proxy writes its rules once a second. Without a readiness probe, a Pod is ready before its app listens.
+    await cluster.sleep(`${2 + plan.setup.startSeconds}s`);
   }
 
   #record(): void {

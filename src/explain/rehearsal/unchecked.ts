@@ -1,0 +1,33 @@
+/** What a rehearsal didn't check, so that "we found nothing" doesn't promise too much. */
+
+import type { Service } from '../../engine/api/generated/core-v1.ts';
+import type { Template } from '../manifest/templates.ts';
+import { workloadKey } from '../questions/fleet.ts';
+import { code, series } from '../words.ts';
+
+export function uncheckedRequests({ spec }: Template, services: readonly Service[]): string | undefined {
+  const because = (reason: string): string => `We didn't check requests, because ${reason}.`;
+  const proxied = services.filter((service) => service.spec?.clusterIP !== 'None');
+  const ports = proxied.flatMap((service) => service.spec?.ports ?? []);
+  if (services.length === 0) return because("there's no Service for these Pods");
+  if (proxied.length === 0) return because('clients of a headless Service pick a Pod themselves');
+  if (!ports.some(({ protocol = 'TCP' }) => protocol === 'TCP'))
+    return because('the Service has no TCP port');
+  return spec.hostNetwork ? because("the Pods use their node's network") : undefined;
+}
+
+/** A sentence about the workloads that get no verdict, such as Jobs, and one about those that are there twice. */
+export function uncheckedWorkloads(all: readonly Template[], rehearsed: readonly Template[]): string[] {
+  const names = (templates: readonly Template[]): string =>
+    series(templates.map(({ workload: { kind, metadata } }) => `the ${kind} ${code(metadata.name)}`));
+  const keys = rehearsed.map(({ workload }) => workloadKey(workload));
+  const skipped = all.filter((each) => !rehearsed.includes(each));
+  const repeated = skipped.filter(({ workload }) => keys.includes(workloadKey(workload)));
+  const others = skipped.filter((each) => !repeated.includes(each));
+  return [
+    others.length > 0 ? `We only rehearse Pods that keep running, so we didn't check ${names(others)}.` : [],
+    repeated.length > 0
+      ? `The manifest has ${names(repeated)} more than once. We only checked the last copy.`
+      : [],
+  ].flat();
+}
