@@ -2,6 +2,7 @@ import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import sitemap from '@astrojs/sitemap';
 import { defineConfig } from 'astro/config';
+import { sitePackage } from './scripts/site-package.ts';
 import { claimParagraphs } from './src/build/book/claim-paragraphs.ts';
 import { codeTheme } from './src/build/book/code-theme.ts';
 import { buildTargets } from './src/build/book/oldest-browsers.ts';
@@ -60,7 +61,7 @@ export default defineConfig({
     ...(site ? [sitemap({ filter: isText })] : []),
     pages(),
     search(),
-    ...(isDraft ? [] : [offline(), workshopPack()]),
+    ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
   ],
   markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs] }) },
   build: { inlineStylesheets: 'never' },

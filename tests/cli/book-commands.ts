@@ -5,7 +5,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
-import { installCommand } from '../../src/build/book/site.ts';
 import { type Outcome, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
 import { cell, folderWith, listening, ROOT } from './running-service.ts';
@@ -18,7 +17,7 @@ const MY_IP = process.platform === 'linux' ? `127.0.0.${2 + (process.pid % 250)}
 
 /** Returns a new folder in which the package is installed. `book` is ONE_POD_BOOK: see scripts/prepare.ts. */
 export async function installPackage(
-  command = installCommand(undefined).replace('/path/to/book', '"$BOOK"'),
+  command = 'npm pack "$BOOK" && npm install ./one-pod-*.tgz',
   book = 'none',
 ): Promise<string> {
   const cwd = folderWith({ 'package.json': '{}' });
@@ -71,7 +70,9 @@ export async function followStep(step: StepName, folder: string, cluster: Reader
   // Step 13 refers to the commands of step 14.
   const page = readFileSync(join(ROOT, `content/steps/${usesExtender(step) ? 'score' : step}.mdx`), 'utf8');
   const [, section = ''] = page.split('<More title="Use it on your cluster">');
-  const [serve = '', ...lines] = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
+  // The page's line downloads the package from the site, which tests/site/site-package.spec.ts tries.
+  const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`;
+  const lines = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
     block.replaceAll('\\\n', '').split('\n'),
   );
   for (const [, path = ''] of page.matchAll(/<Cell file="(.*?)"/g))

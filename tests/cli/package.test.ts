@@ -5,7 +5,6 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import * as engine from '#engine';
 import { version } from '../../package.json';
-import { installCommand } from '../../src/build/book/site.ts';
 import { listen } from '../../src/runtime/bridge/http.ts';
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { runToEnd } from '../interop/real-programs.ts';
@@ -88,12 +87,6 @@ test('it exports the engine, with types', async () => {
     stdout: '',
     exitCode: 0,
   });
-});
-
-test('a book that knows its repository installs from there', () => {
-  expect(installCommand('https://example.com/someone/one-pod/')).toBe(
-    'npm install --allow-git=root git+https://example.com/someone/one-pod.git',
-  );
 });
 
 test.each(Object.keys(promised) as StepName[])('the commands in %s.mdx work', async (step) => {

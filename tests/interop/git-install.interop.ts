@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { installCommand } from '../../src/build/book/site.ts';
 import { ARCHIVE, filesInArchive } from '../../src/cli/book/archive.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { cell, ROOT, removeFolder } from '../cli/running-service.ts';
@@ -18,7 +17,7 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
     `
     mkdir bin
     for name in ${PROGRAMS.join(' ')}; do ln -s "$(command -v $name)" bin; done
-    PATH="$PWD/bin" ${installCommand('"file://$BOOK"')}`,
+    PATH="$PWD/bin" npm install --allow-git=root git+"file://$BOOK"`,
     '',
   );
   onTestFinished(() => removeFolder(cwd));

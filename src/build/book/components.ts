@@ -9,12 +9,12 @@ import DownloadWork from '../../../components/DownloadWork.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
 import Formerly from '../../../components/Formerly.astro';
-import InstallOnePod from '../../../components/InstallOnePod.astro';
 import Managed from '../../../components/Managed.astro';
 import Moment from '../../../components/Moment.astro';
 import More from '../../../components/More.astro';
 import MoreGroup from '../../../components/MoreGroup.astro';
 import Mystery from '../../../components/Mystery.astro';
+import OnePodCommand from '../../../components/OnePodCommand.astro';
 import Region from '../../../components/Region.astro';
 import RunOnOnePage from '../../../components/RunOnOnePage.astro';
 import Sources from '../../../components/Sources.astro';
@@ -33,7 +33,7 @@ export const components = {
   EngineSource,
   Exercise,
   Formerly,
-  InstallOnePod,
+  OnePodCommand,
   Managed,
   Moment,
   More,

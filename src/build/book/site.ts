@@ -1,5 +1,4 @@
-/** Links and commands that lead to the project's repository. */
-import manifest from '../../../package.json' with { type: 'json' };
+/** Links to the project's repository, and the command that runs its package. */
 
 /** Where the text of a page is edited; `file` is its path in the project. */
 export const editAddress = (repository: string, file: string): string => `${repository}edit/main/${file}`;
@@ -8,11 +7,8 @@ export const editAddress = (repository: string, file: string): string => `${repo
 export const reportAddress = (repository: string, where: string): string =>
   `${repository}issues/new?template=mistake.yml&title=${encodeURIComponent(`${where}: `)}&where=${encodeURIComponent(where)}`;
 
-/**
- * Installs the `one-pod` package: from the repository if it's known, or else from a checkout. Since version
- * 12, npm only installs from Git with `--allow-git`.
- */
-export const installCommand = (repository: string | undefined): string =>
-  repository
-    ? `npm install --allow-git=root git+${repository.replace(/(?:\.git)?\/$/, '.git')}`
-    : `npm pack /path/to/book\nnpm install ./one-pod-${manifest.version}.tgz`;
+/** The package without the book, in the folder of the built site. */
+export const PACKAGE_FILE = 'one-pod.tgz';
+
+/** Comes before the package's address. Since version 12, npm only installs from a URL with `--allow-remote`. */
+export const NPX = 'npx --yes --allow-remote=all';

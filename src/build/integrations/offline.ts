@@ -18,7 +18,7 @@ const leftOut = [
   /^runtime\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
   // on-demand.js has them, too (src/runtime/assets.ts).
   /^runtime\/(?:engine-.*|parser|past)\.js$/,
-  /^source\/|^from-file\/|^one-pod\.zip$/,
+  /^source\/|^from-file\/|^one-pod\.(?:zip|tgz)$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^embed\/|^\./,
   /^service-worker\./,
 ];

@@ -33,5 +33,7 @@ function openBook(): BookFiles {
   }
   const archive = new URL(ARCHIVE, import.meta.url);
   if (existsSync(archive)) return filesInArchive(readFileSync(archive));
-  throw new UserError('This package was built without the book. Pack it again without ONE_POD_BOOK=none.');
+  throw new UserError(
+    'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
+  );
 }

@@ -1,4 +1,4 @@
-/** `one-pod rehearse`: plays a manifest's bad day, and prints the findings. */
+/** `one-pod rehearse`: rehearses a manifest, and prints the findings. */
 import { parseArgs } from 'node:util';
 import { BadInput } from '../../explain/manifest/bad-input.ts';
 import { rehearse } from '../../explain/rehearsal/rehearse.ts';

@@ -1,5 +1,5 @@
 /**
- * Rehearses a manifest's bad day. In order:
+ * Rehearses a manifest. In order:
  *
  * 1. plan.ts fits a cluster to the manifest, and day.ts plays the four events of events.ts.
  * 2. faults.ts finds the cause of each ending, in the state that the cluster was left in.

@@ -1,6 +1,7 @@
 /** The answer: four rows, and the findings of the one that's selected. */
 import type { ComponentChildren, ComponentProps } from 'preact';
 import {
+  acceptHint,
   type EventName,
   eventNames,
   eventTitles,
@@ -116,9 +117,12 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
             <p class="label">
               {isChecking
                 ? 'Looking for a fix that passes all four events…'
-                : 'We have no fix that passed all four events.'}
+                : 'We have no fix that’s safe and passes all four events.'}
             </p>
           )}
+          <p class="label">
+            <Sentence text={acceptHint(workload?.kind ?? 'workload', finding)} />
+          </p>
         </article>
       ))}
       {findings.length === 0 && (

@@ -3,8 +3,10 @@ import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { textOfFiles } from '../../../explain/manifest/file-text.ts';
 import { NODES_MAX, type Setup, sigterms } from '../../../explain/rehearsal/report.ts';
+import type { Built } from '../../../explain/rehearsal/show.ts';
 import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
 import { Sentence } from '../why/sentence.tsx';
+import { type ChosenFile, droppedFiles, isProject, pickedFiles, textsOf } from './chosen-files.ts';
 import { rehearsalExamples } from './examples.ts';
 import type { StoreProps } from './rehearsal-store.ts';
 
@@ -16,13 +18,34 @@ const leaveLink = (): void => history.replaceState(history.state, '', location.h
 export function ManifestChoice({ store }: StoreProps): ComponentChildren {
   const dialog = useRef<HTMLDialogElement>(null);
   const area = useRef<HTMLTextAreaElement>(null);
-  const [problem, setProblem] = useState('');
+  const chosen = useRef<readonly ChosenFile[]>([]);
+  const [{ problem, overlays = [] }, setBuilt] = useState<Built>({});
+  const [isReading, setIsReading] = useState(false);
   const write = (text: string): void => {
     if (area.current) area.current.value = text;
-    setProblem('');
+    setBuilt({});
   };
-  const read = (files: FileList | null | undefined): void =>
-    void textOfFiles([...(files ?? [])]).then(write, ({ message }: Error) => setProblem(message));
+  const read = async (found: readonly ChosenFile[] | Promise<ChosenFile[]>, overlay = ''): Promise<void> => {
+    setIsReading(true);
+    try {
+      const files = (chosen.current = await found);
+      if (files.length === 0) return;
+      const built: Built = isProject(files)
+        ? await store.build(await textsOf(files), overlay)
+        : { manifest: await textOfFiles(files.map(([, file]) => file)) };
+      if (built.manifest === undefined) setBuilt(built);
+      else write(built.manifest);
+    } catch (error) {
+      setBuilt({ problem: { message: (error as Error).message } });
+    } finally {
+      setIsReading(false);
+    }
+  };
+  const pick = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    void read(pickedFiles(currentTarget.files));
+    // The same folder can then be chosen again, after an edit.
+    currentTarget.value = '';
+  };
   const open = (manifest: string): void => {
     leaveLink();
     store.open(manifest);
@@ -60,11 +83,13 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
         onDrop={(event) => {
           if (!event.dataTransfer?.files.length) return;
           event.preventDefault();
-          read(event.dataTransfer.files);
+          void read(droppedFiles(event.dataTransfer));
         }}
       >
         <form method="dialog" onSubmit={submit}>
-          <label for="rehearsed-yaml">Paste a manifest, or drop files here. Nothing leaves this tab.</label>
+          <label for="rehearsed-yaml">
+            Paste a manifest, or drop files or a folder here. Nothing leaves this tab.
+          </label>
           <textarea
             id="rehearsed-yaml"
             ref={area}
@@ -74,20 +99,36 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
             wrap="off"
             onInput={({ currentTarget }) => keepForRehearsal(currentTarget.value)}
           />
-          <p role="alert">{problem}</p>
+          <div class="problem" role="alert">
+            {problem && <Sentence text={problem.message} />}
+            {problem?.quote && <pre>{problem.quote}</pre>}
+          </div>
           <p class="act">
-            <button type="submit" class="main-button">
-              Rehearse it
+            {overlays.map((overlay) => (
+              <button key={overlay} type="button" onClick={() => read(chosen.current, overlay)}>
+                {overlay}
+              </button>
+            ))}
+          </p>
+          <p class="act">
+            <button type="submit" class="main-button" disabled={isReading}>
+              {isReading ? 'Reading…' : 'Rehearse it'}
             </button>
             <button type="button" onClick={() => dialog.current?.close()}>
               Close
             </button>
-            <input
-              type="file"
-              multiple
-              aria-label="Choose files"
-              onChange={({ currentTarget }) => read(currentTarget.files)}
-            />
+            <label class="picker">
+              Choose files
+              <input type="file" multiple onChange={pick} />
+            </label>
+            <label class="picker">
+              Choose a folder
+              <input
+                type="file"
+                ref={(input) => input?.setAttribute('webkitdirectory', '')}
+                onChange={pick}
+              />
+            </label>
           </p>
         </form>
       </dialog>

@@ -1,5 +1,6 @@
 /** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
 import { type ComponentChildren, render } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { quietLine, worstFirst } from '../../../explain/rehearsal/report.ts';
 import { reportText } from '../../../explain/rehearsal/report-text.ts';
 import { storeOf } from '../../state/run/store-of.ts';
@@ -9,6 +10,7 @@ import { Findings, Rows } from './answer.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { rehearsalExamples } from './examples.ts';
 import { Assumptions, ManifestChoice } from './inputs.tsx';
+import { INTRODUCTION } from './introduction.ts';
 import { rehearsalFragment, rehearsalIn } from './link.ts';
 import { RehearsalStore, type StoreProps } from './rehearsal-store.ts';
 import { Screen } from './screen.tsx';
@@ -35,6 +37,11 @@ export function startRehearsalPage(place: HTMLElement): void {
 function RehearsalPage({ store, root }: StoreProps & { readonly root: string }): ComponentChildren {
   const [workload, event, problem] = [store.workload.value, store.event.value, store.problem.value];
   const shots = workload?.results.find((each) => each.event === event)?.shots ?? [];
+  const answer = useRef<HTMLDivElement>(null);
+  // The controls can be a screen below the verdicts that they change. The first run leaves the page where it opened.
+  useLayoutEffect(() => {
+    if (store.pickedEvent.peek() && answer.current) reveal(answer.current);
+  }, [store.manifest.value, store.setup.value, store.pickedEvent.value]);
   return (
     <div
       class="bad-day"
@@ -44,8 +51,9 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
         <ManifestChoice store={store} />
         <Sharing store={store} root={root} />
       </div>
-      <div class="answer">
-        <h1>What happens to {workload?.name ?? 'it'} on a bad day?</h1>
+      <div class="answer" ref={answer}>
+        <h1>Rehearsal</h1>
+        <p class="introduction">{INTRODUCTION}</p>
         {problem && (
           <div class="problem" role="alert">
             <Sentence text={problem.message} />
@@ -64,9 +72,25 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
   );
 }
 
+/** Brings the four verdicts into view. On a phone, they go to the top, so that the picture fits below them. */
+function reveal(answer: HTMLElement): void {
+  const block = matchMedia('(width < 62rem)').matches ? 'start' : 'nearest';
+  answer.querySelector('.rows')?.scrollIntoView({ block, behavior: 'instant' });
+  // "Try this fix" is gone once it's pressed.
+  if (document.activeElement === document.body || document.activeElement?.closest('.findings'))
+    answer.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
+}
+
 function Workloads({ store }: StoreProps): ComponentChildren {
   const report = store.report.value;
-  if (!report || report.workloads.length < 2) return null;
+  if (!report || report.workloads.length < 2) {
+    const { kind, name } = store.workload.value ?? {};
+    return (
+      <p class="workload">
+        {kind} <b translate={false}>{name}</b>
+      </p>
+    );
+  }
   const pick = (key: string): void => {
     store.pickedKey.value = key;
     store.pickedEvent.value = undefined;

@@ -1,6 +1,5 @@
 /** What the page shows: a manifest, the assumptions, and the report so far. */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { View } from '#engine';
 import type { Problem } from '../../../explain/manifest/bad-input.ts';
 import {
   badness,
@@ -12,7 +11,7 @@ import {
   type WorkloadReport,
   worstFirst,
 } from '../../../explain/rehearsal/report.ts';
-import type { Rehearsed } from '../../../explain/rehearsal/show.ts';
+import type { Built, Rehearsed } from '../../../explain/rehearsal/show.ts';
 import { REHEARSAL } from '../../../runtime/assets.ts';
 import { exitCodes, type RunningProgram } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
@@ -101,31 +100,56 @@ export class RehearsalStore {
       this.report.value = this.problem.value = undefined;
       this.isRunning.value = true;
     });
-    const problem = await this.#rehearse(manifest, setup, () => turn === this.#turn).catch(
-      ({ message }: Error) => ({ message }),
-    );
+    const problem = await this.#call(
+      'showRehearsal',
+      [manifest, setup],
+      () => turn === this.#turn,
+      ({ rehearsed }) => {
+        if (rehearsed && 'report' in rehearsed) this.report.value = rehearsed.report;
+        else if (rehearsed) this.problem.value = rehearsed.problem;
+      },
+    ).catch(({ message }: Error) => ({ message }));
     if (turn !== this.#turn) return;
     this.problem.value ??= problem;
     this.isRunning.value = false;
   }
 
-  async #rehearse(manifest: string, setup: Setup, isCurrent: () => boolean): Promise<Problem | undefined> {
+  /** Makes one manifest out of a folder's files. Kustomize is part of the engine, so this runs in the sandbox. */
+  async build(texts: Readonly<Record<string, string>>, folder: string): Promise<Built> {
+    let result: Built | undefined;
+    const problem = await this.#call(
+      'showBuilt',
+      [texts, folder],
+      () => true,
+      ({ built }) => (result = built),
+    );
+    return result ?? { problem };
+  }
+
+  /** Calls a function of show.ts in the sandbox. */
+  async #call(
+    name: 'showRehearsal' | 'showBuilt',
+    args: readonly unknown[],
+    isCurrent: () => boolean,
+    onValue: (value: { rehearsed?: Rehearsed; built?: Built }) => void,
+  ): Promise<Problem | undefined> {
     const runtimes = this.#runtimes;
     await Promise.all([runtimes.load(REHEARSAL), runtimes.warmEngine()]);
     if (!isCurrent()) return undefined;
     // The manifest is in the program as JSON, so it stays data.
-    const main = `const { showRehearsal } = await ${CHUNK_LOADER}('${REHEARSAL}');\nawait showRehearsal(${JSON.stringify(manifest)}, ${JSON.stringify(setup)});`;
+    const main = `const { ${name} } = await ${CHUNK_LOADER}('${REHEARSAL}');\nawait ${name}(...${JSON.stringify(args)});`;
     const program = { entry: 'main.js', files: { 'main.js': main } };
     let quote: string | undefined;
-    this.#running = runtimes.sandbox.run(program, {
+    const running = runtimes.sandbox.run(program, {
       timeoutMs: TIMEOUT_MINUTES * 60_000,
       onMessage: (message) => {
         if (message.type !== 'output' || !isCurrent()) return;
-        if (message.output.kind === 'view') this.#show(message.output.view);
+        if (message.output.kind === 'view' && message.output.view.kind === 'object')
+          onValue(Object(message.output.view.value));
         if (message.output.kind === 'error') quote ??= message.output.error.message;
       },
     });
-    const running = this.#running;
+    if (name === 'showRehearsal') this.#running = running;
     const exitCode = await running.exit;
     running.kill();
     if (exitCode === 0) return undefined;
@@ -137,13 +161,6 @@ export class RehearsalStore {
       message: "Couldn't finish this rehearsal.",
       quote,
     };
-  }
-
-  #show(view: View): void {
-    const rehearsed =
-      view.kind === 'object' ? (view.value as { rehearsed?: Rehearsed }).rehearsed : undefined;
-    if (rehearsed && 'report' in rehearsed) this.report.value = rehearsed.report;
-    else if (rehearsed) this.problem.value = rehearsed.problem;
   }
 }
 

@@ -150,7 +150,7 @@ function Requests({
   const { service } = layout;
   const [x, bottom] = bottomOf(service);
   const y = service.y + service.height * 0.42;
-  const hasRoute = fleet.pods.some(({ requests }) => requests);
+  const hasRoute = fleet.hasReadyPeers || fleet.pods.some(({ requests }) => requests);
   const pipe = (key: string, from: Spot, to: Spot, fails: boolean): ComponentChildren => (
     <g key={key} data-tone="good">
       <Line d={`M${from} ${to}`} color="var(--tint)" width={12} />
@@ -280,7 +280,7 @@ function Evidence({ stop: { evidence, fleet }, area }: { stop: FleetStop; area: 
   );
 }
 
-/** The budget's barrier, or else the requests that have failed so far. */
+/** The budget's barrier, which is open if it selects no Pod, or else the requests that have failed so far. */
 function Losses({
   stop,
   area,
@@ -292,11 +292,14 @@ function Losses({
 }): ComponentChildren {
   const { fleet, failedMicros = 0, outageMicros = 0, micros } = stop;
   const isHeld = fleet.pods.some((pod) => pod.isHeld);
+  const idleBudget = stop.evidence?.idleBudget;
   const words = isHeld
     ? 'The budget refuses the eviction'
-    : outageMicros > 0
-      ? `No Pod was ready for ${unbrokenTime(outageMicros)}`
-      : failedMicros > 0 && `Some requests failed for ${unbrokenTime(failedMicros)}`;
+    : idleBudget
+      ? `The budget ${idleBudget} selects no Pod`
+      : outageMicros > 0
+        ? `No Pod was ready for ${unbrokenTime(outageMicros)}`
+        : failedMicros > 0 && `Some requests failed for ${unbrokenTime(failedMicros)}`;
   const [x, y] = bottomOf(area);
   const hasRun =
     hasService &&
@@ -306,9 +309,9 @@ function Losses({
   return (
     <At spot={[x, y - (area.width < 200 ? 0 : 14)]}>
       <At spot={[0, area.width < 200 ? -70 : -54]}>
-        {isHeld ? (
+        {isHeld || idleBudget ? (
           <At spot={[0, -12]}>
-            <Barrier />
+            <Barrier isOpen={!isHeld} />
           </At>
         ) : (
           failedMicros > 0 && <Heap micros={failedMicros} />

@@ -128,11 +128,13 @@ export const Router = memo<{ tone: Tone }>(({ tone }) => (
   </g>
 ));
 
-export const Barrier = memo<object>(() => (
+export const Barrier = memo<{ isOpen: boolean }>(({ isOpen }) => (
   <g data-tone="bad">
     <rect x="-52" y="-12" width="14" height="34" rx="3" fill="var(--body-left)" />
-    <rect x="-46" y="-8" width="98" height="12" rx="6" fill="#fff" stroke="var(--pen)" />
-    <path d="M-36-2h84" stroke="var(--pen)" stroke-width="12" stroke-dasharray="12 12" />
+    <g transform={isOpen ? 'rotate(-32 -45 -2)' : undefined}>
+      <rect x="-46" y="-8" width="98" height="12" rx="6" fill="#fff" stroke="var(--pen)" />
+      <path d="M-36-2h84" stroke="var(--pen)" stroke-width="12" stroke-dasharray="12 12" />
+    </g>
   </g>
 ));
 

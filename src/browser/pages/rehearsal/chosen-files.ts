@@ -1,0 +1,60 @@
+/** Reads the files and folders that a reader has chosen or dropped. */
+import { BadInput, checkSize } from '../../../explain/manifest/bad-input.ts';
+import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+
+export type ChosenFile = readonly [path: string, file: File];
+
+/** As much as a ConfigMap holds. */
+const OTHER_FILE_BYTES_MAX = 2 ** 20;
+const SKIPPED_FOLDERS = /.\/(?:\.[^/]+|node_modules)\//;
+
+export const pickedFiles = (files: FileList | null): ChosenFile[] =>
+  [...(files ?? [])].map((file) => [`/${file.webkitRelativePath || file.name}`, file]);
+
+/** Call it during the drop event. Afterward, the browser hides the entries. */
+export async function droppedFiles({ items, files }: DataTransfer): Promise<ChosenFile[]> {
+  const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
+  return entries.some(({ isDirectory }) => isDirectory) ? filesIn(entries) : pickedFiles(files);
+}
+
+async function filesIn(entries: readonly FileSystemEntry[]): Promise<ChosenFile[]> {
+  const found: ChosenFile[] = [];
+  for (const entry of entries) {
+    if (entry.isFile)
+      found.push([
+        entry.fullPath,
+        await new Promise<File>((done, fail) => (entry as FileSystemFileEntry).file(done, fail)),
+      ]);
+    else if (!SKIPPED_FOLDERS.test(`${entry.fullPath}/`)) {
+      const reader = (entry as FileSystemDirectoryEntry).createReader();
+      const next = (): Promise<FileSystemEntry[]> =>
+        new Promise((done, fail) => reader.readEntries(done, fail));
+      for (let batch = await next(); batch.length > 0; batch = await next())
+        found.push(...(await filesIn(batch)));
+    }
+  }
+  return found;
+}
+
+/** Whether they're more than manifests to put one after the other. */
+export const isProject = (files: readonly ChosenFile[]): boolean =>
+  files.some(([path]) => /.\/|^\/kustomization(?:\.ya?ml)?$/i.test(path));
+
+/** By path. A file that's no manifest only matters to a generator, so it's left empty if it's large or binary. */
+export async function textsOf(files: readonly ChosenFile[]): Promise<Record<string, string>> {
+  const texts: Record<string, string> = {};
+  let size = 0;
+  for (const [path, file] of files) {
+    if (SKIPPED_FOLDERS.test(path)) continue;
+    const isManifest = /\/[^./][^/]*\.(?:ya?ml|json)$/i.test(path);
+    const text = await textOfFiles(isManifest || file.size <= OTHER_FILE_BYTES_MAX ? [file] : []).catch(
+      ({ message }: Error) => {
+        if (isManifest) throw new BadInput(`${path.slice(1)}: ${message}`);
+        return '';
+      },
+    );
+    checkSize((size += text.length));
+    texts[path] = text;
+  }
+  return texts;
+}
