@@ -3,6 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import schema from '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json' with { type: 'json' };
+import Ajv from 'ajv-draft-04';
 import { afterAll, expect, test } from 'vitest';
 import { app, budget } from '../rehearsal/manifests.ts';
 
@@ -12,13 +14,14 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const rehearse = (args: readonly string[], input = '') =>
   spawnSync(process.execPath, ['src/cli/main.ts', 'rehearse', '--quick', ...args], {
     input,
+    env: { ...process.env, GITHUB_WORKSPACE: folder },
     encoding: 'utf8',
   });
 
 test('a folder with files from Windows fails with 1, and names the line', () => {
   writeFileSync(join(folder, 'app.yaml'), Buffer.from(`\ufeff${app().replaceAll('\n', '\r\n')}`, 'utf16le'));
   writeFileSync(join(folder, 'budget.yml'), budget({ minAvailable: 3 }));
-  writeFileSync(join(folder, 'kustomization.yaml'), 'kind: Kustomization\nresources: [app.yaml]\n');
+  writeFileSync(join(folder, 'values.yaml'), 'replicas: 3\n');
   const { status, stdout } = rehearse([folder, '--json']);
   const { outcomes, workloads } = JSON.parse(stdout);
   expect([status, outcomes]).toEqual([
@@ -36,6 +39,56 @@ test('one replica on stdin gets one quiet line, and 0', () => {
   expect(status).toBe(0);
   expect(stdout).toContain('We found nothing worse.');
   expect(stdout).not.toContain('###');
+});
+
+const blocked = app({ spec: { replicas: 1 } }) + budget({ minAvailable: 1 });
+const blamed = blocked.split('\n').indexOf('  minAvailable: 1') + 1;
+function saved(text: string): string {
+  writeFileSync(join(folder, 'a, b.txt'), text);
+  return join(folder, 'a, b.txt');
+}
+
+test.for([
+  [blocked, 1, { ruleId: 'budget', level: 'error' }, blamed],
+  [
+    blocked.replace('metadata:', 'metadata:\n  annotations: {one-pod/accept: "race, budget"}'),
+    0,
+    { ruleId: 'budget', level: 'note', suppressions: [{ kind: 'inSource' }] },
+    blamed + 1,
+  ],
+  ['a: [', 2, { ruleId: 'input', level: 'error' }, 1],
+] as const)('SARIF follows its schema, and has the line (%#)', ([text, exitCode, result, startLine]) => {
+  const { status, stdout } = rehearse([saved(text), '--format', 'sarif']);
+  const log = JSON.parse(stdout);
+  const ajv = new Ajv.default({ strict: false, unicodeRegExp: false, validateFormats: false });
+  ajv.validate(schema, log);
+  expect([status, ajv.errors]).toEqual([exitCode, null]);
+  const physicalLocation = { artifactLocation: { uri: 'a%2C%20b.txt' }, region: { startLine } };
+  expect(log.runs[0].results[0]).toMatchObject({ ...result, locations: [{ physicalLocation }] });
+});
+
+test('for GitHub, each finding is one command', () => {
+  const lines = rehearse([saved(blocked), '--format', 'github'])
+    .stdout.trim()
+    .split('\n');
+  expect(lines[0]).toContain(`::error file=a%2C b.txt,line=${blamed},title=`);
+  expect(lines.filter((line) => !line.startsWith('::'))).toEqual([]);
+});
+
+test('an outage only fails with --fail-on', () => {
+  const text = app({ spec: { replicas: 1, strategy: { type: 'Recreate' } } });
+  expect([rehearse(['-'], text).status, rehearse(['-', '--fail-on', 'outage'], text).status]).toEqual([0, 1]);
+});
+
+test('--namespace is for the objects that name none, and refuses another one', () => {
+  const text = blocked.replace('metadata:', 'metadata:\n  namespace: shop');
+  const { outcomes, setup } = JSON.parse(rehearse(['-', '-n', 'shop', '--json'], text).stdout);
+  expect(outcomes).toMatchObject({ start: 'ok', drain: 'blocked' });
+  expect(Object.keys(setup)).toEqual(['nodes', 'startSeconds', 'sigterm']);
+  expect(rehearse(['-', '-n', 'other'], text)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('does not match'),
+  });
 });
 
 test.for([

@@ -42,3 +42,12 @@ export function app({
 
 export const budget = (spec: object, name = 'web'): string =>
   object('policy/v1', 'PodDisruptionBudget', { selector: { matchLabels: labels }, ...spec }, name);
+
+/** Files by path. The base is fine, but with the one replica of `prod`, its budget blocks a drain. */
+export const overlays: Readonly<Record<string, string>> = {
+  'base/app.yaml': app() + budget({ minAvailable: 1 }),
+  'base/kustomization.yaml': 'resources: [app.yaml]',
+  'prod/kustomization.yaml': 'resources: [../base]\nnamePrefix: prod-\npatches: [{path: patch.yaml}]',
+  'prod/patch.yaml': object('apps/v1', 'Deployment', { replicas: 1 }),
+  'staging/kustomization.yml': 'resources: [../base]',
+};

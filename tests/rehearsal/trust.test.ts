@@ -1,0 +1,185 @@
+// @module-tag slow
+/** Faults that a lucky run would hide, and fixes that would pass all four events and still do harm. */
+import { describe, expect, test } from 'vitest';
+import { planOf } from '../../src/explain/rehearsal/plan.ts';
+import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
+import * as remedies from '../../src/explain/rehearsal/remedies.ts';
+import {
+  quietLine,
+  ruleOf,
+  type Setup,
+  usualSetup,
+  type WorkloadReport,
+} from '../../src/explain/rehearsal/report.ts';
+import { app, budget, labels, object } from './manifests.ts';
+
+async function first(text: string, setup: Partial<Setup> = {}, isQuick = true): Promise<WorkloadReport> {
+  const { workloads } = await rehearse(text, { ...usualSetup, ...setup }, { isQuick });
+  return workloads[0] ?? expect.unreachable();
+}
+const loud = ({ findings }: WorkloadReport): string[] =>
+  findings.filter(({ rank }) => rank !== 'quiet').map((each) => `${each.rank} ${ruleOf(each)}`);
+
+const single = { replicas: 1 };
+const recreate = { ...single, strategy: { type: 'Recreate' } };
+const mounting = (volume: object, spec: object = single, pod: object = {}): string =>
+  app({
+    spec,
+    pod: { volumes: [{ name: 'data', ...volume }], ...pod },
+    container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+  });
+const disk = { persistentVolumeClaim: { claimName: 'web' } };
+const folder = { hostPath: { path: '/srv/data' } };
+const accessModes = ['ReadWriteOnce'];
+const claim = (spec: object = {}): string =>
+  object('v1', 'PersistentVolumeClaim', {
+    accessModes,
+    resources: { requests: { storage: '1Gi' } },
+    ...spec,
+  });
+const withoutService = (text: string): string => text.slice(0, text.lastIndexOf('---'));
+const worker = withoutService(app({ spec: recreate, container: { ports: undefined } }));
+const probed = (container: object): string => app({ spec: single, container });
+const httpGet = { port: 8080 };
+
+describe('a ReadWriteOnce disk', () => {
+  test.for([
+    ['a rollout', mounting(disk) + claim(), 'rollout'],
+    ['a second replica', mounting(disk, { replicas: 2 }) + claim(), 'start'],
+  ] as const)('can stop %s, even with one node in each zone', async ([, text, event]) => {
+    expect((await first(text)).results).toContainEqual(
+      expect.objectContaining({ event, ending: 'stuck', sentence: expect.stringContaining('can get stuck') }),
+    );
+  });
+
+  test.for([
+    ['Recreate', mounting(disk, recreate) + claim()],
+    [
+      'one allowed node',
+      mounting(disk, single, { nodeSelector: { 'kubernetes.io/hostname': 'big' } }) + claim(),
+    ],
+    ['a local class', mounting(disk) + claim({ storageClassName: 'local-path' })],
+    ['an NFS class', mounting(disk) + claim({ storageClassName: 'nfs-client' })],
+  ] as const)('stops nothing with %s', async ([, text]) => {
+    expect((await first(text)).results.map(({ ending }) => ending)).not.toContain('stuck');
+  });
+});
+
+test.for<[string, string, string[], Partial<Setup>?]>([
+  ['a database that stays down', mounting(disk, recreate) + claim(), ['outage stranded']],
+  ['a StatefulSet that stays down', app({ kind: 'StatefulSet', spec: single }), ['outage stateful']],
+  ['data in a hostPath', mounting(folder), ['outage host-path']],
+  [
+    'data in a PersistentVolume’s hostPath',
+    mounting(disk) +
+      claim() +
+      object('v1', 'PersistentVolume', { accessModes, capacity: { storage: '1Gi' }, ...folder }),
+    ['outage host-path'],
+  ],
+  ['the node’s own logs', mounting({ hostPath: { path: '/var/log' } }), []],
+  ['no listener', probed({ readinessProbe: undefined }), ['outage early'], { startSeconds: 30 }],
+  [
+    'a probe that we cannot run',
+    probed({ readinessProbe: { exec: { command: ['/ready'] } } }),
+    [],
+    { startSeconds: 30 },
+  ],
+  [
+    'a killed app that looks ready',
+    probed({ readinessProbe: undefined, livenessProbe: { httpGet } }),
+    ['fatal liveness'],
+    { startSeconds: 60 },
+  ],
+  [
+    'probes that disagree',
+    probed({ readinessProbe: { httpGet, initialDelaySeconds: 60 }, livenessProbe: { httpGet } }),
+    ['depends liveness'],
+  ],
+  [
+    'a startup probe that waits',
+    probed({ startupProbe: { httpGet, failureThreshold: 30 }, livenessProbe: { httpGet } }),
+    [],
+    { startSeconds: 60 },
+  ],
+  ['a single worker', worker, []],
+])('%s', async ([, text, findings, setup]) => {
+  expect(loud(await first(text, setup))).toEqual(findings);
+});
+
+test('a liveness probe that only kills the slower app is a warning', async () => {
+  expect(loud(await first(probed({ livenessProbe: { httpGet, periodSeconds: 2 } }), {}, false))).toEqual([
+    'depends liveness',
+  ]);
+});
+
+test('without a Service, it says that requests weren’t checked', async () => {
+  expect(quietLine(await first(withoutService(app()) + budget({ maxUnavailable: 1 })))).toMatch(
+    /^We didn't check requests/,
+  );
+});
+
+test('a canary has no outage while the stable Pods answer', async () => {
+  const track = (name: string, spec: object): string =>
+    withoutService(app({ name, spec })).replace(/^( +)app: (\w+)$/gm, '$1app: web\n$1track: $2');
+  const service = object('v1', 'Service', { selector: labels, ports: [{ port: 8080 }] });
+  const canary = await first(
+    track('canary', recreate) + track('stable', {}) + service + budget({ minAvailable: 2 }),
+  );
+  expect(canary.results.map(({ ending }) => ending)).toEqual(['ok', 'ok', 'ok', 'ok']);
+});
+
+describe('a fix', () => {
+  const planned = (text: string) => {
+    const plan = planOf(text, usualSetup);
+    return [plan, plan.subjects[0] ?? expect.unreachable()] as const;
+  };
+
+  test.for([
+    ['a server', app({ spec: single }), 1],
+    ['a hostPath', mounting(folder), 0],
+    ['an NFS share', mounting({ nfs: { server: 'nas', path: '/' } }), 0],
+    ['an emptyDir', mounting({ emptyDir: {} }), 1],
+    ['a worker', worker, 0],
+    [
+      'a worker with metrics',
+      app({ spec: single, service: { ports: [{ name: 'metrics', port: 8080 }] } }),
+      0,
+    ],
+    ['a database in memory', probed({ image: 'redis:7' }), 0],
+  ] as const)('only adds a Pod where that’s safe: %s', ([, text, offered]) => {
+    const [, subject] = planned(text);
+    expect([remedies.newPodFirst(subject, true).length, remedies.secondReplica(subject).length]).toEqual([
+      offered,
+      offered,
+    ]);
+  });
+
+  test('copies spec.selector, without the version', () => {
+    const [plan, subject] = planned(app().replace('  labels:\n', '  labels:\n        version: v1\n'));
+    const fixes = JSON.stringify([remedies.newBudget(plan, subject), remedies.spreadOut(subject)]);
+    expect(fixes.match(/"matchLabels":.*?}/g)).toEqual(Array(2).fill('"matchLabels":{"app":"web"}'));
+  });
+
+  test.for([
+    [{ app: 'wbe' }, 1],
+    [{ ...labels, color: 'green' }, 0],
+  ] as const)('only changes a selector with a slip: %j', ([selector, offered]) => {
+    const place = { document: 1, path: ['spec', 'selector'] };
+    expect(remedies.selectPods(...planned(app({ service: { selector } })), place)).toHaveLength(offered);
+  });
+
+  test('keeps a budget that protects data or a quorum', () => {
+    for (const text of [mounting(folder), app({ kind: 'StatefulSet', spec: { replicas: 2 } })])
+      expect(remedies.oneAtATime(planned(text)[1], 2)).toEqual([]);
+  });
+
+  test('adds its sleep to the grace period', () => {
+    const [, subject] = planned(
+      app({ pod: { terminationGracePeriodSeconds: 6 }, container: { lifecycle: undefined } }),
+    );
+    expect(remedies.sleepFirst(subject).edits.map(({ value }) => value)).toEqual([
+      11,
+      { sleep: { seconds: 5 } },
+    ]);
+  });
+});
