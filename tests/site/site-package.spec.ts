@@ -24,7 +24,7 @@ test('the page’s npx line runs the command from this site', async ({ page, bas
     npm_config_noproxy: new URL(page.url()).hostname,
   };
   try {
-    const { stdout } = await promisify(exec)(`${await line.innerText()} --quick`, { cwd, env });
+    const { stdout } = await promisify(exec)(`${await line.textContent()} --quick`, { cwd, env });
     expect(stdout).toContain('First start (ok)');
   } finally {
     rmSync(cwd, { recursive: true });

@@ -63,7 +63,15 @@ function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
   const { kind, title, step, places, blame, quote = '' } = cause;
   const said = step < 12 ? ` The API server says: ${code(quote)}.` : '';
   const text = blame === 'mistake' && kind !== 'attached elsewhere' ? withBestFix(cause) : cause.text;
-  return { id: kind, rank, title: `${title}.`, text: text + said, step, places, remedies: [] };
+  return {
+    id: kind,
+    rank,
+    title: `${title}.`,
+    text: text + said,
+    step,
+    places: places.toReversed(),
+    remedies: [],
+  };
 }
 
 function unreachable({ stage, subject }: Played): Fault | undefined {
