@@ -60,7 +60,7 @@ test.for([
 ] as const)('SARIF follows its schema, and has the line (%#)', ([text, exitCode, result, startLine]) => {
   const { status, stdout } = rehearse([saved(text), '--format', 'sarif']);
   const log = JSON.parse(stdout);
-  const ajv = new Ajv.default({ strict: false, unicodeRegExp: false, validateFormats: false });
+  const ajv = new Ajv({ strict: false, unicodeRegExp: false, validateFormats: false });
   ajv.validate(schema, log);
   expect([status, ajv.errors]).toEqual([exitCode, null]);
   const physicalLocation = { artifactLocation: { uri: 'a%2C%20b.txt' }, region: { startLine } };

@@ -26,8 +26,8 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
     case 'blocked':
       return 'The drain never finishes.';
     case 'outage':
-      if (microsWhile(takes, hasOutage) === 0)
-        return `No Pod listens for at least ${timeWords(microsWhile(takes, hasNoListener))}.`;
+      if (stage.plan.setup.startSeconds > 0 && !hasDeadRoute(fleet) && microsWhile(takes, hasNoListener) > 0)
+        return `No Pod listens for at least ${timeWords(microsWhile(takes, (each) => hasOutage(each) || hasNoListener(each)))}.`;
       return `No Pod is ready for at least ${timeWords(microsWhile(takes, hasOutage))}.`;
     case 'loses-requests':
       return `It finishes, but some requests fail.`;
