@@ -95,11 +95,11 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
       const choices = [
         ...new Set(own.map(({ name, containerPort }) => code((isName && name) || containerPort))),
       ];
-      const otherwise = isName
-        ? `give a port the name ${code(target)}`
-        : `add ${target} to the container's \`ports\` if the app listens there`;
       const text = `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`;
-      const fix = `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}, or ${otherwise}.`;
+      const change = `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}`;
+      const fix = isName
+        ? `${change}, or give a port the name ${code(target)}.`
+        : `That's fine if your app listens on ${target}. ${change} only if it listens there instead.`;
       const place = { document, path: ['spec', 'ports', index] };
       const effect = { workload: selected[0]?.document, isDeadEnd: isName };
       return [mismatch(isName ? 'no port name' : 'undeclared port', text, fix, place, effect)];
