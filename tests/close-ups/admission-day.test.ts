@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { closeUp as mutating } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as validating } from '../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
+import { startersOf } from '../../src/build/book/starters.ts';
 import { draw, play, programOf, runText } from './play.ts';
 import { code } from './solutions.ts';
 
@@ -17,6 +19,11 @@ test.each([
 ])('the last caption says what “%s” did', async (body, onePod, day) => {
   expect((await play(mutating, hook(body, false))).caption).toContain(onePod);
   expect((await play(mutating, hook(body))).caption).toContain(day);
+});
+
+test.each(startersOf(mutating.program))('the starter “$title” is safe to call twice', async (starter) => {
+  const { caption } = await play(mutating, (text) => withStarter(text, text, starter));
+  expect(caption).toMatch(/\d Pods\. Call 2 changed nothing\.$/);
 });
 
 test('a row opens its own request', async () => {

@@ -112,6 +112,16 @@ test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => 
   expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
 });
 
+test.each([
+  ["metadata.labels.team = 'a';", undefined],
+  ["metadata.lab.team = 'a';", stillShown],
+])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
+  const { state, edit } = await stepWith(admission as CloseUp);
+  const day = withSettings(state.original, { busyDay: true });
+  await edit(day.replace(/metadata.labels = .*/, line), { isTentative: true });
+  expect(state.label.value?.words).toBe(label);
+});
+
 const twoPods = `import { Cluster } from '#engine';
 const cluster = new Cluster();
 for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);

@@ -91,13 +91,18 @@ export class PageStore {
       if (!request.isTentative) before?.kill();
     });
     // Subscribing shows the run in the same update in which it stops being pending.
-    const unsubscribe = live.state.subscribe(({ status, clusters, outputs }) => {
+    const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
       if (status === 'pending' || clusters === 0 || this.#latest.peek() !== live) return;
       // A score of 2000 isn't half-typed code, so the picture shows what the scheduler does with it.
       const isHalfTyped = outputs.some(
         (output) => output.kind === 'error' && output.error.name !== 'RangeError',
       );
-      if (request.isTentative && (status !== 'done' || isHalfTyped)) return;
+      // Neither is a webhook that gets other Pods to round 2, but fails for one, such as a Pod without labels.
+      const worksForSome = (): boolean =>
+        ['admission.failed', 'admission.reinvoked'].every((kind) =>
+          events.some((each) => each.kind === kind),
+        );
+      if (request.isTentative && (status !== 'done' || (isHalfTyped && !worksForSome()))) return;
       before?.kill();
       this.#shown.value = live;
       this.#without.value = undefined;

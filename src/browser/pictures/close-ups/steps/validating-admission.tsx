@@ -1,6 +1,6 @@
 /** Step 9: Pods ride through gates. Each gate is wired to the part of the Pod that it reads. */
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { BusyDaySwitch, Choice, type Option, Switch } from '../kit/controls.tsx';
 import { isInKubeSystem, type PodRow, titleOf } from './admission/day.ts';
 import { withBusyDay } from './admission/with-busy-day.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
@@ -22,10 +22,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <BusyDaySwitch />
-      <Group label="Policy reads">
-        <Switch setting="lists" item="containers" label="containers" />
-        <Switch setting="lists" item="initContainers" label="initContainers" />
-      </Group>
+      <Switch setting="lists" item="initContainers" label="read initContainers" />
       <Choice setting="level" label="PodSecurity" options={levels} />
     </>
   ),

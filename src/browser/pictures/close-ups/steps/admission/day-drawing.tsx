@@ -159,7 +159,7 @@ function CheckCell(props: { check: Check; column: Column; lines: number; shown: 
   return (
     <At spot={[column.left, lines === 1 ? -8 : 0]}>
       <At spot={[(column.width * shown) / 2, 0]} opacity={tone ? 1 : 0}>
-        <Box tone={tone} width={column.width * shown} height={16 * lines} radius={5} fill="var(--wash)" />
+        <Box tone={tone} width={column.width * shown} height={16 * lines} radius={5} />
       </At>
       <At opacity={between(shown, 0.7, 1)}>
         {texts.map((text, line) => (

@@ -69,6 +69,9 @@ function webhookCaptions(rows: readonly PodRow[]): string[] {
   const isRepeat = rows.every(
     ({ checks: [first, second] }) => first.changes.length === second.changes.length,
   );
+  const isStable = isCalledAgain && !again && sharedChange(rows) !== undefined;
+  const end =
+    invalid > 0 ? ` The API server then rejected ${invalid}.` : isStable ? ' Call 2 changed nothing.' : '';
   const second =
     again && (isRepeat && again === effectOf(rows, 0) ? ', twice' : `. Its second call ${again}`);
   return [
@@ -76,7 +79,7 @@ function webhookCaptions(rows: readonly PodRow[]): string[] {
     isCalledAgain
       ? 'After another change, your webhook is called again.'
       : 'Your webhook gets no second call.',
-    `Your webhook ${did}${second}.${invalid > 0 ? ` The API server then rejected ${invalid}.` : ''}`,
+    `Your webhook ${did}${second}.${end}`,
   ];
 }
 

@@ -50,7 +50,8 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
     origin[1] + scale * project(point)[1],
   ];
   const sheet: Spot = [width - SHEET.width - (isWide ? 16 : 6), HEIGHT - SHEET.height - 8];
-  const noteWidth = isWide ? 280 : 176;
+  // A long error gets wider instead of higher, so that it doesn't cover the Pods.
+  const noteWidth = reasonIn(facts.rejection ?? '').length > 80 ? 348 : isWide ? 280 : 176;
   const gates = placed(facts.gates);
   const [first, own] = [earlierRider(facts, gates, progress), ownRider(facts, gates, progress)];
   const riders = first ? [first, own] : [own];
