@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { Cluster } from '#engine';
-import { cell, editorOf, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
+import { cell, codeOf, editorOf, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 
@@ -59,6 +59,20 @@ test('an error waits while the list of completions is open', async ({ page }) =>
   await expect(error).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(error).toBeVisible();
+});
+
+test('one press undoes several starters', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, 'steps/score.ts');
+  await rewrite(card, (text) => text.replace('return 0;', 'return 7;'));
+  const own = await codeOf(card);
+  for (const starter of await card.locator('.starters button').all()) {
+    await starter.click();
+    await expect(starter).toHaveAttribute('aria-current', 'true');
+  }
+  await expect(card.getByText('Change something:')).toBeHidden();
+  await card.getByRole('button', { name: 'Back to my version' }).click();
+  await expect.poll(() => codeOf(card)).toBe(own);
 });
 
 test('a retired program only appears when a link names it', async ({ page }) => {

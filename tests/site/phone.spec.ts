@@ -91,7 +91,7 @@ for (const path of [score, '', 'rehearsal/'])
     });
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto(path, { waitUntil: 'networkidle' });
-    if (path === '') await page.getByRole('button', { name: 'Next' }).first().click();
+    if (path === '') await page.locator('#scene-bind').evaluate((scene) => scene.scrollIntoView());
     if (path === score) await use(cell(page, 'steps/score.ts'), 'Copy link');
     else await page.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);

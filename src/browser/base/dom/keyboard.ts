@@ -10,8 +10,10 @@ const MARGIN = 24;
 
 /** Calling it again does nothing. */
 export function followKeyboard(): void {
+  if (!matchMedia('(any-pointer: coarse)').matches) return;
   visualViewport?.addEventListener('scroll', measureKeyboard);
   visualViewport?.addEventListener('resize', uncoverCursor);
+  document.addEventListener('selectionchange', uncoverCursor);
   uncoverCursor();
 }
 

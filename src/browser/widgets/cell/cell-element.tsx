@@ -6,6 +6,7 @@ import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { reveal } from '../../base/dom/reveal.ts';
+import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -38,7 +39,7 @@ export class CellElement extends HTMLElement {
     render(<Card cell={cell} colors={colors} />, card);
 
     this.#onPress('change', () => makeSuggestedChange(cell));
-    computed(() => hasSuggestedChange(source, cell.text.value) || hasStarter(cell)).subscribe((isDone) =>
+    computed(() => hasSuggestedChange(source, cell.text.value) || hasOwnFunction(cell)).subscribe((isDone) =>
       this.#hideSuggestion(isDone, card),
     );
     this.#onPress('solution', () => cell.write(source.solution ?? '', 'solution'));
@@ -85,9 +86,9 @@ export class CellElement extends HTMLElement {
   }
 }
 
-const hasStarter = ({ source, saved }: Cell): boolean =>
-  Boolean(source.starters?.length) &&
-  saved.value?.history.value.findLast(({ reason }) => reason !== 'typed')?.reason === 'solution';
+/** In a card with starters, the suggestion is only a warm-up for the reader's own function. */
+const hasOwnFunction = ({ source, callsOf }: Cell): boolean =>
+  Boolean(source.starters?.length && callsOf.value) && !differsOnlyInSettings(callsOf.value, source.original);
 
 /** It starts from the book's text, so the reader's own can be brought back. */
 async function makeSuggestedChange(cell: Cell): Promise<void> {

@@ -1,6 +1,6 @@
 /** Hands the reader what they wrote in a step's card, as a file for a real cluster. */
 import type { KubeObject } from '#engine';
-import { toYaml } from '../../../explain/object-text.ts';
+import { toYaml } from '../../../engine/api/encoding/yaml.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { withSettings } from '../../pictures/close-ups/settings.ts';
