@@ -57,6 +57,5 @@ waived:
     - The one-pod command runs your webhook
     - Replace MY_IP with
     - webhook.yaml tells the API server
-    - Look for team=web
     - When you're done
     - Look inside your nginx container, and

@@ -48,6 +48,8 @@ waived:
     - Then you find a privileged container
     - Before you label namespaces that are
   direction:
+    - Run kubectl apply -f policy.yaml
+    - Run kubectl delete -f policy.yaml
     - The one-pod command runs the webhook
     - Replace MY_IP with
     - Then start the webhook

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Call } from '../../../explain/questions/calls.ts';
 import type { Cell } from './cell.ts';
+import { isStepProgram } from './source.ts';
 
 const SHOWN_AT_FIRST = 6;
 
