@@ -1,77 +1,113 @@
 /**
- * From a control to its new picture, in each of the close-ups. A control goes back and forth between two values. The goal
- * for step 14 is at most four times the `headline` benchmark, which this one runs too.
+ * From a control or a key to the painted picture. Each figure is a median, apart from the first changes. With `--against`,
+ * the two books take turns, a few changes at a time.
  */
-import type { Browser } from '@playwright/test';
+import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { solutions } from '../close-ups/solutions.ts';
-import { type Bench, median } from './bench.ts';
-import { bench as headline } from './headline.bench.ts';
+import { type Bench, type Measures, median, type Surroundings } from './bench.ts';
+import { TimedStep, type Timing } from './timed-step.ts';
 
-const STEP_WITH_GOAL = 14;
-/** The first moves start the workers, so that step gets many more. */
-const movesOf = (step: number): number => (step === STEP_WITH_GOAL ? 60 : 6);
+const QUICK_STEP = 14;
+const STEP_WITH_MOST_PARTS = 27;
+/** The steps with a busy day, and the slowest ones. */
+const DEFAULT_STEPS = [7, 9, 13, 14, 22, 26, 27, 28];
+const CHANGES_PER_TURN = 5;
+/** Lets one book finish what it does after a change, before it's the other's turn. */
+const REST_MS = 600;
+
+type Change = (step: TimedStep, count: number) => Promise<Timing | undefined>;
 
 export const bench: Bench = {
   name: 'close-up',
   async run(surroundings) {
-    const { url } = await surroundings.site();
-    const steps = [];
-    for (const { name, number, path } of bookSteps()) {
-      const [setting = ''] = Object.keys(solutions[name]?.[0] ?? {});
-      const times = await timesOf(
-        await surroundings.browser(),
-        new URL(path, url).href,
-        setting,
-        movesOf(number),
-      );
-      steps.push({ number, first: Math.round(times[0] ?? 0), later: median(times.slice(times.length / 3)) });
+    const measures: Measures = {};
+    for (const { number, path } of bookSteps()) {
+      if (!(surroundings.steps ?? DEFAULT_STEPS).includes(number)) continue;
+      const report = (what: string, timings: readonly Timing[][]): void => {
+        const name = `step ${number}, ${what}`;
+        measures[name] = comparison(timings);
+        console.error(`${name}: ${measures[name]}`);
+      };
+      await measureStep(surroundings, number, path, report);
     }
-    const headlineMs = Number((await headline.run(surroundings))['medianMs']);
-    const slowest = steps.toSorted((a, b) => b.later - a.later).slice(0, 3);
-    const controlToPictureMs = steps.find(({ number }) => number === STEP_WITH_GOAL)?.later ?? 0;
-    return {
-      ...Object.fromEntries(
-        steps.map(({ number, first, later }) => [`step ${number}`, `${first} ms at first, then ${later}`]),
-      ),
-      slowestSteps: slowest.map(({ number }) => number).join(', '),
-      controlToPictureMs,
-      headlineMs,
-      ratio: Math.round((controlToPictureMs / headlineMs) * 10) / 10,
-      ratioGoal: 4,
-    };
+    return measures;
   },
 };
 
-/** How long each move took, in ms. */
-async function timesOf(browser: Browser, address: string, setting: string, moves: number): Promise<number[]> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
-  await page.goto(address, { waitUntil: 'networkidle' });
-  await page.keyboard.press('Shift');
-  const control = page.locator(`one-pod-close-up[data-ready] [data-setting="${setting}"]`).first();
-  await control.hover();
-  await page.waitForTimeout(2_000);
-  const times = await control.evaluate(async (element: HTMLElement, count) => {
-    const figure = element.closest('figure') as HTMLElement;
-    const slider = element.querySelector('input');
-    const ends = [...element.querySelectorAll('button')].slice(0, 2);
-    const milliseconds: number[] = [];
-    for (let move = 0; move < count; move++) {
-      const drawn = new Promise((resolve) => {
-        const observer = new MutationObserver(() => figure.ariaBusy || resolve(observer.disconnect()));
-        observer.observe(figure, { attributeFilter: ['aria-busy'] });
-      });
-      const started = performance.now();
-      if (slider) {
-        slider.valueAsNumber = slider.valueAsNumber === 1 ? 0 : 1;
-        slider.dispatchEvent(new Event('input', { bubbles: true }));
-      } else (ends.find(({ ariaPressed }) => ariaPressed === 'false') ?? element).click();
-      await drawn;
-      milliseconds.push(performance.now() - started);
-      await new Promise((resolve) => setTimeout(resolve, 50));
+async function measureStep(
+  surroundings: Surroundings,
+  number: number,
+  path: string,
+  report: (what: string, timings: readonly Timing[][]) => void,
+): Promise<void> {
+  const move: Change = (step) => step.move();
+  const { steps, firstChanges } = await openInEachBook(surroundings, path);
+  report('first change', firstChanges);
+  report('control', await takeTurns(steps, number === QUICK_STEP ? 5 : 1, move));
+  if (number === QUICK_STEP) {
+    for (const step of steps) await step.openEditor();
+    report('typing', await takeTurns(steps, 2, (step, count) => step.type(9 - (count % 9))));
+    for (const { page } of steps) await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+  }
+  const busy: TimedStep[] = [];
+  const switches: Timing[][] = [];
+  for (const step of steps) {
+    const timing = await step.startBusyDay();
+    if (!timing) break;
+    busy.push(step);
+    switches.push([timing]);
+  }
+  if (busy.length > 0) {
+    report('switch to the busy day', switches);
+    report('control on the busy day', await takeTurns(busy, 1, move));
+  }
+  for (const { page } of steps) await page.close();
+  if (number !== STEP_WITH_MOST_PARTS) return;
+  const slowed = await openInEachBook(surroundings, path, 10);
+  report('first change at 10 Mbit/s', slowed.firstChanges);
+  for (const { page } of slowed.steps) await page.close();
+}
+
+async function openInEachBook(
+  { books, browser }: Surroundings,
+  path: string,
+  megabits?: number,
+): Promise<{ steps: TimedStep[]; firstChanges: Timing[][] }> {
+  const steps: TimedStep[] = [];
+  const firstChanges: Timing[][] = [];
+  for (const { url } of await books()) {
+    const step = await TimedStep.open(await browser(), new URL(path, url).href, megabits);
+    const timing = await step.move();
+    steps.push(step);
+    firstChanges.push(timing ? [timing] : []);
+  }
+  return { steps, firstChanges };
+}
+
+/** The timings in each book. */
+async function takeTurns(steps: readonly TimedStep[], turns: number, change: Change): Promise<Timing[][]> {
+  const books = steps.map((step) => ({ step, timings: [] as Timing[] }));
+  for (let turn = 0; turn < turns; turn++)
+    for (const { step, timings } of books) {
+      await setTimeout(REST_MS);
+      for (let count = 0; count < CHANGES_PER_TURN; count++) {
+        const timing = await change(step, timings.length);
+        if (timing) timings.push(timing);
+        await setTimeout(50);
+      }
     }
-    return milliseconds;
-  }, moves);
-  await page.close();
-  return times;
+  return books.map(({ timings }) => timings);
+}
+
+/** Such as `48 ms (page CPU 21), against 96 ms (page CPU 50): 2.0 times as fast`. */
+function comparison(books: readonly Timing[][]): string {
+  const [own, other] = books.map((timings) => {
+    const [ms, cpu] = [
+      median(timings.map(({ ms }) => ms)),
+      median(timings.map(({ pageCpuMs }) => pageCpuMs)),
+    ];
+    return { ms, words: `${Math.round(ms)} ms (page CPU ${Math.round(cpu)})` };
+  });
+  if (!own || !other) return own?.words ?? '';
+  return `${own.words}, against ${other.words}: ${(other.ms / own.ms).toFixed(1)} times as fast`;
 }

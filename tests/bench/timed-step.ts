@@ -1,0 +1,140 @@
+/** A step's page, in which each change is timed from its input event until the frame with the new picture is painted. */
+import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
+import { openEditor } from '../site/cell-card.ts';
+
+export interface Timing {
+  readonly ms: number;
+  /** The CPU time of the page's thread, which depends less on a busy machine. */
+  readonly pageCpuMs: number;
+}
+
+/** How long a reader looks at the picture before the first change. */
+const LOOKING_MS = 2_000;
+const LATENCY_MS = 40;
+
+export class TimedStep {
+  readonly page: Page;
+  readonly #devtools: CDPSession;
+  readonly #figure: Locator;
+  /** The positions that the controls have had, such as `2,0,1`. */
+  readonly #visited = new Set<string>();
+
+  constructor(page: Page, devtools: CDPSession) {
+    this.page = page;
+    this.#devtools = devtools;
+    this.#figure = page.locator('one-pod-close-up[data-ready] figure');
+  }
+
+  /** Opens the page with an empty cache. */
+  static async open(browser: Browser, address: string, megabits?: number): Promise<TimedStep> {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send('Performance.enable');
+    if (megabits) {
+      const bytes = (megabits * 1e6) / 8;
+      await devtools.send('Network.enable');
+      await devtools.send('Network.emulateNetworkConditions', {
+        offline: false,
+        latency: LATENCY_MS,
+        downloadThroughput: bytes,
+        uploadThroughput: bytes,
+      });
+    }
+    await page.goto(address, { waitUntil: 'networkidle' });
+    await page.keyboard.press('Shift');
+    const step = new TimedStep(page, devtools);
+    await step.#figure.hover();
+    await page.waitForTimeout(LOOKING_MS);
+    return step;
+  }
+
+  /** Moves one control, so that the program is one that hasn't run yet. Undefined if there's no such move. */
+  async move(): Promise<Timing | undefined> {
+    const controls = this.#figure.locator('[data-setting]:not([data-setting="busyDay"])');
+    const ranges = await controls.evaluateAll(rangesOf);
+    const now = ranges.map(({ position }) => position);
+    this.#visited.add(now.join());
+    const moves = ranges
+      .flatMap(({ count }, control) =>
+        Array.from({ length: count }, (_, position) => ({ control, position })),
+      )
+      .filter(({ control, position }) => !this.#visited.has(now.with(control, position).join()));
+    const move =
+      moves.find(({ control }) => control === (this.#visited.size - 1) % ranges.length) ?? moves[0];
+    return move && this.#time(() => controls.nth(move.control).evaluate(moveTo, move.position));
+  }
+
+  /** Undefined if the step has no busy day. */
+  async startBusyDay(): Promise<Timing | undefined> {
+    const control = this.#figure.locator('[data-setting="busyDay"]');
+    this.#visited.clear();
+    return (await control.count()) > 0 ? this.#time(() => control.evaluate(moveTo, 1)) : undefined;
+  }
+
+  /** Opens the editor, with the cursor after the value of the first setting that's one digit. */
+  async openEditor(): Promise<void> {
+    const card = this.page.locator('one-pod-cell[data-file^="steps/"]');
+    await openEditor(card);
+    await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
+    for (const key of ['End', 'ArrowLeft']) await this.page.keyboard.press(key);
+    // Monaco's type checker takes a core while it starts.
+    await this.page.waitForTimeout(2 * LOOKING_MS);
+  }
+
+  /** Types over that digit. */
+  async type(digit: number): Promise<Timing> {
+    await this.page.keyboard.press('Shift+ArrowLeft');
+    return this.#time(() => this.page.keyboard.press(String(digit)));
+  }
+
+  async #time(change: () => Promise<void>): Promise<Timing> {
+    const stopwatch = await this.#figure.evaluateHandle(startStopwatch);
+    const before = await this.#pageCpuMs();
+    await change();
+    const ms = await stopwatch.evaluate(({ painted }) => painted);
+    return { ms, pageCpuMs: (await this.#pageCpuMs()) - before };
+  }
+
+  async #pageCpuMs(): Promise<number> {
+    const { metrics } = await this.#devtools.send('Performance.getMetrics');
+    return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
+  }
+}
+
+// The functions below run in the page.
+
+const rangesOf = (controls: Element[]): { position: number; count: number }[] =>
+  controls.map((control) => {
+    const [slider, buttons] = [control.querySelector('input'), [...control.querySelectorAll('button')]];
+    if (slider) return { position: slider.valueAsNumber, count: Number(slider.max) + 1 };
+    if (buttons.length === 0) return { position: Number(control.ariaChecked === 'true'), count: 2 };
+    return {
+      position: buttons.findIndex(({ ariaPressed }) => ariaPressed === 'true'),
+      count: buttons.length,
+    };
+  });
+
+function moveTo(control: HTMLElement, position: number): void {
+  const slider = control.querySelector('input');
+  if (slider) {
+    slider.valueAsNumber = position;
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+  } else (control.querySelectorAll('button')[position] ?? control).click();
+}
+
+function startStopwatch(figure: Element): { painted: Promise<number> } {
+  let startedAt: number | undefined;
+  for (const type of ['keydown', 'input', 'click'])
+    addEventListener(type, ({ timeStamp }) => (startedAt ??= timeStamp), { capture: true, once: true });
+  const painted = new Promise<number>((resolve, reject) => {
+    const observer = new MutationObserver(() => {
+      if (figure.ariaBusy) return;
+      observer.disconnect();
+      // A task that's posted in a frame's callback runs after that frame's layout and paint.
+      requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - (startedAt ?? Number.NaN))));
+    });
+    observer.observe(figure, { attributeFilter: ['aria-busy'] });
+    setTimeout(() => reject(new Error('The picture didn’t change within a minute.')), 60_000);
+  });
+  return { painted };
+}
