@@ -16,6 +16,9 @@ export const FIRST_RUN = 'first-run.json';
  */
 export const ON_DEMAND = 'on-demand.js';
 
+/** A text in `FIRST_RUN`: JSON with the names of the parts that each step's program loads. */
+export const PARTS_BY_PROGRAM = 'parts.json';
+
 /** The part that tells the title page's story. */
 export const STORY = 'story.js';
 
@@ -23,8 +26,8 @@ export const STORY = 'story.js';
 export const REHEARSAL = 'rehearsal.js';
 
 /**
- * A run asks for its parts one after the other, and a rollout needs about 150. After this many, the page also asks for the
- * file with all parts, and takes each part from whichever arrives first. The headline run and a few commands need fewer.
+ * A reader's own program asks for its parts one after the other. After this many, the page also asks for the
+ * file with all parts, and takes each part from whichever arrives first. The steps' programs need fewer.
  */
 const SINGLE_PARTS_MAX = 32;
 
@@ -74,6 +77,12 @@ export function fetchAssets(folder: URL): LoadAsset {
     return Promise.race([single, fromAllParts(name).then((text) => text ?? single)]);
   };
   return load;
+}
+
+/** Asks for all of a program's parts at once. Its run would only discover them one by one. */
+export async function prefetchParts(load: LoadAsset, program: string): Promise<void> {
+  const parts = JSON.parse(await load(PARTS_BY_PROGRAM)) as Record<string, string[]>;
+  await Promise.all((parts[program] ?? []).map(load));
 }
 
 /**

@@ -15,6 +15,7 @@ import { withWholeFlagsInCode } from './code-breaks.ts';
 import { withPolicy } from './content-security-policy.ts';
 import { plainText } from './read-text.ts';
 import { baseOf, makeStylesRelative, withRelativeLinks } from './relative-links.ts';
+import { bookSteps } from './steps.ts';
 import { withUntranslatedNames } from './untranslated.ts';
 
 const tell = (message: BuildMessage): void => void process.send?.(message);
@@ -54,7 +55,9 @@ export function pages(): AstroIntegration {
       },
       // The folder is empty by now, and the bundler leaves the processor time for this.
       'astro:build:setup': () => {
-        runtime ??= buildRuntimeAssets(join(folder, 'runtime'));
+        const steps = bookSteps().filter(({ path }) => isBuilt(`${path}index.html`));
+        const programs = steps.map(({ name }) => `steps/${name}.ts`);
+        runtime ??= buildRuntimeAssets(join(folder, 'runtime'), { programs });
         runtime.catch(() => {});
       },
       'astro:build:start': ({ setPrerenderer, logger }) => {

@@ -3,15 +3,15 @@
  * the runner of cells and the two commands of the Lab. The site's build and its dev server call `buildRuntimeAssets`, and so
  * does scripts/build-engine.ts.
  */
-import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import { type OutputChunk, type Plugin, rolldown, VERSION } from 'rolldown';
-import { FIRST_RUN, ON_DEMAND, REHEARSAL, STORY } from '../../runtime/assets.ts';
+import { type OutputChunk, rolldown } from 'rolldown';
+import { FIRST_RUN, ON_DEMAND, PARTS_BY_PROGRAM, REHEARSAL, STORY } from '../../runtime/assets.ts';
 import type { EngineNames } from '../../runtime/link/link.ts';
 import { engineTypes } from '../prerender/engine-types.ts';
-import { nameEmitCalls } from './emit-calls.ts';
+import { runAtBuild } from '../prerender/prerender.ts';
+import { engineChunks, type ModulesByProgram } from './engine-chunks.ts';
 import { inlineDescriptions } from './inline-descriptions.ts';
 import { checkOneCopy } from './one-copy.ts';
 import { onlyTypeStripping } from './only-type-stripping.ts';
@@ -21,6 +21,8 @@ export interface RuntimeAssetsOptions {
   engine?: string;
   /** Readable output for debugging; minified by default. */
   readable?: boolean;
+  /** Programs whose parts are grouped and listed, such as `steps/rollout.ts`. The build runs them to find out. */
+  programs?: readonly string[];
 }
 
 export interface BuiltAsset {
@@ -64,11 +66,24 @@ const realms = [
 /** Fills `outdir`, which it empties first. */
 export async function buildRuntimeAssets(
   outdir: string,
-  { engine = ENGINE, readable = false }: RuntimeAssetsOptions = {},
+  { engine = ENGINE, readable = false, programs = [] }: RuntimeAssetsOptions = {},
 ): Promise<void> {
   await rm(outdir, { recursive: true, force: true });
   await mkdir(outdir, { recursive: true });
-  const { chunks, exported } = await engineChunks(engine, !readable);
+  const input = {
+    engine,
+    ...(engine === ENGINE && {
+      story: join(src, 'explain/story/show.ts'),
+      rehearsal: join(src, 'explain/rehearsal/show.ts'),
+    }),
+  };
+  const { chunks, exported, atFirst, partsByProgram } = await engineChunks(
+    input,
+    await modulesOf(programs),
+    !readable,
+  );
+  for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) bundledModules.add(id);
+  await writeFile(join(outdir, PARTS_BY_PROGRAM), JSON.stringify(partsByProgram));
   for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
   // The story and the rehearsal each have one page, so they aren't among the parts that every page fetches.
   const engineFiles = chunks
@@ -97,11 +112,10 @@ export async function buildRuntimeAssets(
     join(outdir, 'assets.json'),
     JSON.stringify({ engine: engineFiles, sandbox: Object.keys(sandboxScripts) }),
   );
-  const atFirst = [...staticallyImported(chunks, 'engine.js')];
   const later = engineFiles.filter((name) => !atFirst.includes(name));
   await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)], 'onePodParts=');
   // In this order they compress best.
-  const first = ['frame.js', ...atFirst.toReversed()];
+  const first = ['frame.js', ...atFirst.toReversed(), PARTS_BY_PROGRAM];
   await pack(outdir, FIRST_RUN, first);
   await Promise.all(first.map((name) => rm(join(outdir, name))));
 }
@@ -114,64 +128,13 @@ async function pack(outdir: string, file: string, names: readonly string[], pref
   await writeFile(join(outdir, file), prefix + JSON.stringify(Object.fromEntries(texts)));
 }
 
-/**
- * The engine as ES modules: `engine.js`, one chunk with all that it needs before it can run, and the parts that load on
- * demand. One chunk, because twenty small ones weigh a tenth more when each is compressed by itself. The story and the
- * rehearsal use the engine's inner modules, so they're built with them.
- */
-async function engineChunks(
-  entry: string,
-  minify: boolean,
-): Promise<{ readonly chunks: readonly OutputChunk[]; readonly exported: readonly string[] }> {
-  const imports = new Map<string, readonly string[]>();
-  const input = {
-    engine: entry,
-    ...(entry === ENGINE && {
-      story: join(src, 'explain/story/show.ts'),
-      rehearsal: join(src, 'explain/rehearsal/show.ts'),
-    }),
-  };
-  const options = { input, logLevel: 'warn' as const };
-  const numbering = nameEmitCalls(root);
-  const reading: Plugin = {
-    name: 'imports',
-    moduleParsed: ({ id, importedIds }) => void imports.set(id, importedIds),
-  };
-  const graph = await rolldown({ ...options, plugins: [numbering, inlineDescriptions, reading] });
-  const { output: readable } = await graph.generate({ format: 'esm' });
-  // One hash for all parts: the engine names each of them, and a hash can't be compressed unless it's there before.
-  const edition = createHash('sha256').update(`${VERSION} ${minify}`);
-  for (const file of readable) if (file.type === 'chunk') edition.update(file.code);
-  const hash = edition.digest('hex').slice(0, 8);
-  const atOnce = reachable(entry, (id) => imports.get(id) ?? []);
-  const bundle = await rolldown({
-    ...options,
-    plugins: [numbering, inlineDescriptions],
-    preserveEntrySignatures: 'allow-extension',
+async function modulesOf(programs: readonly string[]): Promise<ModulesByProgram> {
+  const entries = programs.map(async (key) => {
+    const { modules } = await runAtBuild(join('content/cells', key), { root });
+    return [key, new Set(modules.map((path) => join(root, path)))] as const;
   });
-  const { output } = await bundle.generate({
-    format: 'esm',
-    minify,
-    comments: !minify,
-    entryFileNames: '[name].js',
-    chunkFileNames: `engine-[name]-${hash}.js`,
-    codeSplitting: { groups: [{ name: 'at-once', test: (id: string) => atOnce.has(id) }] },
-  });
-  const chunks = output.filter((file) => file.type === 'chunk');
-  const exported = readable.find((file) => file.fileName === 'engine.js');
-  for (const { moduleIds } of chunks) for (const id of moduleIds) bundledModules.add(id);
-  return { chunks, exported: exported?.type === 'chunk' ? exported.exports : [] };
+  return new Map(await Promise.all(entries));
 }
-
-function reachable(start: string, next: (id: string) => readonly string[]): ReadonlySet<string> {
-  const seen = new Set([start]);
-  for (const id of seen) for (const other of next(id)) seen.add(other);
-  return seen;
-}
-
-/** A built file and all that it imports before it can run. */
-const staticallyImported = (chunks: readonly OutputChunk[], entry: string): ReadonlySet<string> =>
-  reachable(entry, (name) => chunks.find(({ fileName }) => fileName === name)?.imports ?? []);
 
 export interface BundleOptions {
   readonly format: 'iife' | 'esm';

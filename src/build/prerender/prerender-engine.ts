@@ -7,6 +7,7 @@ import { nameEmitCalls } from '../bundles/emit-calls.ts';
 import { inlineDescriptions } from '../bundles/inline-descriptions.ts';
 import { engineTypes } from './engine-types.ts';
 import { fileChanges } from './file-changes.ts';
+import { listLoadedModules } from './loaded-modules.ts';
 
 export interface PrerenderEngine {
   /** The script of a thread, for Node. */
@@ -74,7 +75,7 @@ async function scriptOf(root: string, name: string, options: OutputOptions): Pro
     cwd: root,
     platform,
     logLevel: 'warn',
-    plugins: [nameEmitCalls(root), inlineDescriptions],
+    plugins: [nameEmitCalls(root), inlineDescriptions, listLoadedModules(root)],
   });
   const { output } = await build.generate({ ...options, codeSplitting: false, comments: false });
   await build.close();

@@ -11,11 +11,12 @@ import { type EngineNames, link } from '../../runtime/link/link.ts';
 import { type LinkedModule, withOriginalPosition } from '../../runtime/link/linked-module.ts';
 import { withSyntaxErrorPlace } from '../../runtime/link/syntax-error-in-node.ts';
 import type { Program, RunMessage } from '../../runtime/protocol.ts';
+import { LOADED_MODULES } from './loaded-modules.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
 import type { ProgramRealm, startProgram } from './prerender-program.ts';
 
-/** From the thread: what the program does, and then that the next one may come. */
-export type ThreadMessage = RunMessage | { type: 'free' };
+/** From the thread: what the program does, the engine's modules that it loaded, and that the thread is free again. */
+export type ThreadMessage = RunMessage | { type: 'loaded'; modules: string[] } | { type: 'free' };
 
 /** What a program may use besides the language: a browser's worker has these too. */
 const platform = [
@@ -63,10 +64,14 @@ async function run(program: Program): Promise<void> {
       Object.defineProperty(global, name, { value, configurable: true, writable: true });
   }
   const bundle = script.runInContext(global) as Bundle;
+  const loaded: string[] = [];
+  Object.defineProperty(global, LOADED_MODULES, { value: loaded });
   const realm = bundle.startProgram({
     locate: (url) => (url.startsWith(SCHEME) ? url.slice(SCHEME.length) : undefined),
     post(message) {
       if (!open) return;
+      if (message.type === 'ended')
+        port?.postMessage({ type: 'loaded', modules: loaded } satisfies ThreadMessage);
       const placed = withSyntaxErrorPlace(withOriginalPosition(message, modules), modules);
       port?.postMessage(withReaderCodePlace(placed, program));
     },

@@ -1,7 +1,7 @@
 /** The threads that run programs for prerender.ts. They're reused, because each one has to compile the engine. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Program, RunMessage } from '../../runtime/protocol.ts';
+import type { Program } from '../../runtime/protocol.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
 import type { ThreadMessage } from './prerender-thread.ts';
 
@@ -12,7 +12,7 @@ export interface ThreadRun {
   readonly program: Program;
   readonly timeoutMs: number;
   /** Answers whether the program has ended. */
-  onMessage(message: RunMessage): boolean;
+  onMessage(message: Exclude<ThreadMessage, { type: 'free' }>): boolean;
 }
 
 interface Thread {

@@ -23,6 +23,8 @@ export interface Prerendered {
   trace: TraceEvent[];
   /** What etcd was given without an event. */
   untraced: UntracedWrite[];
+  /** The engine's modules that the run loaded on demand, such as `src/engine/kubectl/delete.ts`. */
+  modules: string[];
 }
 
 export interface PrerenderOptions {
@@ -90,7 +92,7 @@ async function readOrRun(cached: string, run: BuildRun): Promise<Prerendered> {
 }
 
 async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promise<Prerendered> {
-  const result: Prerendered = { outputs: [], trace: [], untraced: [] };
+  const result: Prerendered = { outputs: [], trace: [], untraced: [], modules: [] };
   let exitCode: number = exitCodes.failed;
   const run: ThreadRun = {
     program,
@@ -101,6 +103,7 @@ async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promi
         if (message.reset) result.trace.length = 0;
         result.trace.push(...message.events);
       }
+      if (message.type === 'loaded') result.modules = message.modules;
       if (message.type === 'ended') exitCode = message.exitCode;
       if (message.type !== 'answer') return false;
       result.trace.push(...message.answer.events);

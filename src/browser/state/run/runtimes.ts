@@ -1,6 +1,6 @@
 /** Where a page's programs run: in a sandboxed frame, or in a WebContainer if the reader or the site wants that. */
 import { type Signal, signal } from '@preact/signals';
-import { type LoadAsset, prefetchEngine } from '../../../runtime/assets.ts';
+import { type LoadAsset, prefetchEngine, prefetchParts } from '../../../runtime/assets.ts';
 import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 
@@ -56,6 +56,12 @@ export class Runtimes {
   /** Boots the runtime, so that the first run answers at once. */
   async warm(): Promise<void> {
     await this.current.boot(new AbortController().signal);
+  }
+
+  /** Fetches the parts of the engine that a step's program, such as `steps/rollout.ts`, is known to load. */
+  async warmParts(program: string): Promise<void> {
+    // If a part doesn't load, the run that needs it says so.
+    await prefetchParts(this.load, program).catch(() => {});
   }
 
   /** Fetches the parser that an edited program needs. */

@@ -1,0 +1,16 @@
+/** Finds out which of the engine's modules a program loads, so that the build can bundle them together. */
+import { relative, sep } from 'node:path';
+import type { Plugin } from 'rolldown';
+
+/** The name of a global array in the program's realm. */
+export const LOADED_MODULES = 'onePodLoadedModules';
+
+/** Makes each module add its path, such as `src/engine/kubectl/delete.ts`, to that array when it's evaluated. */
+export const listLoadedModules = (root: string): Plugin => ({
+  name: 'loaded-modules',
+  transform(code, id) {
+    const path = relative(root, id).split(sep).join('/');
+    if (!/^src\/engine\/.*\.ts$/.test(path)) return null;
+    return { code: `${code}\n;globalThis.${LOADED_MODULES}?.push(${JSON.stringify(path)});`, map: null };
+  },
+});
