@@ -17,6 +17,7 @@ import type {
 import type { Listing } from '../engine/wire/capture/listing.ts';
 import type { SandboxFailure } from './failure.ts';
 import type { Rewound, TypedCommand } from './replay/typed-commands.ts';
+import type { EventRow } from './run/outline.ts';
 
 export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
@@ -82,6 +83,8 @@ export type RunMessage =
       clusters?: number;
       untraced?: readonly UntracedWrite[];
     }
+  /** Takes the place of a program's `trace` messages if the page asked for an outline. */
+  | { type: 'outline'; rows: EventRow[]; untraced: UntracedWrite[]; clusters: number }
   | { type: 'answer'; id: number; answer: TraceAnswer }
   /** The built-ins that are the program's own in its last Cluster, by their names. */
   | { type: 'swapped'; names: readonly string[] }
@@ -154,6 +157,11 @@ export interface RunOptions {
    * others like it, where the engine is already compiled. Only in the sandbox.
    */
   reusesWorker?: boolean;
+  /**
+   * Asks for an outline of the trace in which only these kinds are whole, such as `nodes.scored`. `ask` gets the rest. A run
+   * that fails or is very long sends its trace as usual, and so does a WebContainer.
+   */
+  outlineKinds?: readonly string[] | undefined;
   onMessage(message: RunMessage): void;
   /** For the program and again for each command; counted from the moment at which reader code starts. */
   timeoutMs: number;

@@ -3,6 +3,7 @@
 import type { ClusterShelf } from '../../src/browser/state/run/left-cluster.ts';
 import { PageStore } from '../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../src/browser/state/run/runtimes.ts';
+import { TraceSender } from '../../src/runtime/host/trace-sender.ts';
 import type { CellRuntime, RunOptions } from '../../src/runtime/protocol.ts';
 import { createRunState } from '../../src/runtime/run/run-state.ts';
 import { type CellRun, runText } from '../content/run-cell.ts';
@@ -20,17 +21,11 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
     run(program, options) {
       started.push(options);
       const ran = (turn = turn.then(() => runText(program.files[program.entry] ?? ''))) as Promise<CellRun>;
-      let sent: number | undefined;
-      const sendTrace = ({ events, untraced, cluster }: CellRun): void => {
-        const batch = {
-          type: 'trace',
-          events: events.slice(sent),
-          untraced,
-          ...(sent === undefined && { reset: true }),
-        };
-        if (cluster) state.message(JSON.parse(JSON.stringify(batch)));
-        sent = events.length;
-      };
+      const trace = new TraceSender(
+        (message) => state.message(JSON.parse(JSON.stringify(message))),
+        () => 0,
+        options.outlineKinds,
+      );
       // The first command waits for Vitest to compile kubectl, so only the test's own time limit counts.
       const unlimited = { ...options, timeoutMs: 600_000 };
       const state = createRunState(program, unlimited, {
@@ -42,7 +37,7 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
             return state.message(JSON.parse(JSON.stringify({ type: 'answer', id, answer })));
           }
           const result = await run.cluster?.prompt(request, async () => 'go on');
-          sendTrace(run);
+          trace.flush();
           if (request.kind === 'complete') state.message({ type: 'completions', id, completions: result });
           else state.message({ type: 'command-result', id, result });
         },
@@ -56,7 +51,8 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
           state.message({ type: 'output', output: { kind: 'error', error: { name, message } } });
         const error = run.error && { name: run.error.name, message: run.error.message };
         if (error) state.message({ type: 'output', output: { kind: 'error', error } });
-        sendTrace(run);
+        if (run.cluster) trace.follow(run.cluster.trace);
+        trace.end(error !== undefined);
         state.message({ type: 'ended', exitCode: error ? 1 : 0 });
       });
       return state.run;

@@ -8,6 +8,7 @@ import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
+import { watchReading } from '../../browser/pictures/close-ups/watch-reading.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 
 const FOLDER = '../../browser/pictures/close-ups';
@@ -34,7 +35,9 @@ export async function stillCloseUp(step: string, isVersion1 = false): Promise<St
   const file = join('content/cells', closeUp.program);
   const program = (await readFile(file, 'utf8')).trimEnd();
   const { trace, untraced } = await runAtBuild(file);
-  const scene = sceneOf(closeUp, { events: trace, untraced });
+  const run = { events: trace, untraced };
+  const { kinds } = watchReading(run, (watched) => sceneOf(closeUp, watched));
+  const scene = { ...sceneOf(closeUp, run), kinds };
   if (scene.facts === undefined)
     throw new Error(
       `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,

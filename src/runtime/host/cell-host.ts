@@ -4,12 +4,13 @@
  * what would flood the page, and turns what goes wrong into words at a line of the cell. In order: `startCellHost`
  * when the engine is loaded, `run` once, then a `command` for each line of the prompt.
  */
-import type { Cluster, CommandProgress, Host, Trace, View } from '#engine';
+import type { Cluster, CommandProgress, Host, View } from '#engine';
 import { CellException, cellErrorFrom, type Locate, positionOf } from '../errors/errors.ts';
 import type { CommandRequest, LogLevel, Output, PaceAnswer, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
 import { formatArguments } from './format-value.ts';
 import { useProgramDate } from './program-date.ts';
+import { EVENTS_UNASKED, TraceSender } from './trace-sender.ts';
 
 export interface CellHostOptions {
   /** The door of the engine that the program will import. */
@@ -18,6 +19,8 @@ export interface CellHostOptions {
   post(message: RunMessage): void;
   /** Milliseconds of the wall clock; only decides when a batch of events is worth posting. */
   now(): number;
+  /** See `RunOptions`. */
+  outlineKinds?: readonly string[] | undefined;
 }
 
 export interface CellHost {
@@ -36,14 +39,9 @@ export const outputLimits = {
   outputs: 1_000,
   textChars: 1_000_000,
   oneTextChars: 50_000,
-  events: 20_000,
+  events: EVENTS_UNASKED,
 } as const;
 
-/** A batch is posted when it is this old or this long, and always when a program or a command ends. */
-const BATCH_MS = 50;
-const BATCH_EVENTS = 500;
-/** Up to this many untraced writes come with a program's last events, so that a close-up needn't wait for them. */
-const UNTRACED_UNASKED = 200;
 /** How often a page is told what a long command does. */
 const PROGRESS_MS = 100;
 /** A simulation that goes on does so more often than this. */
@@ -58,17 +56,17 @@ export function startCellHost(options: CellHostOptions): CellHost {
   const { host, locate } = options;
   const post = cloning(options.post);
   const output = limitOutput((shown) => post({ type: 'output', output: shown }));
-  const trace = batchTrace(post, options.now);
+  const trace = new TraceSender(post, options.now, options.outlineKinds);
   const clusters: Cluster[] = [];
   let exitCode = 0;
 
   host.output = (view, text) => output({ kind: 'view', view, text });
   host.clusterCreated = (cluster) => {
     clusters.push(cluster);
-    trace.follow(cluster);
+    trace.follow(cluster.trace);
   };
   host.readerError = readerErrors(output, locate);
-  const entering = announceEntering(post, options.now, trace.flushIfOld);
+  const entering = announceEntering(post, options.now, () => trace.flushIfOld());
   host.entering = entering.enter;
   const steppedAt = watchSimulation(host, options.now);
   host.clockMoved = tellTime(post, options.now);
@@ -115,7 +113,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
       const replacing = clusters.at(-1)?.replaced();
       const names = await replacing?.catch(() => undefined);
       if (names?.length) post({ type: 'swapped', names });
-      trace.end();
+      trace.end(exitCode !== 0);
       post({ type: 'ended', exitCode });
     },
     async command(id, request) {
@@ -293,55 +291,6 @@ function redirectConsole(output: (output: Output) => void): void {
   for (const level of levels) {
     console[level] = (...values: unknown[]) => output({ kind: 'log', level, text: formatArguments(values) });
   }
-}
-
-/** Posts the events of the last Cluster in batches; a new Cluster begins with `reset`. */
-function batchTrace(post: (message: RunMessage) => void, now: () => number) {
-  let trace: Trace | undefined;
-  let reset = false;
-  let clusters = 0;
-  let sent = 0;
-  let flushedAt = now();
-  let unsubscribe: () => void = () => {};
-
-  const flush = (limit: number = outputLimits.events, untraced?: Trace['untraced']) => {
-    flushedAt = now();
-    if (!trace) return;
-    do {
-      const events = trace.events.slice(sent, Math.min(limit, sent + BATCH_EVENTS));
-      sent += events.length;
-      const kept = trace.length - sent;
-      const last = untraced && sent >= Math.min(limit, trace.length) && { untraced };
-      if (events.length > 0 || reset || kept > 0)
-        post({
-          type: 'trace',
-          events,
-          ...(reset && { reset, clusters }),
-          ...(kept > 0 && { kept }),
-          ...last,
-        });
-      reset = false;
-    } while (sent < Math.min(limit, trace.length));
-  };
-
-  return {
-    flush,
-    end: () =>
-      flush(undefined, trace && trace.untraced.length <= UNTRACED_UNASKED ? trace.untraced : undefined),
-    flushIfOld: () => {
-      if (now() - flushedAt >= BATCH_MS) flush();
-    },
-    follow(cluster: Cluster) {
-      unsubscribe();
-      trace = cluster.trace;
-      clusters += 1;
-      reset = true;
-      sent = 0;
-      unsubscribe = trace.subscribe(({ id }) => {
-        if (id - sent >= BATCH_EVENTS && id <= outputLimits.events) flush();
-      });
-    },
-  };
 }
 
 /**

@@ -7,10 +7,19 @@ import type { ForkRequest } from '../replay/fork.ts';
 import type { Rewound } from '../replay/typed-commands.ts';
 import type { Activity } from '../run/run-state.ts';
 
+type OutlineKinds = RunOptions['outlineKinds'];
+
 export type PageToFrame =
   | { type: 'asset'; name: string; text: string }
   | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
-  | { type: 'run'; run: number; program: SentProgram; past: Past; reusesWorker: boolean }
+  | {
+      type: 'run';
+      run: number;
+      program: SentProgram;
+      past: Past;
+      reusesWorker: boolean;
+      outlineKinds: OutlineKinds;
+    }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */
   | { type: 'stop'; run: number }
@@ -47,7 +56,7 @@ export type FrameToWorker =
   | { type: 'engine'; url: string }
   /** A program is waiting, so the worker stops warming up. */
   | { type: 'wanted' }
-  | ({ type: 'run' } & ProgramUrls)
+  | ({ type: 'run'; outlineKinds: OutlineKinds } & ProgramUrls)
   | { type: 'command'; id: number; request: CommandRequest }
   | { type: 'chunk'; name: string; url: string }
   | { type: 'no-chunk'; name: string; message: string }

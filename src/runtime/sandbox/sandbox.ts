@@ -118,13 +118,20 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     const begin = () => {
       openedFrame()
         .then((opened) => {
-          const { fork, rewound, reusesWorker = false } = runOptions;
+          const { fork, rewound, reusesWorker = false, outlineKinds } = runOptions;
           const past = {
             ...(fork && { fork: { ...fork, original: withTypes(fork.original) } }),
             ...(rewound && { rewound }),
           };
           if (states.has(id))
-            opened.send({ type: 'run', run: id, program: withTypes(program), past, reusesWorker });
+            opened.send({
+              type: 'run',
+              run: id,
+              program: withTypes(program),
+              past,
+              reusesWorker,
+              outlineKinds,
+            });
           return opened.ready;
         })
         .catch((error: Error) => {

@@ -46,7 +46,7 @@ function receive(message: FrameToWorker): void {
     case 'run':
       post({ type: 'started' });
       files = message.files;
-      cellHost = connect();
+      cellHost = connect(message.outlineKinds);
       cellHost.run(async () => {
         const { url, past } = message;
         if (!past) return importModule(url);
@@ -83,7 +83,7 @@ async function loadEngine(url: string): Promise<void> {
   }
 }
 
-function connect(): CellHost {
+function connect(outlineKinds: readonly string[] | undefined): CellHost {
   return startCellHost({
     host: Object.assign(engine.host, freshHost),
     locate(script) {
@@ -92,10 +92,11 @@ function connect(): CellHost {
     },
     post: (message) =>
       post(
-        message.type === 'trace'
+        message.type === 'trace' || message.type === 'outline' || message.type === 'answer'
           ? { type: 'trace', json: JSON.stringify(message) }
           : { type: 'message', message },
       ),
+    outlineKinds,
     now: () => performance.now(),
   });
 }

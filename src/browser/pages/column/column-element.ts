@@ -74,6 +74,7 @@ export class ColumnElement extends HTMLElement {
           ? import('../../widgets/player/run-fleet.tsx').then(({ RunFleet }) => RunFleet)
           : import('../../widgets/player/run-world.tsx').then(({ WholeWorld }) => WholeWorld),
         store.run.peek() ? undefined : this.#opening(root),
+        store.loadTrace(),
       ]);
       const step = Number(this.dataset['opensAtStep']);
       if (store.isMapOpen.peek())

@@ -8,8 +8,9 @@ import type { PageStore } from '../../state/run/page-store.ts';
 import { firstError, type PageRun } from '../../state/run/run.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
-import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
-import { hasEditedCode, type Settings, withSettings } from './settings.ts';
+import { meetsGoal, type Scene } from './scene.ts';
+import { SceneReader } from './scene-reader.ts';
+import { type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {
@@ -40,6 +41,7 @@ export class CloseUpState {
   readonly #store: PageStore;
   readonly #program: StepProgram;
   readonly #bookScene: Scene;
+  readonly #reader: SceneReader;
   readonly #runs = new OneAtATime(async () => void (await this.#program.run()));
   /** The text that the controls have asked for. */
   readonly #wanted = signal('');
@@ -56,6 +58,9 @@ export class CloseUpState {
     this.#store = store;
     this.#program = program;
     this.#ran.value = program.original;
+    this.#reader = store.outlineReader = new SceneReader(closeUp, this.original, bookScene.kinds ?? [], () =>
+      this.drawnProgram.peek() === closeUp.program ? this.#picked.peek() : undefined,
+    );
     store.run.subscribe((run) => batch(() => run && this.#take(run)));
   }
 
@@ -88,7 +93,9 @@ export class CloseUpState {
     const run = this.#version.value === undefined ? undefined : this.#run.peek();
     if (without) return { scene: this.#sceneOf(without, picked) };
     if (!run) return { scene: this.#bookScene };
-    const scene = this.#sceneOf({ ...run, events: run.events.slice(0, run.programEvents) }, picked);
+    const events =
+      run.events.length > run.programEvents ? run.events.slice(0, run.programEvents) : run.events;
+    const scene = this.#sceneOf({ ...run, events }, picked);
     if (run.typed.length === 0 && run.stretches.length === 0) return { scene };
     // A command that only reads leaves the picture alone, but the reader can pick it as the subject.
     const after = this.#sceneOf(run, picked);
@@ -107,6 +114,9 @@ export class CloseUpState {
     () =>
       this.#runs.isBusy.value || (this.#store.isPending.value && this.#isDrawable(this.#store.latest.value)),
   );
+
+  /** A control's run is under way. */
+  readonly isMoving: ReadonlySignal<boolean> = this.#runs.isBusy;
 
   /** The file of the program whose run is drawn. */
   readonly drawnProgram: ReadonlySignal<string> = computed(
@@ -146,18 +156,9 @@ export class CloseUpState {
   );
 
   #sceneOf(run: Run, picked: string | undefined): Scene {
-    try {
-      const { key, code = '', subject } = this.#run.peek()?.cell ?? {};
-      const isEdited =
-        key === this.closeUp.program && !this.#without.peek() && hasEditedCode(code, this.original);
-      const scene = sceneOf(this.closeUp, run, picked, subject, isEdited);
-      stopsOf(this.closeUp, scene);
-      return scene;
-    } catch (error) {
-      // A reader's program can put anything into its trace, so reading its facts or their stops may fail.
-      console.warn(error);
-      return { subjects: [], subject: '' };
-    }
+    const { cell } = this.#run.peek() ?? {};
+    const code = this.#without.peek() && { code: this.original };
+    return this.#reader.read({ ...run, cell: cell && { ...cell, ...code } }, picked);
   }
 
   set(settings: Settings): Promise<void> {
@@ -175,7 +176,13 @@ export class CloseUpState {
     return this.#change((text) => text, 'typed');
   }
 
-  pick(subject: string): void {
+  async pick(subject: string): Promise<void> {
+    const run = this.#run.peek();
+    if (run?.outlineKinds && !this.#reader.canRead(run, subject)) {
+      // If another program has run since, the rest of this run's trace is gone.
+      if (this.#store.run.peek()?.id !== run.id) await this.run();
+      await this.#store.loadTrace();
+    }
     this.#picked.value = subject;
     // The build only drew one subject.
     if (!this.#run.peek()) void this.run();

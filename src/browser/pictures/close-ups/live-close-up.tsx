@@ -21,8 +21,8 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
     set: (name, value) => void state.set({ [name]: value }).then(playback.finish),
     reset: () => void state.reset(),
     run: () => void state.run(),
-    pick(subject) {
-      state.pick(subject);
+    async pick(subject) {
+      await state.pick(subject);
       // The reader has already watched the day play.
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },

@@ -15,6 +15,8 @@ export interface Scene {
   /** What happened instead. */
   readonly stopped?: string;
   readonly calls?: readonly Call[];
+  /** In the build's scene: the kinds whose details it was read from, which the first move of a control asks for. */
+  readonly kinds?: readonly string[];
 }
 
 /**

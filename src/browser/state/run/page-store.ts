@@ -17,7 +17,7 @@ import {
 import { type BookRun, BookRuns } from './book-run.ts';
 import type { ClusterShelf } from './left-cluster.ts';
 import { type Command, LiveRun, type Replay } from './live-run.ts';
-import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
+import { firstError, type Moment, type OutlineReader, type PageRun, type RunRequest } from './run.ts';
 import type { Runtimes } from './runtimes.ts';
 
 /** "With your change" or "Without it". */
@@ -53,6 +53,9 @@ export class PageStore {
   /** The cluster from before a reload couldn't be brought back. The terminal says so, and resets this. */
   readonly hasLostCluster = signal(false);
 
+  /** The step's picture, once it has loaded. */
+  outlineReader: OutlineReader | undefined;
+
   /** The run that `open` starts. A step sets it to the program that its picture shows. */
   firstRun: () => RunRequest | Promise<RunRequest> = () => ({
     program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },
@@ -87,9 +90,12 @@ export class PageStore {
     const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
     const runtime = isReplay ? this.runtimes.sandbox : (request.runtime ?? this.runtimes.current);
     // The old cluster stays alive until there's a new one, because the program may never get that far.
-    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, () => {
+    const onCluster = (): void => {
       if (!request.isTentative) before?.kill();
-    });
+    };
+    const reader =
+      request.isForPicture && !isReplay && !this.isMapOpen.peek() ? this.outlineReader : undefined;
+    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, onCluster, reader);
     // Subscribing shows the run in the same update in which it stops being pending.
     const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
       if (status === 'pending' || clusters === 0 || this.#latest.peek() !== live) return;
@@ -170,6 +176,7 @@ export class PageStore {
   /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
   async command(request: Command, pace?: Pace): Promise<CommandResult> {
     await this.open();
+    await this.loadTrace();
     const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
     this.#answer.value = result;
     return result;
@@ -263,6 +270,19 @@ export class PageStore {
   async complete(line: string, files: readonly string[]): Promise<Completions | undefined> {
     await this.open();
     return this.#shown.peek()?.realm.complete(line, files);
+  }
+
+  /** Resolves when `run` has its whole trace instead of an outline. */
+  async loadTrace(): Promise<void> {
+    while (this.isPending.peek() && this.latest.peek()?.isForPicture) await this.#latest.peek()?.ended;
+    const live = this.#shown.peek();
+    if (!live?.state.peek().outlineKinds) return;
+    const isLoaded = await live.loadTrace();
+    if (!isLoaded) await this.#settled();
+    if (isLoaded || this.#shown.peek() !== live) return this.loadTrace();
+    // The realm is gone, but the same program gives the same trace again.
+    const { program, origin, title, cell, timeoutMs } = live.state.peek();
+    await this.#launch({ program, origin, title, cell, timeoutMs }, {});
   }
 
   /** A long run only sends its first events. This gets the next ones. */

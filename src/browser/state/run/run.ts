@@ -44,6 +44,18 @@ export interface RunRequest {
   readonly isTentative?: boolean | undefined;
   /** See `RunOptions`. */
   readonly reusesWorker?: boolean | undefined;
+  /** A control or typing started it, so an outline of its trace is enough if the step's picture says so. */
+  readonly isForPicture?: boolean | undefined;
+}
+
+/** A picture that can do with an outline of a trace (src/runtime/run/outline.ts). */
+export interface OutlineReader {
+  /** The kinds whose details it has needed so far. */
+  readonly kinds: readonly string[];
+  /** False if it needs a detail that this outline lacks. */
+  canRead(outline: PageRun): boolean;
+  /** Gets the whole trace after that, to ask for the right kinds next time. */
+  learnFrom(whole: PageRun): void;
 }
 
 /** `stopped` means by the reader, or by the next run. */
@@ -61,6 +73,8 @@ export interface PageRun extends RunRequest {
   /** The trace of the program's last cluster, including what commands did to it. */
   readonly events: readonly TraceEvent[];
   readonly untraced: readonly UntracedWrite[];
+  /** Set if the trace is an outline with these kinds. Anything but the picture has to call `PageStore.loadTrace` first. */
+  readonly outlineKinds?: readonly string[] | undefined;
   /** How many of the events had happened when the program ended. */
   readonly programEvents: number;
   /** How many more events a long run has. `PageStore.loadMore` gets them. */

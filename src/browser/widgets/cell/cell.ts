@@ -52,6 +52,9 @@ export type Runner = (cell: Cell, options: RunOptions) => Promise<void>;
 
 /** A pause this long means that the reader has finished a word. */
 const PAUSE_MS = 250;
+/** A run that takes less than `QUICK_RUN_MS` is over before the next key, so it needn't wait for the end of the word. */
+const QUICK_PAUSE_MS = 80;
+const QUICK_RUN_MS = 100;
 
 export class Cell {
   readonly source: CellSource;
@@ -98,6 +101,7 @@ export class Cell {
   cursor: number | undefined;
   readonly #runner: Runner;
   #saving: Promise<SavedText | undefined> | undefined;
+  #lastRunMs = Number.POSITIVE_INFINITY;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
   readonly inView: ReadonlySignal<LineRange> = computed(() =>
@@ -150,10 +154,14 @@ export class Cell {
     });
   }
 
-  run(options: RunOptions = {}): Promise<void> {
+  async run(options: RunOptions = {}): Promise<void> {
     this.cancelRerun();
     if (!options.trigger) this.waitsForRun = false;
-    return this.#runner(this, options);
+    const startedAt = performance.now();
+    await this.#runner(this, options);
+    const hasError = this.result.peek()?.outputs.some(({ kind }) => kind === 'error');
+    // A run that was stopped or has failed says nothing about how long the program takes.
+    if (!this.running.peek() && !hasError) this.#lastRunMs = performance.now() - startedAt;
   }
 
   cancelRerun(): void {
@@ -164,7 +172,8 @@ export class Cell {
     this.cancelRerun();
     if (this.text.peek() === this.source.original) this.waitsForRun = false;
     if (this.waitsForRun || needsNode(this.program.files)) return;
-    this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), PAUSE_MS);
+    const pauseMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
+    this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), pauseMs);
   }
 
   say(words: string, tone: Status['tone']): void {

@@ -51,6 +51,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   if (!place) return undefined;
   // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
+  void store.runtimes.warmParts(cell.source.key);
   const ended = store.start({ ...request, ...place });
   const { id } = store.latest.peek() ?? {};
   wanted.addEventListener(
@@ -88,6 +89,7 @@ function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunReq
     },
     from,
     timeoutMs: timeoutMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
+    isForPicture: trigger !== undefined && isStepProgram(source) && !source.check,
     isTentative: trigger === 'typing',
     reusesWorker:
       trigger !== undefined && isStepProgram(source) && importsOf(code) === importsOf(source.original),
@@ -117,6 +119,7 @@ function statusOf({ status, cell, from, outputs }: PageRun, byReader: boolean): 
 export async function warmCell({ source, store, program, text }: Cell): Promise<void> {
   await Promise.allSettled([
     store.runtimes.warm(),
+    store.runtimes.warmParts(source.key),
     explanations().then(({ checksOf }) => (source.check ? checksOf(source.check) : undefined)),
     needsNode(program.files) && nodeRuntime(),
     text.peek() !== source.original && store.runtimes.warmParser(),

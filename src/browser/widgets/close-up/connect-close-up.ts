@@ -10,6 +10,7 @@ import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../cell/cell.ts';
 import { followText } from './follow-text.ts';
 import { shareWithCards } from './share-with-cards.tsx';
+import { skipCardWhileMoving } from './skip-card.ts';
 import { warmProgram } from './warm-program.ts';
 
 export async function connectCloseUp(
@@ -32,6 +33,8 @@ export async function connectCloseUp(
 
   followText(playback.show);
   shareWithCards(cell, state, playback);
+  const card = document.getElementById(cell.source.key);
+  if (card) skipCardWhileMoving(card, figure, state.isMoving);
   void showSavedWork(cell);
   state.isGoalMet.subscribe(
     (isMet) => isMet && document.querySelector('.bar [rel="next"]')?.classList.add('earned'),

@@ -14,6 +14,8 @@ import { releaseWorker, sendChunk, takeWorker, tellWorker, warmSpare } from './w
 const MESSAGES_MAX = 5_000;
 /** A worker that isn't busy answers within this time. */
 const PING_MS = 400;
+/** After a control's run, the page is busy drawing, and the next change often comes within this time. */
+const NEXT_CHANGE_MS = 300;
 
 interface WorkerRun {
   readonly id: number;
@@ -37,9 +39,10 @@ interface WorkerRun {
 const runs = new Map<number, WorkerRun>();
 /** The runs that are waiting for a worker. */
 const starting = new Set<number>();
+let spareTimer: ReturnType<typeof setTimeout> | undefined;
 
 export async function startRun(request: PageToFrame & { type: 'run' }): Promise<void> {
-  const { run: id, program, past, reusesWorker } = request;
+  const { run: id, program, past, reusesWorker, outlineKinds } = request;
   starting.add(id);
   try {
     const modules = await linkProgram(program);
@@ -49,7 +52,7 @@ export async function startRun(request: PageToFrame & { type: 'run' }): Promise<
     const run: WorkerRun = { id, worker, modules, messages: 0, loading: 0, isReusable: reusesWorker };
     runs.set(id, run);
     worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => receive(run, data);
-    tellWorker(worker, { type: 'run', ...urls });
+    tellWorker(worker, { type: 'run', ...urls, outlineKinds });
   } catch (thrown) {
     if (!starting.delete(id)) return;
     // Only the parser's bundle has the class.
@@ -107,7 +110,7 @@ function relay(run: WorkerRun, message: RunMessage): void {
   }
   if (message.type !== 'ended') return;
   run.hasEnded = true;
-  warmWhenIdle();
+  warmWhenIdle(run.isReusable ? NEXT_CHANGE_MS : 0);
 }
 
 function tellRun(run: number, message: RunMessage): void {
@@ -159,8 +162,9 @@ export function endRun(id: number): void {
 }
 
 /** Starting a worker keeps a core busy, so it waits until no program is running. */
-function warmWhenIdle(): void {
-  setTimeout(() => {
+function warmWhenIdle(delayMs = 0): void {
+  clearTimeout(spareTimer);
+  spareTimer = setTimeout(() => {
     if (starting.size === 0 && [...runs.values()].every(({ hasEnded }) => hasEnded)) warmSpare();
-  });
+  }, delayMs);
 }

@@ -28,12 +28,13 @@ export function startEmbed(
     cell: { key: closeUp.program, code },
     timeoutMs: BOOK_RUN_TIMEOUT_MS,
     reusesWorker: true,
+    isForPicture: true,
   });
   store.firstRun = request;
   const state = new CloseUpState(closeUp, scene, store, {
     original,
     change: async (change) => void (code = change(code)),
-    run: () => store.start(request()),
+    run: () => Promise.all([store.runtimes.warmParts(closeUp.program), store.start(request())]),
   });
   showLive(figure, state);
 

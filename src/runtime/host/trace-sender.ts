@@ -1,0 +1,83 @@
+/** Sends the trace of a program's last Cluster to the page: in batches while it grows, or as one outline at the end. */
+import type { Trace } from '#engine';
+import type { RunMessage } from '../protocol.ts';
+import { outlineOf } from '../run/outline.ts';
+
+/** How many events a page gets without asking for more. */
+export const EVENTS_UNASKED = 20_000;
+/** A batch is posted when it is this old or this long, and always when a program or a command ends. */
+const BATCH_MS = 50;
+const BATCH_EVENTS = 500;
+/** Up to this many untraced writes come with a program's last events, so that a close-up needn't wait for them. */
+const UNTRACED_UNASKED = 200;
+
+export class TraceSender {
+  readonly #post: (message: RunMessage) => void;
+  readonly #now: () => number;
+  /** While this is set, events wait for the end of the program. */
+  #outlineKinds: readonly string[] | undefined;
+  #trace: Trace | undefined;
+  #isNewCluster = false;
+  #clusters = 0;
+  #sent = 0;
+  #flushedAt: number;
+  #unsubscribe: (() => void) | undefined;
+
+  constructor(post: (message: RunMessage) => void, now: () => number, outlineKinds?: readonly string[]) {
+    this.#post = post;
+    this.#now = now;
+    this.#outlineKinds = outlineKinds;
+    this.#flushedAt = now();
+  }
+
+  /** Switches to a new cluster's trace. */
+  follow(trace: Trace): void {
+    this.#unsubscribe?.();
+    this.#trace = trace;
+    this.#clusters += 1;
+    this.#isNewCluster = true;
+    this.#sent = 0;
+    this.#unsubscribe = trace.subscribe(({ id }) => {
+      if (!this.#outlineKinds && id - this.#sent >= BATCH_EVENTS && id <= EVENTS_UNASKED) this.flush();
+    });
+  }
+
+  flushIfOld(): void {
+    if (!this.#outlineKinds && this.#now() - this.#flushedAt >= BATCH_MS) this.flush();
+  }
+
+  /** Sends the events up to `limit` that the page doesn't have yet. */
+  flush(limit: number = EVENTS_UNASKED, untraced?: Trace['untraced']): void {
+    this.#flushedAt = this.#now();
+    this.#outlineKinds = undefined;
+    const trace = this.#trace;
+    if (!trace) return;
+    const end = Math.min(limit, trace.length);
+    do {
+      const events = trace.events.slice(this.#sent, Math.min(end, this.#sent + BATCH_EVENTS));
+      this.#sent += events.length;
+      const kept = trace.length - this.#sent;
+      if (events.length > 0 || this.#isNewCluster || kept > 0)
+        this.#post({
+          type: 'trace',
+          events,
+          ...(this.#isNewCluster && { reset: true, clusters: this.#clusters }),
+          ...(kept > 0 && { kept }),
+          ...(untraced && this.#sent >= end && { untraced }),
+        });
+      this.#isNewCluster = false;
+    } while (this.#sent < end);
+  }
+
+  /** The program has ended. Events from later commands are always sent whole. */
+  end(hasFailed: boolean): void {
+    const [trace, kinds] = [this.#trace, this.#outlineKinds];
+    if (!trace) return;
+    if (kinds && !hasFailed && trace.length <= EVENTS_UNASKED) {
+      this.#post({ type: 'outline', ...outlineOf(trace, kinds), clusters: this.#clusters });
+      this.#sent = trace.length;
+      this.#isNewCluster = false;
+    }
+    this.flush(EVENTS_UNASKED, trace.untraced.length <= UNTRACED_UNASKED ? trace.untraced : undefined);
+  }
+}

@@ -1,0 +1,162 @@
+/** What makes a step quick, as counts that don't depend on the machine. `npm run bench -- close-up` has the times. */
+import type { Locator, Page } from '@playwright/test';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { cell, outputOf } from './cell-card.ts';
+import { closeUpOf, setControl } from './close-up-controls.ts';
+import { runCell } from './downloaded.ts';
+import { everythingFetched, expect, test } from './fixtures.ts';
+import { openMap, playerOf, score } from './run-column.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
+
+// A picture then cuts to the end of each new run.
+test.use({ reducedMotion: 'reduce' });
+
+declare global {
+  interface Window {
+    /** The requests for the engine's files. A request's round is one more than that of any answer before it. */
+    engineRequests: { file: string; round: number }[];
+    /** The page's side of the sandbox's port. While `held` is a list, messages to the page wait there. */
+    sandboxPort: { bytes: number; programs: string[]; held: (() => void)[] | undefined };
+  }
+}
+
+function countRounds(): void {
+  // The page then fetches nothing in advance.
+  Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
+  const { fetch } = window;
+  let answered = 0;
+  window.engineRequests = [];
+  window.fetch = async (address, options) => {
+    const file = /\/runtime\/([^?]+)/.exec(String(address))?.[1];
+    const round = answered + 1;
+    if (file) window.engineRequests.push({ file, round });
+    const response = await fetch(address, options);
+    if (file) answered = Math.max(answered, round);
+    return response;
+  };
+}
+
+for (const { name, number, path } of bookSteps())
+  test(`step ${number} (${name}): at most three rounds of requests before its first run`, async ({
+    page,
+  }) => {
+    await page.addInitScript(countRounds);
+    await page.goto(path);
+    await runCell(page, `steps/${name}.ts`);
+    const requests = await page.evaluate(() => window.engineRequests);
+    // The rest of the engine comes after the run, for reading offline.
+    const needed = requests.filter(({ file }) => file !== 'on-demand.js');
+    expect(needed[0]?.file).toBe('first-run.json');
+    expect(needed.filter(({ round }) => round > 3)).toEqual([]);
+    expect(needed.length).toBeLessThanOrEqual(32);
+  });
+
+function tapSandboxPort(): void {
+  if (window !== top) return;
+  const tap: Window['sandboxPort'] = (window.sandboxPort = { bytes: 0, programs: [], held: undefined });
+  const { postMessage } = MessagePort.prototype;
+  MessagePort.prototype.postMessage = function (this: MessagePort, ...values: [{ program?: object }?]) {
+    if (values[0]?.program) tap.programs.push(JSON.stringify(values[0].program));
+    Reflect.apply(postMessage, this, values);
+  };
+  const { set } = Object.getOwnPropertyDescriptor(MessagePort.prototype, 'onmessage') ?? {};
+  Object.defineProperty(MessagePort.prototype, 'onmessage', {
+    set(listener: (event: MessageEvent) => void) {
+      set?.call(this, (event: MessageEvent) => {
+        tap.bytes += (event.data?.json ?? JSON.stringify(event.data) ?? '').length;
+        if (tap.held) tap.held.push(() => listener(event));
+        else listener(event);
+      });
+    },
+  });
+}
+
+/** Step 14 after a first move, when everything has loaded. */
+async function openScore(page: Page): Promise<Locator> {
+  await page.addInitScript(tapSandboxPort);
+  await page.goto(score);
+  const closeUp = await closeUpOf(page);
+  await setControl(closeUp, 'favorite', 'node-3', 'mouse');
+  await everythingFetched(page);
+  await page.evaluate(() => Object.assign(window.sandboxPort, { bytes: 0, programs: [] }));
+  return closeUp;
+}
+
+/** Moves the slider of the reader's weight, and returns what it says in the next frame. */
+const slideTo = (closeUp: Locator, weight: number): Promise<string | null> =>
+  closeUp.locator('[data-setting="yourWeight"] input').evaluate(async (slider: HTMLInputElement, value) => {
+    slider.valueAsNumber = JSON.parse(slider.dataset['values'] ?? '').indexOf(value);
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    await new Promise(requestAnimationFrame);
+    return slider.ariaValueText;
+  }, weight);
+
+const holdRun = (page: Page): Promise<void> => page.evaluate(() => void (window.sandboxPort.held = []));
+
+const releaseRun = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const { held = [] } = window.sandboxPort;
+    window.sandboxPort.held = undefined;
+    for (const deliver of held) deliver();
+  });
+
+test('a move sends at most 70 kB, and the terminal and the map get the rest', async ({ page }) => {
+  const closeUp = await openScore(page);
+  await setControl(closeUp, 'yourWeight', 4, 'mouse');
+  const { bytes } = await page.evaluate(() => window.sandboxPort);
+  expect(bytes).toBeGreaterThan(0);
+  expect(bytes).toBeLessThanOrEqual(70_000);
+  await kubectl(page, 'get pods -o wide');
+  await expect(lastAnswer(page)).toContainText('node-3');
+
+  await setControl(closeUp, 'favorite', 'node-2', 'keyboard');
+  await openMap(page);
+  await expect(playerOf(page)).toContainText('as ready');
+  expect(await page.evaluate(() => document.store?.run.value?.events.every(({ source }) => source))).toBe(
+    true,
+  );
+});
+
+test('during a slow run, the control moves in the next frame, and only the newest position runs', async ({
+  page,
+}) => {
+  const closeUp = await openScore(page);
+  await holdRun(page);
+  for (const weight of [2, 3, 1, 4]) expect(await slideTo(closeUp, weight)).toBe(`×${weight}`);
+  await releaseRun(page);
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  const { programs } = await page.evaluate(() => window.sandboxPort);
+  expect(programs.map((text) => /yourWeight = (\d)/.exec(text)?.[1])).toEqual(['2', '4']);
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
+});
+
+test('a move’s result takes one layout, which leaves out a card that’s off the screen', async ({ page }) => {
+  const closeUp = await openScore(page);
+  await page.clock.install();
+  const card = cell(page, 'steps/score.ts');
+  await expect(card).not.toBeInViewport();
+  await expect(card).toHaveCSS('content-visibility', 'visible');
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Performance.enable');
+  /** A screenshot waits for a frame, also while the page's timers stand still. */
+  const layouts = async (): Promise<number> => {
+    await devtools.send('Page.captureScreenshot');
+    const { metrics } = await devtools.send('Performance.getMetrics');
+    return metrics.find(({ name }) => name === 'LayoutCount')?.value ?? Number.NaN;
+  };
+  const height = (await card.boundingBox())?.height;
+  // Otherwise, “Running…” would appear on a busy machine.
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await holdRun(page);
+  const atRest = await layouts();
+  await page.keyboard.press('ArrowLeft');
+  const afterControl = await layouts();
+  await releaseRun(page);
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
+  expect([afterControl - atRest, (await layouts()) - afterControl]).toEqual([1, 1]);
+  await expect(card).toHaveCSS('content-visibility', 'hidden');
+  expect((await card.boundingBox())?.height).toBe(height);
+
+  await page.clock.resume();
+  await expect(outputOf(card)).toBeVisible();
+});
