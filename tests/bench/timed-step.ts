@@ -27,7 +27,12 @@ export class TimedStep {
 
   /** Opens the page with an empty cache. */
   static async open(browser: Browser, address: string, megabits?: number): Promise<TimedStep> {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+    const page = await browser.newPage({
+      viewport: { width: 1440, height: 900 },
+      reducedMotion: 'reduce',
+      // One book's offline copy would be saved during the other book's turn.
+      serviceWorkers: 'block',
+    });
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Performance.enable');
     if (megabits) {

@@ -130,7 +130,9 @@ test('during a slow run, the control moves in the next frame, and only the newes
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
 });
 
-test('a move’s result takes one layout, which leaves out a card that’s off the screen', async ({ page }) => {
+test('after the control’s own layout, a move takes one, without the card that’s off the screen', async ({
+  page,
+}) => {
   const closeUp = await openScore(page);
   await page.clock.install();
   const card = cell(page, 'steps/score.ts');
@@ -149,7 +151,10 @@ test('a move’s result takes one layout, which leaves out a card that’s off t
   await page.clock.pauseAt(Date.now() + 60_000);
   await holdRun(page);
   const atRest = await layouts();
-  await page.keyboard.press('ArrowLeft');
+  await closeUp.locator('[data-setting="favorite"] input').evaluate((slider: HTMLInputElement) => {
+    slider.stepDown();
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+  });
   const afterControl = await layouts();
   await releaseRun(page);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');

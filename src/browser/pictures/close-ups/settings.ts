@@ -44,7 +44,7 @@ export interface SettingLine {
 
 export const settingLines = (program: string): SettingLine[] =>
   program.split('\n').flatMap((text, index) =>
-    [...text.matchAll(declarations)].map(
+    (text.startsWith('const ') ? [...text.matchAll(declarations)] : []).map(
       ([whole, start = '', name = '']): SettingLine => ({
         name,
         number: index + 1,

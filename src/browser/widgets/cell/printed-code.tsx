@@ -3,7 +3,7 @@
  * meantime goes into an unseen text field. That field also opens a phone's keyboard, which only a tap can do.
  */
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Cell } from './cell.ts';
 import { offsetAt } from './click-offset.ts';
 import { CodeLines, type Colors } from './code-lines.tsx';
@@ -21,6 +21,21 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const text = cell.text.value;
   const lines = text.split('\n');
   const inView = cell.inView.value;
+  const [wrong, settings] = [cell.errors.map(({ line }) => line), cell.settings.value];
+  // A run's result usually leaves the code as it is.
+  const code = useMemo(
+    () => (
+      <CodeLines
+        lines={lines}
+        original={cell.source.original}
+        colors={colors}
+        wrong={wrong}
+        settings={settings}
+        inView={inView}
+      />
+    ),
+    [text, inView, colors, wrong.join()],
+  );
 
   const noteCursor = (): void => {
     cell.cursor = field.current?.selectionEnd;
@@ -58,14 +73,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       onClick={onClick}
       onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.warmEditor()}
     >
-      <CodeLines
-        lines={lines}
-        original={cell.source.original}
-        colors={colors}
-        wrong={cell.errors.map(({ line }) => line)}
-        settings={cell.settings.value}
-        inView={inView}
-      />
+      {code}
       <textarea
         ref={field}
         aria-label={`Edit ${cell.file}`}
