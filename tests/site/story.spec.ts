@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { cell } from './cell-card.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
-import { look } from './screen.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
 
@@ -12,6 +11,13 @@ const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
 const at = (page: Page, id: string): Promise<void> =>
   expect(page.locator('one-pod-story')).toHaveAttribute('data-at', id);
+
+/** Whether neither the picture nor the ruler covers an element's first or last line. */
+const isUncovered = (part: Locator): Promise<boolean> =>
+  part.evaluate((element) => {
+    const { left, top, bottom } = element.getBoundingClientRect();
+    return [top + 8, bottom - 8].every((y) => element.contains(document.elementFromPoint(left + 4, y)));
+  });
 
 const manifest = `apiVersion: v1
 kind: Secret
@@ -192,13 +198,7 @@ test('on a phone, Next undoes a change and still arrives at the next heading', a
   await at(page, 'check');
   // On its way, the heading is uncovered even if the page then scrolls too far.
   await page.waitForTimeout(1_500);
-  const isUncovered = await scene(page, 'check')
-    .getByRole('heading')
-    .evaluate((heading) => {
-      const { left, top } = heading.getBoundingClientRect();
-      return heading.contains(document.elementFromPoint(left + 4, top + 8));
-    });
-  expect(isUncovered).toBe(true);
+  expect(await isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
 });
 
 test('on a phone, a result is in view with its heading, and the focus stays in the scene that’s shown', async ({
@@ -210,14 +210,23 @@ test('on a phone, a result is in view with its heading, and the focus stays in t
   const watch = scene(page, 'watch');
   await button(watch, 'Stop the scheduler.').click();
   await expect(watch).toContainText('The older Pod keeps serving');
-  const readable = async () => (await look(page, watch)).readable.join(' ');
-  await expect.poll(readable).toContain('No component is in charge');
-  expect(await readable()).toContain('The older Pod keeps serving');
+  for (const part of [watch.getByRole('heading'), watch.locator('.invitation').getByRole('status')])
+    await expect.poll(() => isUncovered(part)).toBe(true);
   await button(watch, 'Undo').press('Enter');
   await expect(button(watch, 'Stop the scheduler.')).toBeFocused();
   await page.keyboard.press('ArrowLeft');
   await at(page, 'store');
   await expect(scene(page, 'store').getByRole('heading')).toBeFocused();
+});
+
+test('on a phone, scrolling on undoes a change, and the next heading stays where it is', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await page.goto('#scene-send');
+  await button(page, 'Stop the API server').click({ scroll: 'none' });
+  await expect(scene(page, 'send')).toContainText('was refused');
+  await scene(page, 'check').evaluate((section) => section.scrollIntoView());
+  await expect(scene(page, 'send')).not.toContainText('was refused');
+  await expect.poll(() => isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
 });
 
 test('a result’s sentence only shows once the picture has got there', async ({ page }) => {

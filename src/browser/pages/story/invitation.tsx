@@ -1,6 +1,6 @@
 /** A scene's one thing to do, and right under it, what came of it. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { handlesOf } from '../../pictures/world/story/handles.ts';
 import type { PageProps } from './page.ts';
@@ -22,7 +22,7 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
   const box = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   // Brings the result into view. If the heading doesn't fit on a phone with all of it, the heading wins.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!isTouched || !isHere) return;
     for (const part of [box.current, document.querySelector(`#scene-${id} > h2`)])
       part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });

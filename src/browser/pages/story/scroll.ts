@@ -18,6 +18,8 @@ export class SceneScroller {
   readonly #scene: Signal<string>;
   #trip: ReturnType<typeof setTimeout> | undefined;
   #destination = '';
+  /** The current scene's section, and where it began on the page when we last looked. */
+  #anchor: { readonly section: HTMLElement; readonly top: number } | undefined;
 
   /** Follows the sections in `root` that have `data-scene`. */
   constructor(root: HTMLElement, scene: Signal<string>, signal: AbortSignal) {
@@ -25,8 +27,8 @@ export class SceneScroller {
     this.#scene = scene;
     addEventListener('scroll', () => this.#trip === undefined && this.#look(), { passive: true, signal });
     const sizes = new ResizeObserver(() =>
-      // Next can undo a change, which shortens the scene above and moves the destination.
-      this.#trip === undefined ? this.#measure() : this.goTo(this.#destination),
+      // Leaving a scene can undo its intervention, which shortens its text and moves the scenes below.
+      this.#trip === undefined ? this.#stayInPlace() : this.goTo(this.#destination),
     );
     for (const part of root.querySelectorAll('.scene, [data-part="run"]')) sizes.observe(part);
     signal.addEventListener('abort', () => sizes.disconnect());
@@ -79,7 +81,16 @@ export class SceneScroller {
     };
   }
 
+  #stayInPlace(): void {
+    const { section, top = 0 } = this.#anchor ?? {};
+    if (section && !section.hidden && section.offsetTop !== top)
+      scrollBy({ top: section.offsetTop - top, behavior: 'instant' });
+    this.#measure();
+  }
+
   #measure(): void {
+    const section = this.#root.querySelector<HTMLElement>(`.scene#scene-${this.#scene.peek()}`);
+    this.#anchor = section ? { section, top: section.offsetTop } : undefined;
     this.hasMoreText.value = this.#unread().hidden > 0;
   }
 

@@ -1,7 +1,7 @@
 /** Keeps a drawing from being rebuilt in every frame. */
-import { Component, type ComponentChildren, type ComponentType } from 'preact';
+import { Component, type ComponentChildren, type ComponentType, isValidElement } from 'preact';
 
-/** Only draws again if the props' content has changed. They can be plain data, but not children. */
+/** Only draws again if the props' content has changed. They can be plain data or elements. */
 export function memo<Props extends object>(draw: (props: Props) => ComponentChildren): ComponentType<Props> {
   return class extends Component<Props> {
     override shouldComponentUpdate(next: Props): boolean {
@@ -16,6 +16,8 @@ export function memo<Props extends object>(draw: (props: Props) => ComponentChil
 function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
+  if ('props' in a && isValidElement(a))
+    return isValidElement(b) && a.type === b.type && a.key === b.key && isEqual(a.props, b.props);
   const keys = Object.keys(a) as (keyof typeof a)[];
   return keys.length === Object.keys(b).length && keys.every((key) => isEqual(a[key], b[key]));
 }

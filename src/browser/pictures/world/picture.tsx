@@ -49,7 +49,7 @@ export function sheetsOf({ layout, state, camera, focus }: SceneryProps): Compon
   ];
 }
 
-export function Labels({ labels }: { labels: readonly PlacedLabel[] }): ComponentChildren {
+export const Labels = memo<{ labels: readonly PlacedLabel[] }>(({ labels }) => {
   const keyOf = ({ text }: PlacedLabel, index: number): string =>
     `${text} ${labels.slice(0, index).filter((other) => other.text === text).length}`;
   return [Leader, Tag].map((Part, layer) => (
@@ -59,7 +59,7 @@ export function Labels({ labels }: { labels: readonly PlacedLabel[] }): Componen
       ))}
     </Fragment>
   ));
-}
+});
 
 /** A label that's closer than this to its point, in px, needs no line. */
 const SHORTEST_LEADER = 9;

@@ -170,7 +170,7 @@ export function image(take: Take, plot: Plot): Direction {
         tone: 'runtime',
         text: container.image,
         at: plot.pull.at(0),
-        offset: [-110, -20],
+        offset: [-150, 10],
         isCode: true,
       },
       pulled > 0 &&

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { ease } from '../../clock/motion.ts';
 import { DOCUMENT_HEIGHT } from '../../shapes/document.tsx';
+import { memo } from '../../shapes/memo.tsx';
 import { type Box, type Camera, cameraOn, mixCameras, onScreen } from '../camera.ts';
 import { Key, keySizeOf } from '../key.tsx';
 import { type Label, type PlacedLabel, placeLabels } from '../labels.ts';
@@ -9,7 +10,7 @@ import { isFaded, Labels, sheetsOf, transformOf } from '../picture.tsx';
 import { boostAt } from '../pieces.tsx';
 import { Card, cardOf } from './card.tsx';
 import { type Frame, frameOf, type Script } from './frame.ts';
-import { canvasFor, type Glide, placementOf } from './glide.ts';
+import { type Canvas, canvasFor, type Glide, placementOf } from './glide.ts';
 import { type Handle, handlesOf } from './handles.ts';
 import { boxOfRing, Rings } from './rings.tsx';
 
@@ -128,6 +129,12 @@ export function sightOf(props: WorldProps): {
     : { frame, framing, glide: undefined, camera: framing.camera };
 }
 
+const Sheet = memo<{ canvas: Canvas; pieces: ComponentChildren }>(({ canvas, pieces }) => (
+  <svg class="world-scenery" width={canvas.width} height={canvas.height} aria-hidden="true">
+    <g transform={transformOf(canvas.camera)}>{pieces}</g>
+  </svg>
+));
+
 export function World(props: WorldProps): ComponentChildren {
   const { script, scene, width, height, onOpenDocument, onTouch } = props;
   const { frame, framing, camera, glide } = sightOf(props);
@@ -166,15 +173,7 @@ export function World(props: WorldProps): ComponentChildren {
     <div class="world" data-small={isCompact ? '' : undefined} data-gliding={glide && ''}>
       <div class="world-canvas" style={glide && { transform: `translate(${x}px,${y}px) scale(${scale})` }}>
         {sheets.map((sheet, index) => (
-          <svg
-            key={index}
-            class="world-scenery"
-            width={canvas.width}
-            height={canvas.height}
-            aria-hidden="true"
-          >
-            <g transform={transformOf(canvas.camera)}>{sheet}</g>
-          </svg>
+          <Sheet key={index} canvas={canvas} pieces={sheet} />
         ))}
       </div>
       <svg key={scene} class="world-labels" width={width} height={height} aria-hidden="true">
