@@ -44,7 +44,8 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
   await isShown('steps/score.ts');
   await page.keyboard.press('Enter');
   await expect(statusOf(shown)).toHaveText('Ran', { timeout: 20_000 });
-  await expect(resultOf(page).getByText('node-1 wins by 3 points')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('#picture').getByText('node-1 wins by 3 points')).toBeInViewport({ ratio: 1 });
+  await expect(resultOf(page).getByText('node-1 has the highest total')).toBeInViewport({ ratio: 1 });
 
   await page.keyboard.press('e');
   await expect(editorOf(shown)).toBeVisible({ timeout: 20_000 });

@@ -41,7 +41,9 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     .slice(0, SHOWN_AT_FIRST)
     .map(([call]) => call);
   const shown = groups.filter((group) => showsAll || leaders.includes(group[0]) || isLit(group));
-  const open = opened === undefined ? first.find(({ detail }) => detail) : calls[opened];
+  // A step's picture already shows the patch or the reason.
+  const openAtFirst = isStepProgram(cell.source) ? undefined : first.find(({ detail }) => detail);
+  const open = opened === undefined ? openAtFirst : calls[opened];
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const [namesCallee, namesObject] = [differ('callee'), differ('object')];

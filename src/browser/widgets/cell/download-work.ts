@@ -21,6 +21,7 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
 
 async function policyOf(cell: Cell): Promise<string | undefined> {
   await cell.run({ trigger: 'typing' });
+  await cell.store.loadTrace();
   const run = cell.store.latest.peek();
   if (run?.status !== 'done') return undefined;
   return ofKind(run.events, 'object.decoded')

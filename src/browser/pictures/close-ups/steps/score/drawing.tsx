@@ -72,7 +72,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const { plugins, nodes, winner, failure, moreNodes } = facts;
   const [left, right] = [width === WIDE ? 120 : 76, width - 8];
   const scale = ROOM / Math.max(POINTS_THAT_FIT, ...nodes.map(({ total }) => total));
-  const pluginX = (index: number): number => slot(index, plugins.length, left, right);
+  const pluginX = (index: number): number => slot(index, Math.max(1, plugins.length), left, right);
   const nodeX = (index: number): number => slot(index, Math.max(1, nodes.length), left, right);
   const brickWidth = Math.min(122, (right - left) / nodes.length - 12);
   const won = progress('Winner');
