@@ -115,7 +115,9 @@ function lookInPage(part: Element): Sight {
     .map(({ text }) => text);
 
   const lines =
-    part === document.body ? [] : [...part.querySelectorAll('.line, tr, .sentence')].filter(isShown);
+    part === document.body
+      ? []
+      : [...part.querySelectorAll('.line, tr, .sentence, .result pre:not(:has(.line))')].filter(isShown);
   const readable = lines.filter((line) => wordsIn(line, true).every(isReadable));
   const textOf = (line: Element): string =>
     (line.matches('tr') ? [...line.children] : [line])

@@ -75,7 +75,7 @@ test('a translated step shows what an untranslated one does, and keeps its code 
     }).toPass({ timeout: 45_000 });
   }
   await expect(outputOf(cell(page, file)).locator(':is(pre, table) font')).toHaveCount(0);
-  await expect(page.locator('.close-up-caption')).toContainText(/node-\d BEATS node-\d/);
+  await expect(page.locator('.close-up-caption')).toContainText(/node-\d WINS BY \d/);
 
   await showOriginal();
   expect(await page.locator('h1').textContent()).toBe(await english.locator('h1').textContent());

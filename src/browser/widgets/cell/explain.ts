@@ -2,6 +2,7 @@
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
+import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
@@ -21,13 +22,17 @@ export const warmComparison = () => import('../../state/change/change-summary.ts
 export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).checksOf(file);
 
+/** The book's run has one Pod, so a comparison with a busy day would only say that there are more. */
+const isComparable = ({ cell }: PageRun): boolean =>
+  cell?.original !== undefined && !settingsIn(cell.code)['busyDay'];
+
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
   const { outputs, advice } = explainMistakes(cell.source, code, run);
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
-  const isCompared = wasAskedFor && hasCluster && run.cell?.original !== undefined;
+  const isCompared = wasAskedFor && hasCluster && isComparable(run);
   const before = shown ? 'your last run that worked' : 'the book’s program';
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasCluster || !hasError) [cell.calls.value, cell.callsOf.value] = [callsOf(run), code];
@@ -103,7 +108,7 @@ async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<re
 
 /** Runs the book's program too, and says what the reader's change did. */
 export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
-  if (!run.cell?.original || cell.store.run.peek()?.id !== run.id) return;
+  if (!isComparable(run) || cell.store.run.peek()?.id !== run.id) return;
   const instead = (sentence: readonly Part[]) => (result: Result) =>
     result.sentence === COMPARING ? { sentence } : {};
   try {

@@ -1,6 +1,6 @@
 /** Step 13: the nodes fall through a stack of Filter plugins, and each stays on the first one that says no. */
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, type Option, Slider, Switch, useSettings } from '../kit/controls.tsx';
+import { BusyDaySwitch, Choice, type Option, Slider, Switch, useSettings } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
 import { stops } from './filter/stops.tsx';
@@ -31,7 +31,7 @@ const onePod: CloseUp<Facts> = {
       {!useSettings()['busyDay'] && (
         <>
           <Switch setting="isCordoned" label="Cordon node-1" />
-          <Slider setting="disk" label="Disk" options={disks} />
+          <Choice setting="disk" label="Disk" options={disks} />
           <Slider setting="cpu" label="CPUs" options={requests} />
         </>
       )}

@@ -1,5 +1,6 @@
 /** Step 14's drawing: the plugins at the top, a stack of bricks on each node, and the scheduler with the Pod. */
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../../../base/words/count-words.ts';
 import { arrival, between, during, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
@@ -159,7 +160,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       >
         <CallPill call={call} />
       </At>
-      {moreNodes > 0 && <Text x={left / 2} y={PLUGINS}>{`+${moreNodes} nodes`}</Text>}
+      {moreNodes > 0 && <Text x={left / 2} y={PLUGINS}>{`+${counted(moreNodes, 'node')}`}</Text>}
       {nodes.length === 0 && winner !== undefined && (
         <At spot={[peak[0], FLOOR + 23]}>
           <Machine name={winner} width={140} tone={won > 0.9 ? 'good' : 'quiet'} />
