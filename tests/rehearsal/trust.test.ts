@@ -72,8 +72,13 @@ test.for<[string, string, string[], Partial<Setup>?]>([
   [
     'data in a PersistentVolume’s hostPath',
     mounting(disk) +
-      claim() +
-      object('v1', 'PersistentVolume', { accessModes, capacity: { storage: '1Gi' }, ...folder }),
+      claim({ storageClassName: 'manual' }) +
+      object('v1', 'PersistentVolume', {
+        storageClassName: 'manual',
+        accessModes,
+        capacity: { storage: '1Gi' },
+        ...folder,
+      }),
     ['outage host-path'],
   ],
   ['the node’s own logs', mounting({ hostPath: { path: '/var/log' } }), []],
@@ -115,6 +120,12 @@ test('a liveness probe that only kills the slower app is a warning', async () =>
 test('without a Service, it says that requests weren’t checked', async () => {
   expect(quietLine(await first(withoutService(app()) + budget({ maxUnavailable: 1 })))).toMatch(
     /^We didn't check requests/,
+  );
+});
+
+test('with a claim from another file, it says that the disk wasn’t checked', async () => {
+  expect(quietLine(await first(mounting(disk)))).toMatch(
+    /has to go\. We didn't check whether the disk of the claim `web`/,
   );
 });
 

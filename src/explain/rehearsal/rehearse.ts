@@ -29,7 +29,7 @@ import {
   type Setup,
   urgencyOf,
 } from './report.ts';
-import { uncheckedRequests } from './unchecked.ts';
+import { uncheckedDisk, uncheckedRequests } from './unchecked.ts';
 
 /** A liveness probe with the default settings allows 20 seconds. */
 const SLOW_START_SECONDS = 15;
@@ -75,10 +75,15 @@ async function run(
         return fix ? { ...finding, fix } : finding;
       });
       const service = services.find(([{ spec }]) => spec?.clusterIP !== 'None')?.[0].metadata.name;
-      const unchecked = uncheckedRequests(
-        subject,
-        services.map(([each]) => each),
-      );
+      const unchecked = [
+        uncheckedRequests(
+          subject,
+          services.map(([each]) => each),
+        ),
+        uncheckedDisk(subject, plan.manifest.objects),
+      ]
+        .filter(Boolean)
+        .join(' ');
       return { key, kind, name, service, results, findings, unchecked };
     });
     const left = day.refused

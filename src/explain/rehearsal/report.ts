@@ -141,8 +141,8 @@ export interface WorkloadReport {
   readonly results: readonly EventResult[];
   /** The most urgent comes first. */
   readonly findings: readonly Finding[];
-  /** A sentence, if we couldn't follow its requests. */
-  readonly unchecked: string | undefined;
+  /** Sentences about what we didn't check, such as requests. It may be empty. */
+  readonly unchecked: string;
 }
 
 export interface Report {

@@ -59,7 +59,10 @@ export function nodeDataOf(template: Template, objects: readonly KubeObject[]): 
   )[0];
 }
 
-function canBind(claim: Partial<PersistentVolumeClaim>, { metadata, spec }: PersistentVolume): boolean {
+export function canBind(
+  claim: Partial<PersistentVolumeClaim>,
+  { metadata, spec }: PersistentVolume,
+): boolean {
   const { volumeName, selector, storageClassName = '' } = claim.spec ?? {};
   if (volumeName) return volumeName === metadata.name;
   if (spec?.claimRef) return String(spec.claimRef.name).startsWith(String(claim.metadata?.name));
