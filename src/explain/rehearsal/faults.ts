@@ -61,7 +61,7 @@ const quiet = (id: string, title: string): Fault => ({
 /** Only a mistake's fix is passed on. Advice such as "add a node" is about our cluster. */
 function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
   const { kind, title, step, places, blame, quote = '' } = cause;
-  const said = step < 12 ? ` The API server says: ${code(quote)}.` : '';
+  const said = step < 12 ? ` The API server says: ${code(quote.replace(/.*forbidden: /, ''))}.` : '';
   const text = blame === 'mistake' && kind !== 'attached elsewhere' ? withBestFix(cause) : cause.text;
   return {
     id: kind,

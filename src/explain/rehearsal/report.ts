@@ -61,8 +61,8 @@ export interface Shot {
   /** How long the move to it plays. */
   readonly seconds: number;
   readonly fleet: Fleet;
-  /** For how long requests have failed so far, and for how long no Pod has been ready. */
-  readonly failedMicros: number;
+  /** For how long requests have failed so far, if there were any, and for how long no Pod has been ready. */
+  readonly failedMicros: number | undefined;
   readonly outageMicros: number;
   /** Only in an outage's last shot: the Pods when it began, and why none of them was ready. */
   readonly evidence?: {

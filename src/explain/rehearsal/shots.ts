@@ -98,7 +98,7 @@ export function shotsOf(played: Played, sentence: string, idleBudget?: string): 
     },
   ].flatMap(({ index, ...shot }) => {
     const [take, past] = [takes[index], takes.slice(0, index + 1)];
-    const failedMicros = hasRequests ? microsWhile(past, losesRequests) : 0;
+    const failedMicros = hasRequests ? microsWhile(past, losesRequests) : undefined;
     const outageMicros = event === 'start' ? 0 : microsWhile(past, hasOutage);
     return take ? [{ ...shot, ...take, failedMicros, outageMicros }] : [];
   });

@@ -133,7 +133,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
           <Sentence text={scope} />
         </p>
       )}
-      {workload && stage !== 'events' && (
+      {workload && (stage === 'fixes' || stage === 'done') && (
         <p class="quiet">
           <Sentence text={quietLine(workload)} />
         </p>

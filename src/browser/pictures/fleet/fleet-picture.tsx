@@ -18,7 +18,7 @@ export interface FleetStop {
   readonly fleet: Fleet;
   readonly micros: number;
   readonly seconds?: number | undefined;
-  readonly failedMicros?: number;
+  readonly failedMicros?: number | undefined;
   readonly outageMicros?: number;
   readonly evidence?: Shot['evidence'];
 }
@@ -106,7 +106,7 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
       {fleet.nodes.map((node, place) => {
         const floor = layout.floors.get(node.name);
         const wasDrained = Boolean(
-          stop.outageMicros !== undefined &&
+          stop.outageMicros === 0 &&
             stops.slice(0, index).some((each) => each.fleet.nodes[place]?.isCordoned),
         );
         const [tone, reason] = (layout.hasWords && nodeReason(node, fleet, wasDrained)) || [];
@@ -310,7 +310,7 @@ function Losses({
     <At spot={[x, y - (area.width < 200 ? 0 : 14)]}>
       <At spot={[0, area.width < 200 ? -70 : -54]}>
         {isHeld || idleBudget ? (
-          <At spot={[0, -12]}>
+          <At spot={isHeld ? [0, -12] : [-8, 0]} scale={isHeld || area.width >= 200 ? 1 : 0.7}>
             <Barrier isOpen={!isHeld} />
           </At>
         ) : (
