@@ -7,7 +7,9 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { buildRuntimeAssets } from '../../src/build/bundles/build-engine.ts';
+import { REPORTS_STATUS, statusLine } from '../../src/runtime/bridge/server-status.ts';
 import { projectFiles } from '../../src/runtime/webcontainer/project.ts';
+import { SELF_TEST_PRINTS, SELF_TEST_PROGRAM } from '../../src/runtime/webcontainer/self-test.ts';
 
 let folder: string;
 const running: ChildProcess[] = [];
@@ -128,4 +130,41 @@ await cluster.kubectl('run first --image nginx');
     expect(await text(child.stderr)).toBe(words);
     expect(await exit).toBe(1);
   });
+});
+
+test('a page that starts one-pod is told that the port is taken', async () => {
+  await writeFile(join(folder, 'twice.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
+  const { port } = new URL(await address(onePod('twice.ts', '--port', '0')));
+  const options = { cwd: folder, env: { ...process.env, [REPORTS_STATUS]: '1' } };
+  const { stdout } = spawn(process.execPath, ['bin/one-pod', 'twice.ts', '--port', port], options);
+  expect(await text(stdout)).toBe(`${statusLine({ type: 'port-taken' })}\n`);
+});
+
+test('a package can be imported where import.meta.resolve is missing', async () => {
+  const script = await readFile(join(folder, 'engine/one-pod.js'), 'utf8');
+  expect(script).toContain('import.meta.resolve');
+  await writeFile(
+    join(folder, 'engine/no-resolve.js'),
+    script.replaceAll('import.meta.resolve', '({}).resolve'),
+  );
+  await mkdir(join(folder, 'node_modules/greeting'));
+  await writeFile(join(folder, 'node_modules/greeting/index.js'), "console.log('hello');");
+  await writeFile(join(folder, 'greet.ts'), "import 'greeting';");
+  const { stdout } = spawn(process.execPath, ['engine/no-resolve.js', 'greet.ts'], { cwd: folder });
+  expect(await text(stdout)).toBe('hello\n');
+});
+
+test('a WebContainer’s self-test only passes if the engine can load its parts', async () => {
+  const printedIn = (cwd: string): Promise<string> =>
+    text(spawn(process.execPath, ['--input-type=module', '--eval', SELF_TEST_PROGRAM], { cwd }).stdout);
+  expect(await printedIn(folder)).toBe(`${SELF_TEST_PRINTS}\n`);
+
+  const bare = join(folder, '.without-parts');
+  await mkdir(bare);
+  const files: Record<string, string> = {
+    ...JSON.parse(await readFile(join(folder, 'node_modules/runtime/first-run.json'), 'utf8')),
+    'package.json': JSON.stringify({ type: 'module', imports: { '#engine': './engine.js' } }),
+  };
+  for (const [name, contents] of Object.entries(files)) await writeFile(join(bare, name), contents);
+  expect(await printedIn(bare)).toBe('');
 });

@@ -2,6 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { fetchAssets } from '../../src/runtime/assets.ts';
+import { projectFiles } from '../../src/runtime/webcontainer/project.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -16,6 +17,19 @@ function loadFrom(files: Readonly<Record<string, string>>, asked: string[] = [])
   });
   return fetchAssets(new URL('https://example.org/runtime/'));
 }
+
+test('a WebContainer gets the whole engine in three requests', async () => {
+  const parts = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`${index}.js`, 'part()']));
+  const packs = {
+    'assets.json': JSON.stringify({ engine: Object.keys(parts) }),
+    'first-run.json': '{}',
+    'on-demand.js': `onePodParts=${JSON.stringify(parts)}`,
+  };
+  const asked: string[] = [];
+  const files = await projectFiles('engine', loadFrom({ ...parts, ...packs }, asked));
+  expect(files['engine/99.js']).toBe('part()');
+  expect(asked.sort()).toEqual(Object.keys(packs));
+});
 
 test('a part that was only saved with all the others is found there', async () => {
   const load = loadFrom({ 'first-run.json': '{}', 'on-demand.js': 'onePodParts={"parser.js":"parse()"}' });

@@ -3,8 +3,12 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { type LeftCluster, sessionShelf } from '../../src/browser/state/run/left-cluster.ts';
 import type { PageStore } from '../../src/browser/state/run/page-store.ts';
 import type { RunRequest } from '../../src/browser/state/run/run.ts';
+import { failureMessage, SandboxError } from '../../src/runtime/failure.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
+import { createSandbox } from '../../src/runtime/sandbox/sandbox.ts';
 import { nodeStore } from './node-sandbox.ts';
+
+vi.mock('../../src/runtime/sandbox/policy-in-the-way.ts', () => ({ policyInTheWay: () => undefined }));
 
 const programOf = (text: string) => ({ files: { 'a.ts': text }, entry: 'a.ts' });
 const creating = (pod: string): string =>
@@ -120,4 +124,12 @@ test('a new cluster has the time limit of the book’s programs, also after a re
   await reloaded.store.open();
   expect(reloaded.started[0]?.rewound).toBeDefined();
   expect(reloaded.store.run.value?.timeoutMs).toBe(BOOK_RUN_TIMEOUT_MS);
+});
+
+test('if the sandbox can’t start, a command says why', async () => {
+  const { store } = nodeStore();
+  const failure = { reason: 'download', path: '/first-run.json', status: 503 } as const;
+  const runtime = createSandbox({ load: () => Promise.reject(new SandboxError(failure)) });
+  store.firstRun = () => ({ ...request(creating('ann')), runtime });
+  expect((await kubectl(store, 'get pods')).stderr).toBe(`${failureMessage(failure)}\n`);
 });

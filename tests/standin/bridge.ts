@@ -149,6 +149,8 @@ function runProcess(
 ): void {
   const say = (line: unknown) => response.write(`${JSON.stringify(line)}\n`);
   const shell = spec.command === 'jsh';
+  const reportsState = shell && spec.args.includes('--osc');
+  const osc = (state: string): string => `\x1b]654;${state}\x07`;
   const instead: Readonly<Record<string, readonly string[]>> = {
     jsh: ['sh', '-i'],
     npm: ['node', join(import.meta.dirname, 'npm.ts'), ...spec.args],
@@ -160,7 +162,7 @@ function runProcess(
     env: {
       PATH: path,
       HOME: root,
-      PS1: '❯ ',
+      PS1: reportsState ? `${osc('prompt')}$ ` : '❯ ',
       KUBERNETES_MASTER: `http://127.0.0.1:${port}`,
       NODE_OPTIONS: `--import=${RAW_MODE} --import=${new URL('known-faults.ts', RAW_MODE)}`,
       STAND_IN_TERMINAL: 'yes',
@@ -189,6 +191,7 @@ function runProcess(
   child.on('spawn', () => {
     processes.set(child.pid ?? 0, { child, terminal });
     say({ pid: child.pid });
+    if (reportsState) showText(osc('interactive'));
   });
   child.on('error', (error) => response.end(`${JSON.stringify({ error: error.message })}\n`));
   child.on('close', (code, signal) => {

@@ -9,6 +9,7 @@ import DownloadWork from '../../../components/DownloadWork.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
 import Formerly from '../../../components/Formerly.astro';
+import IfWebContainers from '../../../components/IfWebContainers.astro';
 import Managed from '../../../components/Managed.astro';
 import Moment from '../../../components/Moment.astro';
 import More from '../../../components/More.astro';
@@ -34,6 +35,7 @@ export const components = {
   Exercise,
   Formerly,
   OnePodCommand,
+  IfWebContainers,
   Managed,
   Moment,
   More,

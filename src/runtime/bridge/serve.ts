@@ -1,13 +1,12 @@
 #!/usr/bin/env node
+/**
+ * `one-pod [FILE] [--port N]` runs a program, by default cluster.ts, and serves its last Cluster in real time until it's
+ * interrupted. Without `--port`, it takes the port of KUBERNETES_MASTER, which is where kubectl looks.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { type Cluster, host } from '#engine';
 import { cellErrorFrom } from '../errors/errors.ts';
-/**
- * `one-pod [FILE] [--port N]`: runs a program (cluster.ts, unless another is named) in the folder it is started in, and
- * then serves the last Cluster that the program has made, by the wall clock, until it is interrupted. The port is the
- * one of KUBERNETES_MASTER if the environment has it, so that kubectl looks where this listens.
- */
 import { useProgramDate } from '../host/program-date.ts';
 import type { EngineNames } from '../link/link.ts';
 import { originalPosition } from '../link/linked-module.ts';
@@ -16,6 +15,7 @@ import { inWebContainer, noWebSockets } from '../webcontainer/in-webcontainer.ts
 import { type LinkedProgram, linkProgram, sourceOf } from '../webcontainer/linked-program.ts';
 import { plainText } from './decoded-text.ts';
 import { DEFAULT_PORT, listen } from './http.ts';
+import { REPORTS_STATUS, type ServerStatus, statusLine } from './server-status.ts';
 
 /** Put in by the build. */
 declare const ENGINE_NAMES: EngineNames;
@@ -29,14 +29,15 @@ if (!existsSync(entry))
 const cluster = await run();
 if (!cluster)
   fail(`${entry} doesn't create a cluster. Add a line such as \`const cluster = new Cluster();\`.`);
-const server = await listen(cluster, { port: port() }).catch((error: NodeJS.ErrnoException) =>
+const server = await listen(cluster, { port: port() }).catch((error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EADDRINUSE') fail(error.message);
+  report({ type: 'port-taken' });
   fail(
-    error.code === 'EADDRINUSE'
-      ? `Port ${port()} is already in use. Stop the program that uses it, or choose another port with --port.`
-      : error.message,
-  ),
-);
+    `Port ${port()} is already in use. Stop the program that uses it, or choose another port with --port.`,
+  );
+});
 console.log(`${entry}: the API server listens on ${server.url}`);
+report({ type: 'listening', url: server.url });
 if (inWebContainer)
   process.on('uncaughtException', (error) => {
     // A WebContainer can throw this for a WebSocket's data. The cluster is fine, so keep serving it.
@@ -45,6 +46,10 @@ if (inWebContainer)
   });
 for (const signal of ['SIGINT', 'SIGTERM'] as const) {
   process.once(signal, () => void server.close().then(() => process.exit(0)));
+}
+
+function report(status: ServerStatus): void {
+  if (process.env[REPORTS_STATUS]) console.log(statusLine(status));
 }
 
 function port(): number {
@@ -76,7 +81,7 @@ async function run(): Promise<Cluster | undefined> {
   return last;
 }
 
-/** What the reader has written here, by path; what was installed or built is no part of the program. */
+/** The reader's source files by path, without packages and built files. */
 function sources(within = ''): Record<string, string> {
   const found: Record<string, string> = {};
   for (const entry of readdirSync(within || '.', { withFileTypes: true })) {

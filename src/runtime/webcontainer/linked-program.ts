@@ -1,7 +1,4 @@
-/**
- * A program in a folder of Node's: linked as the sandbox links it (so that both say the same of the same mistake), and
- * written as JavaScript beside the sources, below `.built`.
- */
+/** Links a program as the sandbox does, so that a mistake gets the same message, and writes it to `.built` for Node.js. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -42,7 +39,7 @@ export function linkProgram(folder: string, program: Program, engine: EngineName
   return { modules, entryUrl: urls.get(program.entry) ?? '' };
 }
 
-/** The source that a script's URL was built from; undefined for a script that is none of the program's. */
+/** The source that a script's URL was built from, if it's one of the program's. */
 export function sourceOf(folder: string, url: string): string | ShiftedFile | undefined {
   const path = url.startsWith('file:') ? fileURLToPath(url) : url;
   const built = join(folder, '.built/');
@@ -54,13 +51,14 @@ export function sourceOf(folder: string, url: string): string | ShiftedFile | un
 
 const builtPath = (folder: string, file: string): string => join(folder, '.built', `${file}.js`);
 
-/** Node and what the reader has installed may be imported; what is not there fails in Node's own words. */
+/** A WebContainer may lack `import.meta.resolve`, so an import is only refused if Node.js says that it doesn't exist. */
 function allows(specifier: string): boolean {
   if (isBuiltin(specifier)) return true;
   try {
     import.meta.resolve(specifier);
     return true;
-  } catch {
-    return false; // The linker says which import it is, at its line.
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    return code !== 'ERR_MODULE_NOT_FOUND' && code !== 'ERR_PACKAGE_IMPORT_NOT_DEFINED';
   }
 }

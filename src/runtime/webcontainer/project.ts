@@ -3,14 +3,14 @@
  * it comes from npm: these are the built files that the programs' runtimes load too.
  */
 import type { WebContainer } from '@webcontainer/api';
-import type { LoadAsset } from '../assets.ts';
+import { type LoadAsset, ON_DEMAND } from '../assets.ts';
 import { fileTree } from './file-tree.ts';
 import { type ContainerOptions, pageContainer } from './page-container.ts';
 
 /** `runner` runs the programs of a page; `commands` are for terminals. Both need the `engine`. */
 export type ProjectPart = 'engine' | 'runner' | 'commands';
 
-/** The commands, below `bin`; what each is, below `engine`. */
+/** Each is a script in `bin`, which imports its bundle from `engine`. */
 export const commands = ['kubectl', 'one-pod'] as const;
 
 const manifest = {
@@ -31,7 +31,9 @@ export async function projectFiles(part: ProjectPart, load: LoadAsset): Promise<
     const scripts = commands.map((command) => `${command}.js`);
     return { ...Object.fromEntries(bin), ...(await built(scripts, load)) };
   }
-  const { engine } = JSON.parse(await load('assets.json')) as { engine: string[] };
+  // One file has all parts. If it fails, each part is requested by itself.
+  const [assets] = await Promise.all([load('assets.json'), load(ON_DEMAND).catch(() => {})]);
+  const { engine } = JSON.parse(assets) as { engine: string[] };
   return { 'package.json': `${JSON.stringify(manifest, undefined, 2)}\n`, ...(await built(engine, load)) };
 }
 

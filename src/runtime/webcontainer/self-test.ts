@@ -8,7 +8,11 @@ const ENTRY = 'self-test.ts';
 /** Messages can be longer than the 4,095 characters that a terminal keeps of a line, in either direction. */
 const LONG = 6_000;
 export const SELF_TEST_PRINTS = 'é'.repeat(LONG);
-const PROGRAM = `import '#engine';\nconsole.log('${SELF_TEST_PRINTS}');`;
+/** The command needs the engine's event loop, and parts that load on demand. */
+export const SELF_TEST_PROGRAM = `import { Cluster } from '#engine';
+const { exitCode, stderr } = await new Cluster().kubectl('get nodes');
+if (exitCode !== 0) throw new Error(stderr);
+console.log('${SELF_TEST_PRINTS}');`;
 
 /** Resolves with what went wrong, or with undefined if the path works. */
 export async function selfTest(
@@ -34,7 +38,7 @@ export async function selfTest(
     });
     const start = { type: 'run', run, files: [ENTRY], entry: ENTRY, isBeside: false } as const;
     const padded = { ...start, padding: 'x'.repeat(LONG) };
-    container.mount(fileTree({ [`${folderOf(run)}/${ENTRY}`]: PROGRAM })).then(
+    container.mount(fileTree({ [`${folderOf(run)}/${ENTRY}`]: SELF_TEST_PROGRAM })).then(
       () => path.send(padded),
       (error: unknown) => resolve(`Its files couldn’t be written: ${error}`),
     );

@@ -1,11 +1,12 @@
 /** The Lab's state, and everything that changes it: starting the container, saving programs, and running one. */
 import { type Signal, signal } from '@preact/signals';
 import { fetchAssets } from '../../../runtime/assets.ts';
+import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server.ts';
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
 import { keepProgram, keptPrograms } from '../../state/saved-work/lab-programs.ts';
 import { askToKeep } from '../../state/saved-work/persistence.ts';
 import { type Isolation, isolation } from '../../widgets/offline/isolation.ts';
-import type { ControlPlane, Lab } from './container.ts';
+import type { Lab } from './container.ts';
 import { programs } from './programs.ts';
 
 const ASSETS = new URL(import.meta.env.DEV ? '/runtime/' : '../runtime/', import.meta.url);
@@ -31,7 +32,7 @@ export class LabSession {
   readonly texts: Signal<Readonly<Record<string, string>>> = signal(savedTexts());
   readonly log: Signal<string> = signal('');
   #container = new AbortController();
-  #controlPlane: ControlPlane | undefined;
+  #controlPlane: ClusterServer | undefined;
   #writing: Promise<void> = Promise.resolve();
   #runs = 0;
 
@@ -108,20 +109,20 @@ export class LabSession {
     await this.#writing;
     if (!isCurrent() || !lab) return;
     this.log.value = '';
-    const controlPlane = await lab.serve(file, (text) => isCurrent() && this.#print(file, text));
+    const controlPlane = await lab.serve(file, (text) => isCurrent() && this.#print(text));
     if (!isCurrent()) return void controlPlane.stop();
     this.#controlPlane = controlPlane;
-    const exitCode = await controlPlane.exit;
+    const url = await controlPlane.url;
+    if (url && isCurrent()) this.status.value = `${file} is running. Its API server is at ${url}.`;
+    const { exitCode, isPortTaken } = await controlPlane.exit;
     if (!isCurrent()) return;
     // The program that didn't stop still has the port, and only a new container frees it.
-    if (isStuck && this.log.peek().includes('is already in use')) return this.restart();
+    if (isStuck && isPortTaken) return this.restart();
     this.status.value = `${file} exited with code ${exitCode}. Its output says why.`;
   }
 
-  #print(file: string, text: string): void {
+  #print(text: string): void {
     this.log.value = (this.log.peek() + withoutColors(text)).slice(-LOG_CHARACTERS_MAX);
-    const address = /listens on (\S+)\n/.exec(this.log.peek())?.[1];
-    if (address) this.status.value = `${file} is running. Its API server is at ${address}.`;
   }
 
   #report(state: ContainerState): void {

@@ -24,6 +24,7 @@ const runOf = (text: string): RunRequest => ({
   program: { files: { 'cluster.ts': text }, entry: 'cluster.ts' },
   origin: 'prompt',
   title: 'a new cluster',
+  isClusterTitle: true,
   timeoutMs: BOOK_RUN_TIMEOUT_MS,
 });
 

@@ -8,6 +8,9 @@ import { programs } from '../lab/programs.ts';
 const ANSWER_MS = 30_000;
 const POLL_MS = 100;
 
+/** With `--osc`, StackBlitz's shell reports its state in escape sequences, whatever its prompt looks like. */
+const shellState = (state: 'interactive' | 'prompt'): RegExp => new RegExp(`\u001b\\]654;${state}\u0007`);
+
 export class LabTerminal {
   readonly #load: LoadAsset;
   #input: WritableStreamDefaultWriter<string> | undefined;
@@ -21,19 +24,20 @@ export class LabTerminal {
   async start(): Promise<void> {
     const print = (text: string): void => void (this.#printed += text);
     const lab = await Lab.boot({ load: this.#load, programs });
-    await lab.serve('cluster.ts', print);
-    await this.#waitFor(/listens on \S+\s/);
-    const shell = await startShell(lab.container, { cols: 120, rows: 24 });
+    const server = await lab.serve('cluster.ts', print);
+    const url = await Promise.race([server.url, pause(ANSWER_MS)]);
+    if (!url) throw this.#noAnswer();
+    const shell = await startShell(lab.container, { cols: 120, rows: 24 }, ['--osc']);
     void readUntilExit(shell, print);
     this.#input = shell.input.getWriter();
-    // A shell may drop what's typed before its prompt.
-    await this.#waitFor(/❯/);
+    // A shell may drop what's typed before it's ready.
+    await this.#waitFor(shellState('interactive'));
   }
 
   async type(line: string, answer: RegExp): Promise<void> {
     await this.#input?.write(`${line}\r`);
     await this.#waitFor(answer);
-    await this.#waitFor(/❯/);
+    await this.#waitFor(shellState('prompt'));
   }
 
   /** Forgets what was printed up to the match. */
@@ -41,10 +45,16 @@ export class LabTerminal {
     for (let waited = 0; waited < ANSWER_MS; waited += POLL_MS) {
       const found = pattern.exec(this.#printed);
       if (found) return void (this.#printed = this.#printed.slice(found.index + found[0].length));
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await pause(POLL_MS);
     }
-    throw new Error(
-      `After ${ANSWER_MS / 1000} s, the Lab had printed: ${this.#printed.slice(-500) || 'nothing'}`,
+    throw this.#noAnswer();
+  }
+
+  #noAnswer(): Error {
+    return new Error(
+      `The Lab didn’t answer as expected. It printed: ${this.#printed.slice(-500) || 'nothing'}`,
     );
   }
 }
+
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,12 +1,10 @@
 /** The terminal's cluster survives a reload: the tab keeps its program and commands, and the next command repeats them. */
 import type { Program } from '../../../runtime/protocol.ts';
 import type { Stretch } from '../../../runtime/replay/typed-commands.ts';
-import type { RunningCell } from './run.ts';
+import type { RunningCell, RunRequest } from './run.ts';
 
-export interface LeftCluster {
+export interface LeftCluster extends Pick<RunRequest, 'title' | 'isClusterTitle' | 'titleBeforeFork'> {
   readonly program: Program;
-  readonly title: string;
-  readonly titleBeforeFork?: string | undefined;
   readonly cell?: Pick<RunningCell, 'key' | 'code' | 'subject'> | undefined;
   readonly timeoutMs?: number | undefined;
   /** Which of the program's clusters it is. */

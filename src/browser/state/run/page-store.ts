@@ -61,6 +61,7 @@ export class PageStore {
     program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },
     origin: 'prompt',
     title: 'a new cluster',
+    isClusterTitle: true,
     timeoutMs: BOOK_RUN_TIMEOUT_MS,
   });
 
@@ -212,13 +213,15 @@ export class PageStore {
     });
     await live.catchUp();
     const result = await live.command(request, pace);
-    const { program, title, cell, clusters, programEvents, stretches, typed, events, runtime, timeoutMs } =
+    const { title, titleBeforeFork, isClusterTitle } = live.state.peek();
+    const { program, cell, clusters, programEvents, stretches, typed, events, runtime, timeoutMs } =
       live.state.peek();
     if (!runtime && this.#latest.peek() === live)
       this.#shelf?.write({
         program,
         title,
-        titleBeforeFork: live.state.peek().titleBeforeFork,
+        titleBeforeFork,
+        isClusterTitle,
         cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
         timeoutMs,
         clusters,
@@ -237,6 +240,7 @@ export class PageStore {
       program,
       title,
       titleBeforeFork = title,
+      isClusterTitle,
       cell,
       clusters,
       programEvents,
@@ -248,6 +252,7 @@ export class PageStore {
       origin: 'prompt',
       title: `${titleBeforeFork}, changed at ${time}`,
       titleBeforeFork,
+      isClusterTitle,
       cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
       timeoutMs,
       runtime,

@@ -32,6 +32,8 @@ export interface RunRequest {
   readonly origin: Origin;
   /** Fits into a sentence: "your edited score.ts". */
   readonly title: string;
+  /** The title names the cluster itself, as in "a new cluster", and not a program. */
+  readonly isClusterTitle?: boolean | undefined;
   /** The title before the terminal changed the run's past. */
   readonly titleBeforeFork?: string | undefined;
   readonly cell?: RunningCell | undefined;

@@ -223,11 +223,11 @@ export class Terminal {
   /** Says so if the command went to another cluster than the one before. */
   #nameCluster(entry: Entry): void {
     const { run, hasLostCluster } = this.store;
-    const { id, title = '' } = run.value ?? {};
+    const { id, title, isClusterTitle } = run.value ?? {};
     if (hasLostCluster.value)
       this.log.note("This is a new cluster. The one you left couldn't be brought back.", entry);
     else if (this.#lastRunId !== undefined && id !== this.#lastRunId)
-      this.log.note(`On ${title.startsWith('a new cluster') ? title : `the cluster of ${title}`}:`, entry);
+      this.log.note(`On ${isClusterTitle ? title : `the cluster of ${title}`}:`, entry);
     hasLostCluster.value = false;
     this.#lastRunId = id;
   }

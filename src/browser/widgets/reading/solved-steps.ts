@@ -5,6 +5,9 @@ import { otherPort } from '../../state/saved-work/other-port.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { stepsRead } from './steps-read.ts';
 
+/** Each link's label as the build wrote it, such as "Step 14: Score". */
+const labels = new WeakMap<Element, string | null>();
+
 // The links are Astro's, and only the style sheets read these attributes.
 effect(() => {
   const marker = pageProgress().marker.value;
@@ -16,7 +19,8 @@ effect(() => {
     link.toggleAttribute('data-read', read.includes(step));
     if (solved) link.dataset['solved'] = solved;
     else delete link.dataset['solved'];
-    const label = link.ariaLabel?.replace(/, (?:read|\d+ exercises? solved)\b.*$/, '');
+    const label = labels.get(link) ?? link.ariaLabel;
+    labels.set(link, label);
     if (label) link.ariaLabel = [label, read.includes(step) && 'read', solved].filter(Boolean).join(', ');
   }
 });

@@ -46,7 +46,11 @@ export async function openShell(
 }
 
 /** Starts in the project's folder, where `kubectl` is a command. */
-export function startShell(container: WebContainer, terminal: TerminalSize): Promise<WebContainerProcess> {
+export function startShell(
+  container: WebContainer,
+  terminal: TerminalSize,
+  flags: string[] = [],
+): Promise<WebContainerProcess> {
   const { path, workdir } = container;
-  return container.spawn('jsh', { terminal, env: { PATH: `${workdir}/bin:${path}` } });
+  return container.spawn('jsh', flags, { terminal, env: { PATH: `${workdir}/bin:${path}` } });
 }

@@ -1,10 +1,10 @@
 /** Runs a program in the WebContainer as a server, so that a shell's `kubectl` and `curl` can reach its cluster. */
-import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
+import type { WebContainer } from '@webcontainer/api';
 import type { LoadAsset } from '../../../../runtime/assets.ts';
 import { NODE_RUN_TIMEOUT_MS, type Program } from '../../../../runtime/protocol.ts';
+import { serveCluster } from '../../../../runtime/webcontainer/cluster-server.ts';
 import { fileTree } from '../../../../runtime/webcontainer/file-tree.ts';
 import { unlessLost } from '../../../../runtime/webcontainer/page-container.ts';
-import { readUntilExit } from '../../../../runtime/webcontainer/process-output.ts';
 import { projectContainer } from '../../../../runtime/webcontainer/project.ts';
 
 /** The run before may need a moment to give back its ports. */
@@ -25,26 +25,20 @@ async function serve(program: Program, load: LoadAsset, signal: AbortSignal): Pr
   const container = await projectContainer({ load }, ['engine', 'commands']);
   await container.mount(fileTree(program.files));
   for (let tries = 1; ; tries++) {
-    const server = await container.spawn('node', ['bin/one-pod', program.entry]);
-    signal.addEventListener('abort', () => server.kill(), { once: true });
-    const { url, printed } = await listensOn(server);
-    if (url) return { container, url };
-    if (tries === TRIES || signal.aborted || !printed.includes('EADDRINUSE'))
-      throw new Error(`The program didn’t start: ${printed}`);
-  }
-}
-
-/** Resolves when the program has created its cluster, or has failed. */
-function listensOn(server: WebContainerProcess): Promise<{ url?: string; printed: string }> {
-  let printed = '';
-  return new Promise((resolve) => {
-    void readUntilExit(server, (text) => {
+    let printed = '';
+    const server = await serveCluster(container, program.entry, (text) => {
       printed = `${printed}${text}`.slice(-PRINTED_CHARS_MAX);
-      // Without the line's end, the address may still be incomplete.
-      const url = /the API server listens on (http:\S+)\s/.exec(printed)?.[1];
-      if (url) resolve({ url, printed });
-    }).then(() => resolve({ printed: printed.trim() }));
-    const late = `It didn’t create a cluster within ${NODE_RUN_TIMEOUT_MS / 1000} s.`;
-    setTimeout(() => resolve({ printed: `${printed}${late}` }), NODE_RUN_TIMEOUT_MS);
-  });
+    });
+    signal.addEventListener('abort', () => void server.stop(), { once: true });
+    const notStarted = (why = ''): Error => new Error(`The program didn’t start: ${(printed + why).trim()}`);
+    const url = await new Promise<string | undefined>((resolve, reject) => {
+      void server.url.then(resolve);
+      const late = `It didn’t create a cluster within ${NODE_RUN_TIMEOUT_MS / 1000} s.`;
+      setTimeout(() => reject(notStarted(late)), NODE_RUN_TIMEOUT_MS);
+    });
+    if (url) return { container, url };
+    // Node.js prints this code if one of the program's own servers can't have its port.
+    const isPortTaken = (await server.exit).isPortTaken || printed.includes('EADDRINUSE');
+    if (tries === TRIES || signal.aborted || !isPortTaken) throw notStarted();
+  }
 }
