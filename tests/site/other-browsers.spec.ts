@@ -1,16 +1,17 @@
 /**
  * The sandbox in Firefox and WebKitGTK, as Debian has them: it boots, runs, runs again with a change, is killed, gives
- * the trace that Node gives, byte for byte, and stops the same attacks as in Chromium. A browser
- * that is not installed is skipped; `.ci/run` installs both where it can.
+ * the trace that Node gives, byte for byte, and stops the same attacks as in Chromium.
  */
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { importedFiles, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
+import { soakUnless } from '../soak.ts';
 import { serveListener, type TestServer } from '../standin/servers.ts';
-import type { DrivenBrowser, DrivenPage } from './browsers/driven-page.ts';
-import { launchFirefox } from './browsers/firefox.ts';
-import { launchWebKit } from './browsers/webkit.ts';
+import type { DrivenPage } from './browsers/driven-page.ts';
+import { useBrowser } from './browsers/use-browser.ts';
 import { expectHarmless, prepare } from './hostile/attack.ts';
 import { attacks } from './hostile/attacks.ts';
 import { contract, logs, outputs } from './runtime-contract.ts';
@@ -20,31 +21,24 @@ import { expectSameBytes, lastTrace } from './traces.ts';
 const root = resolve(import.meta.dirname, '../..');
 /** WebKit loads code in another format if the page is isolated. */
 const browsers = [
-  { name: 'Firefox', launch: launchFirefox, origin: 'plain' },
-  { name: 'Firefox', launch: launchFirefox, origin: 'isolated' },
-  { name: 'WebKitGTK', launch: launchWebKit, origin: 'plain' },
-  { name: 'WebKitGTK', launch: launchWebKit, origin: 'isolated' },
+  { name: 'Firefox', origin: 'plain' },
+  { name: 'Firefox', origin: 'isolated' },
+  { name: 'WebKitGTK', origin: 'plain' },
+  { name: 'WebKitGTK', origin: 'isolated' },
 ] as const;
 
-for (const { name, launch, origin } of browsers) {
-  test.describe(`${name}, ${origin}`, { tag: '@soak' }, () => {
-    // The cases of one browser share a page, and so one thread.
-    test.describe.configure({ mode: 'default' });
-    test.skip(!launch, `${name} is not installed here, or not what drives it`);
-    let browser: DrivenBrowser;
-    test.beforeAll(async () => {
-      browser = await (launch as () => Promise<DrivenBrowser>)();
-    });
-    test.afterAll(() => browser?.close());
+for (const { name, origin } of browsers) {
+  test.describe(`${name}, ${origin}`, soakUnless(name === 'WebKitGTK' && origin === 'isolated'), () => {
+    const browser = useBrowser(name);
 
-    test.describe('on the small engine', () => {
+    test.describe('on the small engine', { tag: '@soak' }, () => {
       let site: RuntimeSite;
       let listener: TestServer & { hits: string[] };
       let page: DrivenPage;
       test.beforeAll(async () => {
         site = await startRuntimeSite('small');
         listener = await serveListener();
-        page = await browser.newPage();
+        page = await browser().newPage();
         await page.goto(site[origin]);
         await prepare(page);
       });
@@ -72,7 +66,7 @@ for (const { name, launch, origin } of browsers) {
       let page: DrivenPage;
       test.beforeAll(async () => {
         site = await startRuntimeSite('book');
-        page = await browser.newPage();
+        page = await browser().newPage();
         await page.goto(site[origin]);
         await page.evaluate((kind) => runtimePage.boot(kind), 'sandbox' as const);
       });
@@ -86,13 +80,24 @@ for (const { name, launch, origin } of browsers) {
             relative(root, path),
             readFileSync(path, 'utf8'),
           ]);
-          const result = await run(page, { files: Object.fromEntries(files), entry: relative(root, entry) });
+          const result = await run(page, {
+            files: Object.fromEntries(files),
+            entry: relative(root, entry),
+            timeoutMs: BOOK_RUN_TIMEOUT_MS,
+          });
           expect(outputs(result)).toEqual(built.outputs);
           expectSameBytes(lastTrace(result), built.trace);
         });
       }
 
-      test('a change is seen in the next run', async () => {
+      test('every part of the engine loads', async () => {
+        const { engine } = JSON.parse(readFileSync(join(root, 'dist/runtime/assets.json'), 'utf8'));
+        const source = `await Promise.all(${JSON.stringify([...engine, 'past.js'])}.map(${CHUNK_LOADER}));\nconsole.log('loaded');`;
+        const result = await run(page, { files: { 'cell.ts': source }, timeoutMs: BOOK_RUN_TIMEOUT_MS });
+        expect(outputs(result)).toMatchObject([{ text: 'loaded' }]);
+      });
+
+      test('a change is seen in the next run', { tag: '@soak' }, async () => {
         const source = readFileSync(join(root, 'content/cells/prologue/headline.ts'), 'utf8');
         const changed = source.replaceAll('nginx', 'redis');
         const result = await run(page, { files: { 'cell.ts': `${changed}\nconsole.log('changed');` } });

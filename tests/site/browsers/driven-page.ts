@@ -11,9 +11,16 @@ export interface DrivenPage {
   ): Promise<Result>;
 }
 
+/** A page with real input events. */
+export interface InteractivePage extends DrivenPage {
+  readonly mouse: { click(x: number, y: number): Promise<unknown> };
+  /** A line break presses Enter. */
+  readonly keyboard: { type(text: string): Promise<unknown> };
+}
+
 export interface DrivenBrowser {
   /** Name and version, as the browser says them. */
   readonly version: string;
-  newPage(): Promise<DrivenPage>;
+  newPage(): Promise<InteractivePage>;
   close(): Promise<void>;
 }

@@ -30,7 +30,10 @@ async function start(executablePath: string): Promise<DrivenBrowser> {
     newPage: async () => {
       const page = await browser.newPage();
       page.setDefaultTimeout(60_000);
+      await page.setViewport({ width: 1280, height: 800 });
       return {
+        mouse: page.mouse,
+        keyboard: page.keyboard,
         goto: (url) => page.goto(url),
         // As text: BiDi sends an object that stands in two places once.
         evaluate: async (work, argument) =>

@@ -11,6 +11,8 @@ const xvfb = installed('XVFB_PATH', 'Xvfb');
 export const launchWebKit = driver && xvfb ? () => start({ driver, xvfb }) : undefined;
 
 const STARTS_MS = 20_000;
+/** WebDriver's code for the key. */
+const ENTER = '\uE007';
 
 async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBrowser> {
   const display = await openDisplay(paths.xvfb);
@@ -27,10 +29,30 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
     ),
   );
   const session = `${root}/session/${created.sessionId}`;
+  const perform = (type: 'key' | 'pointer', actions: readonly object[]): Promise<unknown> =>
+    command(`${session}/actions`, { actions: [{ id: type, type, actions }] });
 
   return {
     version: `WebKitGTK ${created.capabilities.browserVersion}`,
     newPage: async () => ({
+      mouse: {
+        click: (x, y) =>
+          perform('pointer', [
+            { type: 'pointerMove', x, y },
+            { type: 'pointerDown', button: 0 },
+            { type: 'pointerUp', button: 0 },
+          ]),
+      },
+      keyboard: {
+        type: (text) =>
+          perform(
+            'key',
+            [...text.replaceAll('\n', ENTER)].flatMap((value) => [
+              { type: 'keyDown', value },
+              { type: 'keyUp', value },
+            ]),
+          ),
+      },
       goto: (url) => command(`${session}/url`, { url }),
       async evaluate(work, argument) {
         const script = `const [argument, done] = arguments;

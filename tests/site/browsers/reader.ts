@@ -1,0 +1,70 @@
+/** What a reader does on a page, for browsers that Playwright doesn't drive. Each action waits for its element. */
+import { expect } from '@playwright/test';
+import type { InteractivePage } from './driven-page.ts';
+
+export class Reader {
+  readonly #page: InteractivePage;
+
+  constructor(page: InteractivePage) {
+    this.#page = page;
+  }
+
+  textOf(selector: string): Promise<string> {
+    return this.#page.evaluate(
+      (wanted) => [...document.querySelectorAll(wanted)].map(({ textContent }) => textContent).join('\n'),
+      selector,
+    );
+  }
+
+  async sees(selector: string, text: string | RegExp = /\S/): Promise<void> {
+    await expect.poll(() => this.textOf(selector), { message: selector, timeout: 90_000 }).toMatch(text);
+  }
+
+  /** Presses the button with this text or label. It doesn't use the mouse, because the story's buttons move. */
+  async press(name: string): Promise<void> {
+    const press = (wanted: string): boolean => {
+      const button = [...document.querySelectorAll<HTMLElement>('button:enabled')].find(
+        (each) => each.checkVisibility() && (each.ariaLabel ?? each.textContent).trim().startsWith(wanted),
+      );
+      button?.click();
+      return button !== undefined;
+    };
+    await expect.poll(() => this.#page.evaluate(press, name), `the button “${name}”`).toBe(true);
+  }
+
+  async paste(selector: string, text: string): Promise<void> {
+    const paste = ([wanted = '', pasted]: string[]): boolean => {
+      const field = document.querySelector<HTMLElement>(wanted);
+      field?.focus();
+      return field === document.activeElement && document.execCommand('insertText', false, pasted);
+    };
+    await expect.poll(() => this.#page.evaluate(paste, [selector, text]), selector).toBe(true);
+  }
+
+  async runCommand(line: string): Promise<void> {
+    await this.paste('textarea[name="line"]', line);
+    await this.#page.keyboard.type('\n');
+  }
+
+  /** Clicks at the end of the line that has `anchor` in a step's program, and types there. */
+  async typeAfter(anchor: string, text: string): Promise<void> {
+    const endOfLine = (wanted: string): { x: number; y: number } | null => {
+      const lines = document.querySelectorAll('one-pod-cell[data-file^="steps/"] :is(.line, .cm-line)');
+      const line = [...lines].find((each) => each.checkVisibility() && each.textContent.includes(wanted));
+      line?.scrollIntoView({ block: 'center', behavior: 'instant' });
+      const box = line?.getBoundingClientRect();
+      return box ? { x: Math.floor(box.right - 4), y: Math.floor(box.bottom - 8) } : null;
+    };
+    const caretLine = (): string =>
+      getSelection()?.focusNode?.parentElement?.closest('.cm-content:focus .cm-line')?.textContent ?? '';
+    // The first click loads the editor.
+    await expect(async () => {
+      const end = await this.#page.evaluate(endOfLine, anchor);
+      const hasEditor = (await this.textOf('.cm-line')) !== '';
+      if (end) await this.#page.mouse.click(end.x, end.y);
+      expect(hasEditor).toBe(true);
+      expect(await this.#page.evaluate(caretLine, undefined)).toContain(anchor);
+    }).toPass({ intervals: [1_000], timeout: 60_000 });
+    await this.#page.keyboard.type(text);
+  }
+}

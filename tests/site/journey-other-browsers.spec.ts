@@ -1,0 +1,82 @@
+/** One reader's journey in WebKit and Firefox, through the built book as `npm start` serves it: with the isolation headers. */
+import { expect, test } from '@playwright/test';
+import { bookMystery } from '../../src/build/book/mysteries.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
+import type { InteractivePage } from './browsers/driven-page.ts';
+import { Reader } from './browsers/reader.ts';
+import { useBrowser } from './browsers/use-browser.ts';
+
+const MANIFEST = `apiVersion: v1
+kind: Pod
+metadata: {name: pasted-shop}
+spec: {containers: [{name: shop, image: nginx}]}
+`;
+
+for (const name of ['WebKitGTK', 'Firefox'] as const) {
+  test.describe(name, () => {
+    const browser = useBrowser(name);
+    let page: InteractivePage;
+    let reader: Reader;
+    test.beforeAll(async () => {
+      page = await browser().newPage();
+      reader = new Reader(page);
+    });
+
+    async function open(path: string): Promise<void> {
+      await page.goto(`${test.info().project.use.baseURL}${path}`);
+      expect(await page.evaluate(() => crossOriginIsolated, undefined)).toBe(true);
+      // It's the editor that phones get.
+      await page.evaluate(() => localStorage.setItem('one-pod.editor', 'codemirror'), undefined);
+    }
+
+    test('a scene’s action changes the story', async () => {
+      await open('');
+      await reader.press('Follow it');
+      await reader.press('Stop the API server');
+      await reader.sees('#scene-send', 'was refused');
+    });
+
+    test('a scoring plugin that’s typed into step 14 changes the picture', async () => {
+      await open('3-handoff/score/');
+      expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
+      await reader.typeAfter('function score(', " if (node.name === 'node-3') return 77;");
+      await reader.sees('.close-up-stage', '77');
+      await reader.sees('.close-up-caption', 'node-3');
+    });
+
+    test('a webhook that’s typed into step 7 changes the picture', async () => {
+      await open('2-gate/mutating-admission/');
+      await reader.typeAfter('patched(object', " spec.hostname = 'typed';");
+      await reader.sees('.close-up-stage', 'hostname');
+    });
+
+    test('the terminal creates a Pod', async () => {
+      await open('playground/');
+      await reader.runCommand('kubectl run typed --image nginx');
+      await reader.sees('[role="log"]', 'pod/typed created');
+    });
+
+    test('a pasted manifest gets its story', async () => {
+      await open('');
+      await reader.press('Your own YAML');
+      await reader.paste('dialog textarea', MANIFEST);
+      await reader.press('Run it');
+      await reader.sees('#scene-store', 'pasted-shop');
+    });
+
+    test('the rehearsal plays a rollout', async () => {
+      await open('rehearsal/');
+      await reader.sees('[data-event="rollout"]', 'never finishes');
+    });
+
+    test('a mystery starts broken, and its fix solves it', async () => {
+      await open('mysteries/play/#stuck-pending/1');
+      await reader.press('Start');
+      await reader.sees('[role="log"]', /0\/1 +Pending/);
+      expect(await reader.textOf('main')).not.toContain('Solved');
+      for (const line of variantOf(bookMystery('stuck-pending'), 1).causes.flatMap(({ fix }) => fix))
+        await reader.runCommand(line);
+      await reader.sees('main', 'Solved');
+    });
+  });
+}
