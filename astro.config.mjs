@@ -19,7 +19,8 @@ import { surroundings } from './src/cli/surroundings.ts';
  * small scripts would weigh 4 kB more, because each is compressed by itself.
  */
 const groups = Object.entries({
-  base: /preload-helper|node_modules\/@?preact\/|browser\/(?:base\/dom\/first-interaction|state\/saved-work\/used-solutions)\.ts$/,
+  // Without time-words.ts here, the title page would download all of `store` for that one function.
+  base: /preload-helper|node_modules\/@?preact\/|runtime\/time-words\.ts$|browser\/(?:base\/dom\/first-interaction|state\/saved-work\/used-solutions)\.ts$/,
   store: /browser\/state\/run\/store-of\.ts$/,
   card: /browser\/widgets\/cell\/cell-element\.tsx$/,
   result: /browser\/widgets\/cell\/(?:result\.tsx|explain\.ts)$/,

@@ -6,7 +6,7 @@ import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
 import { CopyLink } from './copy-link.tsx';
-import { DialogSlot, loadDialogs } from './dialog-slot.tsx';
+import { Dialogs, runFiles } from './dialogs.tsx';
 import { Poster, Unreached } from './ending.tsx';
 import { FirstScreen } from './first-screen.tsx';
 import { follow, pageOf, type StoryPage } from './page.ts';
@@ -93,7 +93,7 @@ export class StoryElement extends HTMLElement {
     for (const section of sections) drawInto(section, 'copy-link', <CopyLink page={page} />);
     drawInto(this, 'unreached', <Unreached page={page} />);
     drawInto(this, 'poster', <Poster page={page} />);
-    drawInto(this, 'dialogs', <DialogSlot page={page} />);
+    drawInto(this, 'dialogs', <Dialogs page={page} />);
   }
 
   #listen(page: StoryPage, signal: AbortSignal): void {
@@ -104,8 +104,7 @@ export class StoryElement extends HTMLElement {
       (event) => {
         if (!hasFiles(event)) return;
         event.preventDefault();
-        const files = [...(event.dataTransfer?.files ?? [])];
-        void loadDialogs(page).then((dialogs) => dialogs?.runFiles(page, files));
+        void runFiles(page, [...(event.dataTransfer?.files ?? [])]);
       },
       { signal },
     );

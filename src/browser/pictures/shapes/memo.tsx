@@ -16,7 +16,7 @@ export function memo<Props extends object>(draw: (props: Props) => ComponentChil
 function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
-  if ('props' in a && isValidElement(a))
+  if (isValidElement(a))
     return isValidElement(b) && a.type === b.type && a.key === b.key && isEqual(a.props, b.props);
   const keys = Object.keys(a) as (keyof typeof a)[];
   return keys.length === Object.keys(b).length && keys.every((key) => isEqual(a[key], b[key]));

@@ -1,4 +1,5 @@
 /** The scene about watches: which components get a copy of the new object, and what goes on while one is stopped. */
+import { SCHEDULER } from '../../../../explain/story/interventions/intervention.ts';
 import { type ScreenPoint, shifted } from '../../shapes/projection.ts';
 import { inPlot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
@@ -25,7 +26,7 @@ export function watch(take: Take): Direction {
     if (state.stopped.has(station.id)) return { ...label, tone: 'reader', note: 'stopped' };
     const isRestarted =
       moment.isShown('wake') &&
-      (station === scheduler) === story.interventions?.includes('pause kube-scheduler');
+      (station === scheduler) === story.interventions?.includes(`pause ${SCHEDULER}`);
     if (hasOutage) return isRestarted && { ...label, tone: 'scheduler', note: 'started again' };
     if (station !== actor) return { ...label, tone: 'scheduler', look: undefined, isMinor: true };
     const note = moment.share('copy 0') < 1 ? `watches ${story.owners[0]?.kind ?? 'Pod'}s` : 'gets a copy';

@@ -19,7 +19,7 @@ import { TOGETHER_MICROS } from './timeline.ts';
 /** Just above the stored objects. */
 export const STORED: Point = [ETCD, 0, 220];
 /** The stored objects with room for their label, for a phone's crop. */
-export const STORED_SHOT: readonly Point[] = [shifted(STORED, 0, 0, 90), sideways(STORED, 130)];
+export const STORED_SHOT: readonly Point[] = [shifted(STORED, 0, 0, 130), sideways(STORED, 130)];
 
 export const kubeletsWithPods = ({ story, layout }: Cast): string[] => [
   ...new Set(story.pods.flatMap(({ node }) => plotOf(layout, node)?.kubelet.id ?? [])),
