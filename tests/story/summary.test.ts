@@ -96,6 +96,7 @@ test('a removed API is a result, and a custom kind next to a workload is only a 
   const documents = others.map((each) => `{apiVersion: ${each}, metadata: {name: a}}`);
   const { summary } = await tellStory(pasted(pod(`containers: [${NGINX}]`), ...documents));
   expect(summary?.results.map(({ subject }) => subject)).toEqual(['Ingress `a`', 'Pod `web`']);
+  expect(summary?.warnings).toMatchObject([{ text: expect.stringContaining('the Widget `a`'), line: 6 }]);
 });
 
 test('a warning has its document’s line, however much kubectl prints', async () => {
@@ -114,9 +115,14 @@ test('a Service waits for an app that starts slowly', async () => {
   expect(lastWords(story)).toContain('A readiness probe would prevent that.');
 });
 
-test('a stand-in only listens on the declared ports', async () => {
+test('a stand-in listens on its Service’s port, unless the reader takes that away', async () => {
   const declared = pod(`containers: [${app('ports: [{containerPort: 8080}]')}]`);
-  const { verdict } = await tellStory(pasted(declared, service('app: web', 'port: 80')));
+  const input = pasted(declared, service('app: web', 'port: 80'));
+  expect((await tellStory(input)).summary).toMatchObject({
+    results: [{ isWell: true }],
+    mismatches: [{ line: 4 }],
+  });
+  const { verdict } = await tellStory({ ...input, without: ['ports'] });
   expect(verdict?.fixes[0]).toContain('Set `targetPort` to `8080`');
 });
 

@@ -152,6 +152,7 @@ const clusterOptions = options<ClusterOptions>({
   standIns: options<NonNullable<ClusterOptions['standIns']>>({
     healthy: anything,
     replaced: strings,
+    ports: anything,
     server: anything,
     nonRoot: strings,
     hostPaths: recordOf(string),

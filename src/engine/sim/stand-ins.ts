@@ -9,6 +9,8 @@ export interface StandInOptions {
   readonly healthy?: boolean;
   /** With `healthy`: the containers whose command doesn't run at all, as `NAME=IMAGE`. */
   readonly replaced?: readonly string[];
+  /** With `healthy`: more ports that a container listens on, by `NAME=IMAGE`. */
+  readonly ports?: Readonly<Record<string, readonly number[]>>;
   /** With `healthy`: how many seconds a server takes to listen, and how many it keeps listening after SIGTERM. */
   readonly server?: { readonly startSeconds: number; readonly stopSeconds: number };
   /** The images whose own user isn't root. */

@@ -2,6 +2,10 @@ import type { Place } from './lines.ts';
 
 /** Links name the assumptions that a reader has taken away, so these ids have to stay. */
 export const assumptionIds = [
+  'placeholders',
+  'registry',
+  'addresses',
+  'ports',
   'size',
   'zones',
   'labels',
@@ -36,3 +40,13 @@ export interface Assumption {
 
 /** Notes an assumption. Returns false if the reader has taken it away. */
 export type Assume = (id: AssumptionId, text: string, place?: Place) => boolean;
+
+/** An empty list, and the function that adds to it. */
+export function assuming(without: readonly string[] = []): [Assumption[], Assume] {
+  const assumptions: Assumption[] = [];
+  const assume: Assume = (id, text, place) => {
+    assumptions.push({ id, text, place });
+    return !without.includes(id);
+  };
+  return [assumptions, assume];
+}

@@ -47,7 +47,7 @@ export function inManifest<T extends Cause>(
     return isOwn && (clues[0]?.value === blocks || quote?.includes(`"${blocks}"`));
   });
   if (behind)
-    return { ...found, blame: 'mistake', text: behind.text, fixes: behind.fixes, places: behind.places };
+    return { ...found, blame: behind.blame, text: behind.text, fixes: behind.fixes, places: behind.places };
   return found.places.length > 0 ? found : { ...found, places: placesOf(found, objects, document) };
 }
 

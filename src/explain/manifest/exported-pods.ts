@@ -6,7 +6,7 @@ import { Analysis } from '../why/analysis.ts';
 import type { Answer } from '../why/answer.ts';
 import { ClusterExport } from '../why/cluster-export.ts';
 import { InputError } from '../why/read/shape.ts';
-import type { Manifest } from './read.ts';
+import type { AdaptedManifest } from './adapt.ts';
 import { namespaceOf } from './templates.ts';
 
 const isExported = (object: KubeObject): object is Pod =>
@@ -40,8 +40,8 @@ export async function exportedAnswers(objects: readonly KubeObject[]): Promise<M
 }
 
 /** The manifest's text, in which such Pods are new again: without their node, their owner, and what admission added. */
-export function withNewPods({ text, objects }: Manifest): string {
-  if (!objects.some(isExported)) return text;
+export function withNewPods({ applied, objects }: AdaptedManifest): string {
+  if (!objects.some(isExported)) return applied;
   const renewed = objects.map((object) => {
     if (!isExported(object)) return object;
     const {

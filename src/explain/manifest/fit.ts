@@ -11,7 +11,7 @@ import type { Cluster, ClusterOptions } from '#engine';
 import type { PersistentVolume } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
-import type { Assume, Assumption } from './assumption.ts';
+import { type Assumption, assuming } from './assumption.ts';
 import { inZones, labeled, termsOf } from './node-labels.ts';
 import { bigEnough } from './node-size.ts';
 import { meantBy, referencesOf, refersTo } from './references.ts';
@@ -42,11 +42,7 @@ export interface Fit {
 
 export function fitCluster(objects: readonly KubeObject[], options: FitOptions = {}): Fit {
   const { workers, zones, provisioner = 'rancher.io/local-path', without = [] } = options;
-  const assumptions: Assumption[] = [];
-  const assume: Assume = (id, text, place) => {
-    assumptions.push({ id, text, place });
-    return !without.includes(id);
-  };
+  const [assumptions, assume] = assuming(without);
   const templates = templatesOf(objects);
   const demands = [
     ...templates.map((each) => ({

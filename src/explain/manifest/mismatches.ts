@@ -5,12 +5,14 @@ import type { Place } from './lines.ts';
 import { type Mismatch, mismatch } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { meantLabel, termsOf } from './node-labels.ts';
+import { type Guess, guessesIn } from './placeholders.ts';
 import { meantBy, type Reference, referencesOf, refersTo } from './references.ts';
 import { ofIngresses, ofSelectors, ofServices } from './service-mismatches.ts';
 import { meantNamespace } from './stand-in-objects.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from './templates.ts';
 
-export function mismatchesOf(objects: readonly KubeObject[]): Mismatch[] {
+/** A mismatch between values that we've made up says nothing about the real ones. */
+export function mismatchesOf(objects: readonly KubeObject[], guesses: readonly Guess[] = []): Mismatch[] {
   const templates = templatesOf(objects);
   const references = templates.flatMap(referencesOf);
   const all = [
@@ -26,7 +28,17 @@ export function mismatchesOf(objects: readonly KubeObject[]): Mismatch[] {
     ...ofSelectors(objects, templates),
     ...ofAutoscalers(objects, templates),
   ];
-  return all.filter(({ text }, index) => all.findIndex((each) => each.text === text) === index);
+  return all
+    .filter(({ text }, index) => all.findIndex((each) => each.text === text) === index)
+    .flatMap((each) => {
+      const guessed = guessesIn(guesses, each.places);
+      if (guessed.length === 0 || each.blocks) return each;
+      if (each.kind === 'not selected') return { ...each, isDeadEnd: false };
+      // Made-up numbers can't make a port's name wrong.
+      return each.kind === 'no port name' && guessed.every(({ value }) => typeof value === 'number')
+        ? each
+        : [];
+    });
 }
 
 const subjectOf = ({ kind, metadata }: KubeObject): string =>
@@ -58,6 +70,11 @@ function ofReference(
       const meant = keys.find((each) => isNear(key, each.replaceAll('_', '-')) || isNear(key, each));
       if (keys.includes(key) || isFilled || (isOptional && !meant)) return [];
       const text = `${subjectOf(workload)} reads the key ${code(key)} of the ${kind} ${code(name)}, which has ${keys.length > 0 ? named('key', keys) : 'no keys'}.`;
+      // A controller or a Job often fills in an empty Secret.
+      if (keys.length === 0)
+        return wrong(text, `That's fine if something else adds ${code(key)}.`, key).map(
+          (each): Mismatch => ({ ...each, blame: 'missing' }),
+        );
       return wrong(text, meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.`, key);
     });
   }

@@ -2,6 +2,12 @@
 import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
 import { BadInput, checkSize, DOCUMENTS_MAX } from './bad-input.ts';
+import {
+  isTemplateLine,
+  templateAdvice,
+  withoutInvalidPlaceholders,
+  withoutMisreadPlaceholders,
+} from './placeholder-syntax.ts';
 import { unwrapped } from './wrappers.ts';
 
 /** Keys and indexes, such as `['spec', 'ports', 0]`. */
@@ -11,12 +17,14 @@ export type Path = readonly (string | number)[];
 export interface Part {
   readonly text: string;
   readonly value: unknown;
+  /** Its placeholders had to be respelled to get `value`, so kubectl couldn't read `text`. */
+  readonly isRespelled: boolean;
   /** Counted from 1. */
   readonly firstLine: number;
 }
 
 export interface Manifest {
-  /** What kubectl gets. It has the lines of the pasted text, but those around a code fence are empty. */
+  /** It has the lines of the pasted text, but those around a code fence are empty. */
   readonly text: string;
   readonly parts: readonly Part[];
   /** With Lists unpacked, and without empty documents. Nothing has validated them. */
@@ -63,7 +71,7 @@ function split(text: string): Pick<Manifest, 'text' | 'parts'> {
   const parts = text.split(/^---(?=\s|$)/m).map((part) => {
     const firstLine = nextLine;
     nextLine += part.split('\n').length - 1;
-    return { text: part, value: parsed(part, firstLine), firstLine };
+    return { text: part, ...parsed(part, firstLine, text), firstLine };
   });
   return { text, parts };
 }
@@ -77,32 +85,40 @@ function itemsOf(value: unknown, path: Path): { object: KubeObject; path: Path }
   return [{ object: { ...value, metadata } as unknown as KubeObject, path }];
 }
 
-const TEMPLATE =
-  'This looks like a Helm template, because it has `{{`. Run `helm template` on the chart, and paste its output.';
-
-/** Templates inside a quoted or a block string are ordinary text, as in Prometheus's rules. */
-function parsed(part: string, firstLine: number): unknown {
-  let value: unknown;
+function readWithPlaceholders(part: string): Pick<Part, 'value' | 'isRespelled'> {
+  const text = withoutMisreadPlaceholders(part);
   try {
-    value = readYaml(part).value;
+    return { value: readYaml(text).value, isRespelled: text !== part };
+  } catch {
+    return { value: readYaml(withoutInvalidPlaceholders(text)).value, isRespelled: true };
+  }
+}
+
+/** A template in a block string is ordinary text, as in Prometheus's rules. */
+const withoutBlockStrings = (part: string): string =>
+  part.replace(/^( *)\S.* [|>][+-]? *\n(?:\1 .*\n|\n)*/gm, '');
+
+function parsed(part: string, firstLine: number, whole: string): Pick<Part, 'value' | 'isRespelled'> {
+  // ytt's templates are valid YAML, with their values in comments.
+  if (/^#@ load\(/m.test(part)) throw new BadInput(templateAdvice(whole), undefined, firstLine);
+  let read: ReturnType<typeof readWithPlaceholders>;
+  try {
+    read = readWithPlaceholders(part);
   } catch (error) {
     const { message } = error as Error;
     const line = Number(/line (\d+)/.exec(message)?.[1] ?? 1);
     const said = message.replace(/line \d+/, `line ${firstLine - 1 + line}`);
-    const otherwise = part.includes('{{')
-      ? TEMPLATE
+    const otherwise = withoutBlockStrings(part).split('\n').some(isTemplateLine)
+      ? templateAdvice(whole)
       : "That isn't valid YAML. Check the indentation near this line.";
-    throw new BadInput(wrongSpace(part, firstLine, line) ?? otherwise, said);
+    throw new BadInput(wrongSpace(part, firstLine, line) ?? otherwise, said, firstLine - 1 + line);
   }
+  const { value } = read;
   // YAML takes a no-break space for a letter, so it can end up in a key without an error.
   const isOdd = ODD_SPACE.test(part) && (typeof value === 'string' || hasOddKey(value));
   const space = isOdd && wrongSpace(part, firstLine);
   if (space) throw new BadInput(space);
-  const isTemplate =
-    /(?:name|image|namespace): +\{\{/.test(part) &&
-    itemsOf(value, []).some(({ object }) => typeof object.metadata.name === 'object');
-  if (isTemplate) throw new BadInput(TEMPLATE);
-  return value;
+  return read;
 }
 
 const ODD_SPACE = /[\u00a0\u2000-\u200b\u202f\u3000]/;

@@ -1,7 +1,8 @@
 /** The mismatches on a request's way, from an Ingress through a Service to a container's port. */
 import { declaredPorts } from '../../engine/api/declared-ports.ts';
-import type { Service } from '../../engine/api/generated/core-v1.ts';
+import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
 import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
+import { parseReference } from '../../engine/api/image-reference.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, series } from '../words.ts';
 import { lateLabels } from './late-labels.ts';
@@ -15,7 +16,7 @@ type Labels = Readonly<Record<string, string>>;
 
 /** Controllers add these to a template's labels. */
 const ADDED_LABELS =
-  /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name|pod-template-hash)$/;
+  /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name|(?:rollouts-)?pod-template-hash|controller-revision-hash)$/;
 
 const unmet = (selector: Labels, { labels }: Template): [string, string][] =>
   Object.entries(selector).filter(([key, value]) => labels[key] !== value && !ADDED_LABELS.test(key));
@@ -40,6 +41,28 @@ export function meantWorkload(
     templates.find(isClose) ??
     templates.find(({ workload }) => workload.metadata.name === owner.metadata.name) ??
     (templates.length === 1 ? templates[0] : undefined)
+  );
+}
+
+/** A second Service may be for Pods from another file, and so may one for another release, such as `color: blue`. */
+function isOnlyFor(
+  service: KubeObject,
+  wrong: readonly [string, string][],
+  meant: Template,
+  objects: readonly KubeObject[],
+): boolean {
+  if (service.metadata.name === meant.workload.metadata.name || wrong.length === 0) return true;
+  const hasOwnService = wellFormed<Service>(objects, 'Service').some(
+    ([other]) =>
+      other.spec?.selector &&
+      other.spec.clusterIP !== 'None' &&
+      selectedBy(other, other.spec.selector, [meant]).length > 0,
+  );
+  return (
+    !hasOwnService &&
+    !wrong.every(
+      ([key, value]) => /^(?:track|colou?r|slot)$/.test(key) || /^(?:blue|green|canary|stable)$/.test(value),
+    )
   );
 }
 
@@ -70,9 +93,34 @@ function selectsNothing(
     place,
     { document, path: [...templatePath(meant.workload), 'metadata', 'labels'] },
   ] as const;
-  const effect = owner.kind === 'Service' ? { isDeadEnd: true } : ({ step: 28 } as const);
+  const effect =
+    owner.kind === 'Service'
+      ? { isDeadEnd: isOnlyFor(owner, wrong, meant, objects) }
+      : ({ step: 28 } as const);
   return mismatch('not selected', text, fix, place, { workload: document, places, ...effect });
 }
+
+/** Where Docker's official images listen by default. */
+const defaultPorts: Readonly<Record<string, number>> = {
+  'library/nginx': 80,
+  'library/httpd': 80,
+  'library/redis': 6379,
+  'library/memcached': 11211,
+  'library/postgres': 5432,
+  'library/mysql': 3306,
+  'library/mariadb': 3306,
+  'library/mongo': 27017,
+};
+
+function defaultPortOf({ image = '' }: Container): number | undefined {
+  const { registry, repository } = parseReference(image);
+  return registry === 'docker.io' ? defaultPorts[repository] : undefined;
+}
+
+const onlyHasDefaultPort = (container: Container): boolean => {
+  const { command, args, env, envFrom, volumeMounts } = container;
+  return defaultPortOf(container) !== undefined && !(command ?? args ?? env ?? envFrom ?? volumeMounts);
+};
 
 export function ofServices(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
   if (templates.length === 0) return [];
@@ -86,8 +134,12 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
     if (clusterIP === 'None') return [];
     const containers = selected.flatMap((template) => template.containers.map(({ container }) => container));
     const own = containers.flatMap((container) => container.ports ?? []);
-    const numbers = containers.flatMap(declaredPorts);
-    return ports.flatMap(({ port, targetPort: target = port }, index): Mismatch[] => {
+    const numbers = containers.flatMap((each) => [...declaredPorts(each), defaultPortOf(each)]);
+    const declarations = selected
+      .flatMap((each) => each.containers)
+      .map(({ place }) => ({ ...place, path: [...place.path, 'ports'] }));
+    return ports.flatMap(({ port, targetPort }, index): Mismatch[] => {
+      const target = targetPort || port;
       const isName = typeof target === 'string';
       // A program can listen on a port that it doesn't declare, so a number only stands out next to other ones.
       if (isName ? own.some(({ name }) => name === target) : own.length === 0 || numbers.includes(target))
@@ -97,11 +149,20 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
       ];
       const text = `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`;
       const change = `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}`;
+      const [onlyPort] =
+        ports.length === 1 && containers.every(onlyHasDefaultPort) ? containers.map(defaultPortOf) : [];
+      const isDeadEnd = isName || onlyPort !== undefined;
       const fix = isName
         ? `${change}, or give a port the name ${code(target)}.`
-        : `That's fine if your app listens on ${target}. ${change} only if it listens there instead.`;
+        : onlyPort
+          ? `Set \`targetPort\` to ${code(onlyPort)}, where that image listens.`
+          : `That's fine if your app listens on ${target}. ${change} only if it listens there instead.`;
       const place = { document, path: ['spec', 'ports', index] };
-      const effect = { workload: selected[0]?.document, isDeadEnd: isName };
+      const effect = {
+        workload: selected[0]?.document,
+        isDeadEnd,
+        places: [place, ...declarations] as const,
+      };
       return [mismatch(isName ? 'no port name' : 'undeclared port', text, fix, place, effect)];
     });
   });
@@ -118,7 +179,8 @@ export function ofSelectors(objects: readonly KubeObject[], templates: readonly 
 }
 
 export function ofIngresses(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
-  const all = wellFormed<Service>(objects, 'Service').map(([service]) => service);
+  const documents = new Map(wellFormed<Service>(objects, 'Service'));
+  const all = [...documents.keys()];
   return wellFormed<Ingress>(objects, 'Ingress').flatMap(([ingress, document]) => {
     const services = all.filter((service) => namespaceOf(service) === namespaceOf(ingress));
     const backends = (ingress.spec?.rules ?? []).flatMap(({ http }, rule) =>
@@ -155,7 +217,15 @@ export function ofIngresses(objects: readonly KubeObject[], templates: readonly 
         const numbers = ports.map((each) => code(each.port));
         const fix = `Use the Service's own \`port\`, ${series(numbers, 'or')}.`;
         const [target] = service.spec?.selector ? selectedBy(service, service.spec.selector, templates) : [];
-        return mismatch('wrong port', text, fix, place, { workload: target?.document, isDeadEnd: !!target });
+        const places = [
+          place,
+          { document: documents.get(service) ?? document, path: ['spec', 'ports'] },
+        ] as const;
+        return mismatch('wrong port', text, fix, place, {
+          places,
+          workload: target?.document,
+          isDeadEnd: !!target,
+        });
       },
     );
   });

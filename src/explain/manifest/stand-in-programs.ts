@@ -14,6 +14,7 @@ import type { Place } from './lines.ts';
 import { distance, isNear } from './near-names.ts';
 import type { Reference } from './references.ts';
 import { type Template, wellFormed } from './templates.ts';
+import { portsByContainer, undeclaredPorts } from './undeclared-ports.ts';
 
 type Need = { readonly value: string; readonly place: Place };
 
@@ -115,7 +116,17 @@ export function standInsFor(
     hooks,
     (names) => `Every request passes ${named('webhook', names)} unchanged.`,
   );
+  const undeclared = undeclaredPorts(objects, templates).filter(({ container }) =>
+    isStandIn(container.image ?? ''),
+  );
+  const ports = granted(
+    assume,
+    'ports',
+    undeclared.map(({ port, place }) => ({ value: String(port), place })),
+    (values) => `Your app listens on ${named('port', values)}, which it doesn't declare.`,
+  );
   return {
+    ...(ports.length > 0 && { ports: portsByContainer(undeclared) }),
     // An image that the engine knows may still have a program that it doesn't.
     ...((healthy.length > 0 || unknown.length === 0) && { healthy: true }),
     ...(nonRoot.length > 0 && { nonRoot }),
@@ -213,13 +224,15 @@ export function isMistyped(image: string): boolean {
   );
 }
 
-/** The images that no registry has, and that a kubelet won't pull if they're on its node, as after `kind load`. */
+/** Whether no registry has the image, and a kubelet won't pull it if it's on its node, as after `kind load`. */
+export function isLocalImage({ image = '', imagePullPolicy }: Container): boolean {
+  if (!imageReference.test(image) || image.includes('@')) return false;
+  const reference = parseReference(image);
+  const policy = imagePullPolicy ?? (reference.tag === 'latest' ? 'Always' : 'IfNotPresent');
+  return exists(reference) ? policy === 'Never' : policy !== 'Always' && !isMistyped(image);
+}
+
 export function localImages(templates: readonly Template[], assume: Assume): string[] {
-  const local = containersOf(templates).filter(({ value: image, container: { imagePullPolicy } }) => {
-    if (!imageReference.test(image)) return false;
-    const reference = parseReference(image);
-    const policy = imagePullPolicy ?? (reference.tag === 'latest' ? 'Always' : 'IfNotPresent');
-    return exists(reference) ? policy === 'Never' : policy !== 'Always' && !isMistyped(image);
-  });
+  const local = containersOf(templates).filter(({ container }) => isLocalImage(container));
   return granted(assume, 'images', local, (images) => `The nodes already have ${named('image', images)}.`);
 }

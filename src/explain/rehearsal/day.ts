@@ -1,6 +1,6 @@
 /** Runs the four events once, each on a new cluster. */
 
-import type { Cause } from '../why/causes/cause.ts';
+import { BadInput } from '../manifest/bad-input.ts';
 import { busiestNode } from './commands.ts';
 import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './events.ts';
 import type { Fault } from './fault.ts';
@@ -11,6 +11,7 @@ import { type Ending, type EventName, type EventResult, eventNames, isFatal } fr
 import { sentenceOf } from './sentences.ts';
 import { shotsOf } from './shots.ts';
 import { Stage } from './stage.ts';
+import { asWarning, unknownBehind } from './unknowns.ts';
 import { claimsOf, waitsForDisk } from './unlucky-node.ts';
 
 export interface Entry {
@@ -21,13 +22,12 @@ export interface Entry {
 
 export interface Day {
   readonly entries: Entry[];
-  /** What kubectl said about the documents that it couldn't apply. */
-  refused: readonly string[];
+  skipped: Stage['skipped'];
 }
 
 /** @param onEvent is called after each event, with the day so far */
 export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}): Promise<Day> {
-  const day: Day = { entries: [], refused: [] };
+  const day: Day = { entries: [], skipped: [] };
   const skip = ({ key }: Subject, event: EventName, sentence: string): void =>
     void day.entries.push({ key, result: { event, ending: null, sentence, shots: [] }, faults: [] });
   const unlucky = await unluckyEntries(plan);
@@ -51,8 +51,15 @@ export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}
   };
 
   const first = new Stage(plan);
+  if (plan.subjects.length === 0) {
+    // If the only workload is invalid, kubectl's message says more.
+    await first.apply();
+    throw new BadInput(
+      "There's nothing to rehearse. Add a Deployment, StatefulSet, DaemonSet or Pod that keeps running.",
+    );
+  }
   await play('start', start, first, plan.subjects);
-  day.refused = first.refused;
+  day.skipped = first.skipped;
   const running = plan.subjects.filter((each) => first.isWhole(each) && !unluckyEntry(each, 'start'));
   const victims = new Map(running.map((each) => [each, busiestNode(first.fleetOf(each))]));
   for (const subject of plan.subjects) {
@@ -104,10 +111,13 @@ async function unluckyEntries({ manifest, setup, subjects }: Plan): Promise<Entr
 async function entryOf(stage: Stage, subject: Subject, event: EventName, ending: Ending): Promise<Entry> {
   const cause = ending === 'ok' ? undefined : await stage.causeOf(subject);
   const played: Played = { stage, subject, event, ending, cause, takes: stage.takesOf(subject) };
-  const doubt = doubtAbout(played);
+  const found = faultOf(played);
+  const unknown = found?.rank === 'fatal' ? unknownBehind(played, found) : undefined;
+  const warning = found && unknown ? [asWarning(found, unknown)] : [];
+  const doubt = unknown ?? doubtAbout(played);
   const sentence = doubt ? `We can't tell. ${doubt}` : sentenceOf(played);
   const faults = [
-    ...(doubt ? [] : [faultOf(played), sideFaultOf(played)]),
+    ...(doubt ? warning : [found, sideFaultOf(played)]),
     unnoticedFaultOf(played),
     ...warningsOf(played),
   ].flatMap((fault) => fault ?? []);
@@ -116,12 +126,8 @@ async function entryOf(stage: Stage, subject: Subject, event: EventName, ending:
   return { key: subject.key, result, faults };
 }
 
-const dependsOnCluster = ({ kind, blame }: Cause): boolean =>
-  blame === 'not simulated' || ['gated', 'other scheduler', 'readiness gate'].includes(kind);
-
 /** Why an ending may only be due to our stand-ins. */
 function doubtAbout(played: Played): string | undefined {
-  if (played.ending === 'stuck' && played.cause && dependsOnCluster(played.cause)) return played.cause.text;
   const unknown = played.subject.unknowns[played.event];
   if (unknown && !isFatal(played.ending)) return unknown;
   if (trustsCommandProbe(played)) return "It depends on your probe's command, which we can't run.";

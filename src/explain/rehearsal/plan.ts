@@ -3,15 +3,17 @@ import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { resourceTypes } from '../../engine/kubectl/resource/resources.ts';
+import { type AdaptedManifest, adapted } from '../manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
 import { type Fit, fitCluster } from '../manifest/fit.ts';
 import { lateLabels } from '../manifest/late-labels.ts';
 import type { Mismatch } from '../manifest/mismatch.ts';
 import { mismatchesOf } from '../manifest/mismatches.ts';
 import { isWorker } from '../manifest/node-labels.ts';
-import { type Manifest, readManifest } from '../manifest/read.ts';
+import { readManifest } from '../manifest/read.ts';
 import { type Budget, labelText, meantWorkload, selectedBy } from '../manifest/service-mismatches.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from '../manifest/templates.ts';
+import { portsByContainer, undeclaredPorts } from '../manifest/undeclared-ports.ts';
 import { isHelmHook } from '../manifest/workloads.ts';
 import { workloadKey } from '../questions/fleet.ts';
 import { code } from '../words.ts';
@@ -44,7 +46,7 @@ export interface Subject extends Template {
 }
 
 export interface Plan {
-  readonly manifest: Manifest;
+  readonly manifest: AdaptedManifest;
   readonly setup: Setup;
   readonly subjects: readonly Subject[];
   readonly fit: Fit;
@@ -63,22 +65,18 @@ const keepsRunning = ({ workload, spec, containers, replicas }: Template): boole
   ((spec.restartPolicy ?? 'Always') === 'Always' ||
     containers.some(({ container }) => container.ports?.length));
 
-/** Throws BadInput if there's nothing to rehearse. */
+/** Throws BadInput if the text can't be read, or asks for too many Pods. */
 export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): Plan {
-  const manifest = inNamespace(readManifest(text), setup.namespace);
+  const manifest = inNamespace(adapted(readManifest(text), { namespace: setup.namespace }), setup.namespace);
   const { objects } = manifest;
   const templates = templatesOf(objects);
   // If an object is there twice, kubectl applies the second one over the first.
   const running = new Map(templates.filter(keepsRunning).map((each) => [workloadKey(each.workload), each]));
   const subjects = [...running.values()].map((each) => subjectOf(each, objects, templates));
-  if (subjects.length === 0)
-    throw new BadInput(
-      "There's nothing to rehearse. Add a valid Deployment, StatefulSet, DaemonSet or Pod that keeps running.",
-    );
   const counts = subjects.map(({ kind, replicas, autoscaler }) =>
     kind === 'DaemonSet' ? setup.nodes : Math.max(replicas, autoscaler?.[0].spec?.minReplicas ?? 0),
   );
-  if (counts.reduce((sum, each) => sum + each) > REPLICAS_MAX)
+  if (counts.reduce((sum, each) => sum + each, 0) > REPLICAS_MAX)
     throw new BadInput(
       `That asks for more than ${REPLICAS_MAX} Pods, which is the limit. Try fewer replicas.`,
     );
@@ -98,14 +96,16 @@ export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): 
   const standIns = {
     ...fit.options.standIns,
     healthy: true,
+    ports: portsByContainer(undeclaredPorts(objects, templates)),
     replaced: templates.flatMap(({ containers }) =>
       containers.map(({ container }) => `${container.name}=${container.image}`),
     ),
     server: { startSeconds: setup.startSeconds, stopSeconds: sigterms[setup.sigterm].seconds },
   };
   const assumptions = [
-    "A stand-in replaces each container's program. It listens on the declared ports and passes its probes. Commands don't run, except for a hook's `sleep`.",
+    "A stand-in replaces each container's program. It listens on its own and its Services' ports, and passes its probes. Commands don't run, except for a hook's `sleep`.",
     'A drain empties one node after the other, with no pause. A dead node stays in the cluster.',
+    ...manifest.assumptions.map((each) => each.text),
     ...fit.assumptions.filter(({ id }) => id !== 'healthy' && id !== 'replaced').map((each) => each.text),
     ...(fit.objects.some(({ provisioner }) => provisioner === ZONAL_DISKS)
       ? ["A new volume for one node is a cloud's disk, which can't leave its zone."]
@@ -122,7 +122,7 @@ export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): 
     manifest,
     setup,
     subjects,
-    mismatches: mismatchesOf(objects),
+    mismatches: mismatchesOf(objects, manifest.guesses),
     assumptions,
     isUnlucky,
     fit: { ...fit, options: { nodes, standIns } },
@@ -130,7 +130,7 @@ export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): 
 }
 
 /** Gives the objects the namespace that `kubectl apply --namespace` will. The text stays as it is. */
-function inNamespace(manifest: Manifest, namespace: string | undefined): Manifest {
+function inNamespace(manifest: AdaptedManifest, namespace: string | undefined): AdaptedManifest {
   if (!namespace) return manifest;
   const objects = manifest.objects.map((object) =>
     object.metadata.namespace ||

@@ -9,6 +9,7 @@
 import { stringify } from 'yaml';
 import { host } from '#engine';
 import { BadInput } from '../manifest/bad-input.ts';
+import { skippedWords } from '../manifest/kinds.ts';
 import { count } from '../words.ts';
 import { type Day, type Entry, playDay } from './day.ts';
 import { edited } from './edit.ts';
@@ -30,6 +31,7 @@ import {
   urgencyOf,
 } from './report.ts';
 import { uncheckedDisk, uncheckedRequests } from './unchecked.ts';
+import { touchesGuess } from './unknowns.ts';
 
 /** A liveness probe with the default settings allows 20 seconds. */
 const SLOW_START_SECONDS = 15;
@@ -86,9 +88,7 @@ async function run(
         .join(' ');
       return { key, kind, name, service, results, findings, unchecked };
     });
-    const left = day.refused
-      .slice(0, 3)
-      .map((line) => `We left out a document, because kubectl says: \`${line.slice(0, 300)}\``);
+    const left = day.skipped.length > 0 ? [skippedWords(day.skipped)] : [];
     const made = {
       setup: plan.setup,
       workloads,
@@ -201,6 +201,7 @@ async function proven(
   remedy: Remedy,
 ): Promise<Fix | undefined> {
   const { title, cost, edits, adds, settlesFor = 'loses-requests' } = remedy;
+  if (touchesGuess(remedy, plan.manifest.guesses)) return undefined;
   try {
     const change = edited(plan.manifest.text, edits);
     const added = adds ? `---\n${stringify(adds, { version: '1.1' })}` : '';

@@ -1,7 +1,7 @@
 /** A new cluster with the manifest on it. It records how each workload's fleet changes. */
-import { Cluster, type Pod } from '#engine';
+import { Cluster, type KubeObject, type Pod } from '#engine';
 import type { Event } from '../../engine/api/generated/core-v1.ts';
-import { BadInput } from '../manifest/bad-input.ts';
+import { applyValid } from '../manifest/apply.ts';
 import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../manifest/diagnosis.ts';
 import { prepare } from '../manifest/fit.ts';
 import { type Workload, wantedBy } from '../manifest/workloads.ts';
@@ -21,7 +21,6 @@ export interface Take {
 /** In seconds: how long we wait for news beyond a workload's own delays, and for a controller that's backing off. */
 const PATIENCE = 60;
 const BACK_OFF = 400;
-const FILE = 'your.yaml';
 
 export const readyPods = ({ pods, nodes }: Fleet): FleetPod[] =>
   pods.filter(
@@ -32,8 +31,8 @@ export class Stage {
   readonly cluster: Cluster;
   readonly watch = new FleetWatch();
   readonly plan: Plan;
-  /** What kubectl said about the documents that it couldn't apply. */
-  refused: string[] = [];
+  /** The custom resources that our cluster doesn't know. */
+  skipped: readonly KubeObject[] = [];
   readonly #takes = new Map<Subject, Take[]>();
   readonly #lastJson = new Map<Subject, string>();
   /** A Pod that crashes goes through the same states again and again, which isn't news. */
@@ -50,7 +49,7 @@ export class Stage {
     });
   }
 
-  /** Throws BadInput if the API server rejects a workload, or a Service or budget. */
+  /** Throws BadInput if kubectl rejects an object. */
   async apply(): Promise<void> {
     const { cluster, watch, plan } = this;
     await cluster.sleep('0s');
@@ -59,25 +58,7 @@ export class Stage {
     cluster.trace.subscribe((event) => watch.take(event) && this.#record());
     await prepare(cluster, plan.fit);
     this.begin();
-    const flags = plan.setup.namespace ? ` --namespace ${plan.setup.namespace}` : '';
-    const { stderr } = await cluster.kubectl(`apply -f ${FILE}${flags}`, {
-      files: { [FILE]: plan.manifest.text },
-    });
-    this.refused = stderr.split('\n').filter((line) => /^(?:error|The |resource mapping)/i.test(line));
-    const needed = plan.manifest.objects.filter(
-      (object, document) =>
-        (/^(?:Service|PodDisruptionBudget|HorizontalPodAutoscaler|ResourceQuota)$/.test(object.kind) &&
-          !/\.(?:dev|io)\//.test(object.apiVersion)) ||
-        plan.subjects.some((subject) => subject.document === document),
-    );
-    const missing = needed.find(
-      (object) => !watch.list(object.kind).some((each) => workloadKey(each) === workloadKey(object)),
-    );
-    if (missing)
-      throw new BadInput(
-        `The cluster rejects the ${missing.kind} \`${missing.metadata.name ?? 'without a name'}\`. Fix that first.`,
-        stderr.trim().slice(0, 2_000),
-      );
+    this.skipped = await applyValid(cluster, plan.manifest, plan.setup.namespace);
   }
 
   /** Starts a new recording. */

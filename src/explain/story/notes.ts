@@ -6,7 +6,7 @@ import { code, series } from '../words.ts';
 import { ofUnknownKind } from './judge/before-the-pod.ts';
 import type { Outcome } from './outcome.ts';
 
-export async function notesOn(outcome: Outcome): Promise<string[]> {
+export function notesOn(outcome: Outcome): string[] {
   const { run, attempts, family } = outcome;
   const owner = family.owners.at(-1)?.last;
   const wanted = (owner && wantedBy(owner)) ?? 0;
@@ -19,7 +19,7 @@ export async function notesOn(outcome: Outcome): Promise<string[]> {
   });
   const isShort = family.pods.length > 0 && family.pods.length < wanted;
   return [
-    ...(await onSkippedKinds(outcome)),
+    ...onSkippedKinds(outcome),
     ...(isShort && refusal
       ? [`Only ${family.pods.length} of ${wanted} Pods could be created. ${code(refusal.last.message)}`]
       : []),
@@ -28,7 +28,7 @@ export async function notesOn(outcome: Outcome): Promise<string[]> {
 }
 
 /** A removed API is a mistake on any cluster, but the reader's own may have a custom resource's definition. */
-async function onSkippedKinds(outcome: Outcome): Promise<string[]> {
+function onSkippedKinds(outcome: Outcome): string[] {
   const skipped = new Map(
     outcome.attempts
       .filter((each) => each !== outcome.followed && each.outcome === 'unknown')
@@ -37,7 +37,7 @@ async function onSkippedKinds(outcome: Outcome): Promise<string[]> {
   const notes: string[] = [];
   const missing: string[] = [];
   for (const [name, document] of skipped) {
-    const clue = await ofUnknownKind(outcome, document);
+    const clue = ofUnknownKind(outcome, document);
     if (clue.blame === 'missing') missing.push(name);
     else notes.push(clueWords(clue).join(' '));
   }

@@ -34,7 +34,8 @@ export function serviceFor(
   });
   const isMeant = (document: number): boolean =>
     mismatches.some(
-      ({ places: [place], workload = -1 }) => place.document === document && attempts[workload] === followed,
+      ({ places: [place], workload = -1, isDeadEnd }) =>
+        isDeadEnd && place.document === document && attempts[workload] === followed,
     );
   const found =
     services.find(({ service }) => template && selects(service, template)) ??

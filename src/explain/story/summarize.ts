@@ -1,10 +1,11 @@
 /** Follows every workload of a manifest to its end, and puts the results into a Summary. */
 import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
 import { timeWords } from '../../runtime/time-words.ts';
+import type { AdaptedManifest } from '../manifest/adapt.ts';
 import { exportedAnswers } from '../manifest/exported-pods.ts';
 import type { Fit } from '../manifest/fit.ts';
+import { isCustom, skippedWords } from '../manifest/kinds.ts';
 import { lineOf, type Place, pathOf } from '../manifest/lines.ts';
-import type { Manifest } from '../manifest/read.ts';
 import { templatePath, wantedBy } from '../manifest/workloads.ts';
 import type { Answer } from '../why/answer.ts';
 import { rowSentence } from '../why/rows.ts';
@@ -32,7 +33,7 @@ type Result = {
 
 /** `endingOf` lets the cluster run until a document has come to its end. */
 export async function summarize(
-  manifest: Manifest,
+  manifest: AdaptedManifest,
   { options, objects, assumptions }: Fit,
   { run, attempts, followed, mismatches }: Outcome,
   stderr: string,
@@ -46,16 +47,14 @@ export async function summarize(
     });
   const answers = await exportedAnswers(manifest.objects);
   const results: Summary['results'][number][] = [];
+  // The reader's cluster probably has these definitions.
+  const skipped = attempts.filter(
+    (each) => each.outcome === 'unknown' && isCustom(each) && each !== followed,
+  );
   const requests = new Set<number>();
   for (const [document, attempt] of attempts.entries()) {
-    const isRepeated =
-      attempts.find(({ kind, apiVersion }) => kind === attempt.kind && apiVersion === attempt.apiVersion) !==
-      attempt;
-    if (
-      !attempt.makesPods &&
-      (attempt.outcome === 'created' || (attempt.outcome === 'unknown' && isRepeated))
-    )
-      continue;
+    if (!attempt.makesPods && attempt.outcome === 'created') continue;
+    if (skipped.includes(attempt)) continue;
     const { kind, name, namespace } = attempt;
     const hasTwin = attempts.some(
       (each) => each.kind === kind && each.name === name && each.namespace !== namespace,
@@ -69,8 +68,6 @@ export async function summarize(
         isWell: answer.isWell === true,
       });
     const ending = await endingOf(attempt);
-    // The reader's cluster probably has the definition, and a note says that ours doesn't.
-    if (ending.verdict?.kind === 'custom kind' && attempt !== followed) continue;
     const { text, isWell, scene, place = { document, path: ['kind'] } } = resultOf(ending);
     if (ending.outcome.request) requests.add(document);
     results.push({
@@ -96,6 +93,13 @@ export async function summarize(
   const others = [...stderr.matchAll(/^Warning: (.*)/gm)].flatMap(([, text = '']) =>
     warned.some(({ said }) => said === text) ? [] : { text: quoted(text) },
   );
+  if (skipped[0])
+    others.push(
+      lineAt(skippedWords(skipped.map(({ object }) => object)), {
+        document: attempts.indexOf(skipped[0]),
+        path: ['kind'],
+      }),
+    );
   return {
     results: results.toSorted((a, b) => Number(a.isWell) - Number(b.isWell)),
     warnings: [...warned.map(({ line }) => line), ...others],
@@ -109,7 +113,10 @@ export async function summarize(
         ? lineAt(`${text} ${fix}`, place, workload, id)
         : lineAt(`${text} ${fix}`, place, place.document);
     }),
-    assumptions: assumptions.map(({ id, text, place }) => ({ ...lineAt(text, place), id })),
+    assumptions: [...manifest.assumptions, ...assumptions].map(({ id, text, place }) => ({
+      ...lineAt(text, place),
+      id,
+    })),
     cluster: { options, objects },
   };
 }

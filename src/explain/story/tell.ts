@@ -12,6 +12,7 @@
 
 import { Cluster, host, type MutatingHook, type ScorePlugin } from '#engine';
 import { objectKey } from '../../engine/api/object.ts';
+import { adapted } from '../manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
 import { withNewPods } from '../manifest/exported-pods.ts';
 import { fitCluster, prepare } from '../manifest/fit.ts';
@@ -70,7 +71,10 @@ export async function tellStory(input: StoryInput, code: ReaderCode = {}): Promi
 /** @param gaps grows by a sentence whenever the engine meets something that it doesn't simulate */
 async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]): Promise<Story> {
   const pullsAt = await timeOfPull(input, code);
-  const manifest = input.manifest === undefined ? undefined : readManifest(input.manifest);
+  const manifest =
+    input.manifest === undefined
+      ? undefined
+      : adapted(readManifest(input.manifest), { without: input.without, keepsTypos: true });
   const pasted = manifest?.objects;
   // `apply` needs a name.
   const verb = pasted?.some(({ metadata }) => !metadata.name && metadata.generateName) ? 'create' : 'apply';
@@ -106,7 +110,7 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
 
   const olderPod = olderIp ? await callOlderPod(meddler, run, olderIp) : undefined;
   await meddler.resume(olderPod !== undefined);
-  const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? []) };
+  const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? [], manifest?.guesses) };
   const endingOf = async (attempt: Attempt): Promise<Ending & { table: string }> => {
     const outcome = await outcomeOf(applied, attempt);
     // Judging takes time on the cluster's clock, in which the Pods could change.
@@ -121,7 +125,7 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   const ending = await endingOf(followed);
   const { outcome, table, verdict } = ending;
   const assumed = manifest ? [] : fit.assumptions.map(({ text }) => text);
-  const notes = [...assumed, ...outcome.waited, ...(await notesOn(outcome)), ...gaps.slice(0, GAPS_MAX)];
+  const notes = [...assumed, ...outcome.waited, ...notesOn(outcome), ...gaps.slice(0, GAPS_MAX)];
   const facts = read(
     outcome,
     { command: order.command, printed, notes, ...(verdict && { verdict }), table },

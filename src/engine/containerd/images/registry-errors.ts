@@ -19,7 +19,7 @@ export interface Puller {
 }
 
 /** The only simulated registry that asks for credentials. The user name can be anything. */
-const PRIVATE = { registry: 'private.example.com', password: 'open-sesame' };
+export const PRIVATE = { registry: 'private.example.com', password: 'open-sesame' };
 
 /** How long containerd waits for a connection. Source: core/remotes/docker/config/hosts.go, `DialContext`. */
 const DIAL_TIMEOUT_MICROS = seconds(30);

@@ -23,9 +23,10 @@ export function healthyApp({ sim }: Node, { sandbox, config, image: pulled }: Ta
   // A bare Pod with `restartPolicy: Never` may well be a server.
   const isServer = restartPolicy === 'Always' || (ports.length > 0 && !sandbox.config.labels?.['job-name']);
   const isReplaced = options.replaced?.includes(`${name}=${image}`) === true;
+  const morePorts = options.ports?.[`${name}=${image}`] ?? [];
   return {
     finishes: isInit ? container.restartPolicy !== 'Always' : !isServer,
-    ports: ports.length > 0 ? declaredPorts(container) : [],
+    ports: ports.length > 0 ? [...new Set([...declaredPorts(container), ...morePorts])] : [],
     command: isReplaced ? 'skipped' : isStandIn(image) ? 'tried' : 'run',
   };
 }

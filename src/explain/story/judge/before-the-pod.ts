@@ -1,6 +1,7 @@
 /** The verdict if there's no Pod: kubectl gave up, the API server said no, or a controller had no reason to act. */
 
 import { causeOfRejection } from '../../manifest/diagnosis.ts';
+import { clueOfUnknownKind } from '../../manifest/kinds.ts';
 import { pathOf } from '../../manifest/lines.ts';
 import { templateOf } from '../../manifest/workloads.ts';
 import { type Cause, cause } from '../../why/causes/cause.ts';
@@ -11,10 +12,7 @@ import { answerTo } from '../read/passage.ts';
 import type { SentDocument } from '../story.ts';
 import type { StoryVerdict } from '../verdict.ts';
 
-export async function beforeThePod(
-  outcome: Outcome,
-  webhook: string | undefined,
-): Promise<StoryVerdict | undefined> {
+export function beforeThePod(outcome: Outcome, webhook: string | undefined): StoryVerdict | undefined {
   const { run, followed, family, podSent } = outcome;
   const inDocument = (found: Cause): Cause => ({
     ...found,
@@ -34,7 +32,7 @@ export async function beforeThePod(
   const at = run.timeOf(run.ofKind('command.finished')[0]) ?? 0;
   if (followed.outcome !== 'created') {
     const isUnknown = followed.outcome === 'unknown';
-    const clues = [isUnknown ? await ofUnknownKind(outcome, followed) : clue('invalid document')];
+    const clues = [isUnknown ? ofUnknownKind(outcome, followed) : clue('invalid document')];
     const label = isUnknown ? 'Unknown kind' : 'Not sent';
     const found = cause({ step: 1, title: label, quote: followed.message, clues });
     return { ...inDocument(found), obstacle: 'input', label, at };
@@ -56,23 +54,13 @@ function ofRejection(message: string, webhook?: string): Clue {
   return isWebhook && found.name !== webhook ? clue('no webhook server', { name: found.name }) : found;
 }
 
-export async function ofUnknownKind(
-  { cluster, attempts }: Outcome,
-  { kind: name, apiVersion: value }: SentDocument,
-): Promise<Clue> {
+export function ofUnknownKind({ attempts }: Outcome, document: SentDocument): Clue {
+  const name = document.kind;
   const definesIt = (object: object): boolean =>
     (object as { spec?: { names?: { kind?: string } } }).spec?.names?.kind === name;
   if (attempts.some(({ stored }) => stored && definesIt(stored.last)))
     return clue('late definition', { name });
-  const rows = (await cluster.kubectl('api-resources --no-headers')).stdout
-    .split('\n')
-    .map((row) => row.trim().split(/ +/));
-  const [to, , object] =
-    rows.find((row) => row.at(-1)?.toLowerCase() === name.toLowerCase())?.slice(-3) ?? [];
-  const isBuiltInGroup = !value.includes('.') || value.split('/')[0] === to?.split('/')[0];
-  return isBuiltInGroup
-    ? clue('wrong version', { object, name, field: 'apiVersion', value, to })
-    : clue('custom kind', { name });
+  return clueOfUnknownKind(document);
 }
 
 /** The fields that ask for no Pod, with the values for none and for one. */

@@ -19,8 +19,19 @@ export async function judge(
   const [pod] = family.pods;
   const isWell = pod && hasArrived(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
   const stuck = pod && (isWell ? failedRequest(outcome) : await stuckPod(outcome, pod));
-  const finding = pod ? stuck : await beforeThePod(outcome, webhook);
+  const finding = pod ? stuck : beforeThePod(outcome, webhook);
   if (!finding) return undefined;
+  const document = attempts.findIndex(
+    (each) =>
+      each.outcome === 'rejected' &&
+      each !== followed &&
+      finding.clues.some(({ object, name }) => object === each.kind && name === each.name),
+  );
+  const needed = attempts[document];
+  if (needed) {
+    const blamed = { ...finding, text: '', quote: needed.message, places: [{ document, path: ['kind'] }] };
+    return withClue(blamed, clue('rejected object', { object: needed.kind, name: needed.name }));
+  }
   const objects = attempts.map(({ object }) => object);
   const { obstacle, kind, blame } = finding;
   const isInProgram = ['init', 'crash', 'probe'].includes(obstacle) || kind === 'wrong port';

@@ -58,6 +58,7 @@ const kinds = {
   'webhook denied': ['mistake'],
   'webhook failed': ['mistake'],
   'not admitted': ['missing'],
+  'rejected object': ['mistake'],
   patch: ['mistake'],
   'unknown field': ['mistake'],
   unquoted: ['mistake'],

@@ -46,7 +46,7 @@ const onNodes: Patterns = {
 
 const rejections: Patterns = {
   'not admitted':
-    /(?<object>serviceaccount|RuntimeClass) "(?<name>.+?)" not found|no (?<object2>PriorityClass) with name (?<name2>\S+)/,
+    /(?<object>serviceaccount|RuntimeClass|namespace)s? "(?<name>.+?)" not found|no (?<object2>PriorityClass) with name (?<name2>\S+)/,
   'webhook denied': /webhook "(?<name>.+?)" denied the request/,
   'webhook failed': /failed calling webhook "(?<name>.+?)"/,
   patch: /unknown field ".*\$patch"|spec\.selector: Required.*containers: Required/,
@@ -79,6 +79,7 @@ const logLines: Patterns = {
 
 const spellings: Readonly<Record<string, string>> = {
   configmap: 'ConfigMap',
+  namespace: 'Namespace',
   pod: 'Pod',
   secret: 'Secret',
   serviceaccount: 'ServiceAccount',
@@ -106,6 +107,15 @@ function match(patterns: Patterns, message: string): Clue | undefined {
 export const clueIn = (message = ''): Clue | undefined => match(onNodes, message);
 
 export const clueOfRejection = (message: string): Clue => match(rejections, message) ?? clue('rejected');
+
+/** kubectl's errors, without its warnings and its advice. */
+export const errorsIn = (stderr: string): string[] =>
+  stderr.split('\n').filter((line) => line && !/^Warning|^ensure CRDs/.test(line));
+
+export function unknownKindIn(error: string): { kind: string; apiVersion: string } | undefined {
+  const [, kind, apiVersion = ''] = /no matches for kind "(.*?)" in version "(.*?)"/.exec(error) ?? [];
+  return kind ? { kind, apiVersion } : undefined;
+}
 
 export const isFromAdmission = (message: string): boolean => /is forbidden: |webhook "/.test(message);
 

@@ -1,0 +1,160 @@
+/** Changes what's valid in a reader's pipeline and cluster, but not on ours: placeholders, images and IP addresses. */
+import { toYaml } from '../../engine/api/encoding/yaml.ts';
+import type { Container, Service, ServiceSpec } from '../../engine/api/generated/core-v1.ts';
+import { fullImageName, imageReference, parseReference } from '../../engine/api/image-reference.ts';
+import { parseAddress } from '../../engine/api/ip-address.ts';
+import { deepCopy, type KubeObject } from '../../engine/api/object.ts';
+import { exists, isMistypedHost, isPlausible } from '../../engine/containerd/images/image-names.ts';
+import { PRIVATE } from '../../engine/containerd/images/registry-errors.ts';
+import { code, named } from '../words.ts';
+import { type Assume, type Assumption, assuming } from './assumption.ts';
+import { valueAt } from './lines.ts';
+import { type Guess, guessesIn, withoutPlaceholders } from './placeholders.ts';
+import type { Manifest } from './read.ts';
+import { isLocalImage, isMistyped } from './stand-in-programs.ts';
+import { templatesOf, wellFormed } from './templates.ts';
+
+/** Its `text` and its lines are still the reader's, and its `objects` have the changes. */
+export interface AdaptedManifest extends Manifest {
+  /** The file that kubectl gets. */
+  readonly applied: string;
+  readonly guesses: readonly Guess[];
+  readonly assumptions: readonly Assumption[];
+}
+
+interface AdaptOptions {
+  /** The ids of the assumptions that the reader has taken away. */
+  readonly without?: readonly string[] | undefined;
+  readonly namespace?: string | undefined;
+  /** Lets the pull of a misspelled public image fail, such as `nginx:latets`. */
+  readonly keepsTypos?: boolean;
+}
+
+export function adapted(manifest: Manifest, options: AdaptOptions = {}): AdaptedManifest {
+  const [assumptions, assume] = assuming(options.without);
+  const filled = withoutPlaceholders(manifest.objects, options.namespace);
+  const hasPlaceholders = filled.guesses.length > 0 || manifest.parts.some(({ isRespelled }) => isRespelled);
+  const isFilled =
+    hasPlaceholders && assume('placeholders', guessWords(filled.guesses), filled.guesses[0]?.place);
+  const objects = (isFilled ? filled : manifest).objects.map((each) => deepCopy<KubeObject>(each));
+  const guesses = isFilled ? filled.guesses : [];
+  const changes = [
+    isFilled,
+    replaceImages(objects, guesses, options, assume),
+    dropAddresses(objects, assume),
+  ];
+  const applied = changes.includes(true) ? objects.map((each) => toYaml(each)).join('---\n') : manifest.text;
+  return { ...manifest, objects, applied, guesses, assumptions };
+}
+
+function guessWords(guesses: readonly Guess[]): string {
+  const variables = [...new Set(guesses.flatMap((each) => each.variables))];
+  const replicas = guesses.find(({ place }) => place.path.at(-1) === 'replicas');
+  const which = variables.length > 0 ? named('placeholder', variables) : 'the placeholders';
+  const example = replicas ? `, such as ${code(`replicas: ${replicas.value}`)}` : '';
+  return `Your pipeline fills in ${which}. We made up ${variables.length === 1 ? 'a value' : 'values'}${example}.`;
+}
+
+function isInOurRegistry(image: string): boolean {
+  const [reference, digest] = [parseReference(image), image.split('@')[1]];
+  return (
+    imageReference.test(image) &&
+    exists(reference) &&
+    !isMistypedHost(reference.registry) &&
+    reference.registry !== PRIVATE.registry &&
+    (!digest || isPlausible(digest))
+  );
+}
+
+/** We only know the tags of public images. A tag in capitals is a placeholder. */
+const isPublicTypo = (image: string): boolean =>
+  imageReference.test(image) &&
+  !/[A-Z]/.test(image) &&
+  isMistyped(image) &&
+  /^docker\.io\/library\/|samples\/|bootcamp/.test(fullImageName(image));
+
+/** Returns whether it has changed an object. The API server rejects an empty name, so that stays. */
+function replaceImages(
+  objects: KubeObject[],
+  guesses: readonly Guess[],
+  { keepsTypos }: AdaptOptions,
+  assume: Assume,
+): boolean {
+  const unknown = templatesOf(objects)
+    .flatMap(({ containers }) => containers)
+    .flatMap(({ container, place: own }) => {
+      const { image = '' } = container;
+      const place = { ...own, path: [...own.path, 'image'] };
+      const isGuess = guessesIn(guesses, [place]).length > 0;
+      if (!image || image !== image.trim() || isInOurRegistry(image)) return [];
+      if (!isGuess && (isLocalImage(container) || (keepsTypos && isPublicTypo(image)))) return [];
+      return { image, place, isGuess, container: valueAt(objects, own) as Container };
+    });
+  const written = unknown.filter(({ isGuess }) => !isGuess);
+  const names = [...new Set(written.map(({ image }) => image))];
+  const text = `Your nodes can pull ${named('image', names)}, or your pipeline puts in another name.`;
+  const isAssumed = written.length > 0 && assume('registry', text, written[0]?.place);
+  for (const { container, image, isGuess } of unknown) {
+    const name = /[a-z\d]+(?:-[a-z\d]+)*/.exec(image.toLowerCase().split('/').at(-1) ?? '')?.[0];
+    const standIn = `example.com/stand-in/${name}`;
+    if (isGuess || isAssumed)
+      container.image = name && isInOurRegistry(standIn) ? standIn : 'example.com/stand-in';
+  }
+  return isAssumed;
+}
+
+const addressesOf = ({ clusterIP, clusterIPs }: ServiceSpec): string[] =>
+  [clusterIPs ?? clusterIP ?? []].flat().filter((each) => each !== 'None' && each !== '');
+
+const needsIpv6 = (spec: ServiceSpec): boolean =>
+  spec.ipFamilyPolicy === 'RequireDualStack' ||
+  String(spec.ipFamilies).includes('IPv6') ||
+  String(addressesOf(spec)).includes(':');
+
+function familyOf(address: string): string | undefined {
+  try {
+    return `IPv${parseAddress(address).family}`;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A combination that no cluster accepts stays as it is, so that the API server rejects it. */
+function hasValidAddresses(spec: ServiceSpec): boolean {
+  const ofAddresses = addressesOf(spec).map((each) => familyOf(String(each)));
+  const { ipFamilies = ofAddresses, ipFamilyPolicy = 'SingleStack' } = spec;
+  if (!Array.isArray(ipFamilies) || spec.type === 'ExternalName') return false;
+  const allowed = [
+    '',
+    'IPv4',
+    'IPv6',
+    ...(ipFamilyPolicy === 'SingleStack' ? [] : ['IPv4,IPv6', 'IPv6,IPv4']),
+  ];
+  return (
+    allowed.includes(ipFamilies.join()) &&
+    ofAddresses.every((family, index) => family && family === (ipFamilies[index] ?? family))
+  );
+}
+
+/** Returns whether it has changed an object. Our cluster has one range of IPv4 addresses. */
+function dropAddresses(objects: KubeObject[], assume: Assume): boolean {
+  const services = wellFormed<Service>(objects, 'Service').filter(
+    ([{ spec = {} }]) => (needsIpv6(spec) || addressesOf(spec).length > 0) && hasValidAddresses(spec),
+  );
+  const names = named(
+    'Service',
+    services.map(([{ metadata }]) => String(metadata.name)),
+  );
+  const text = services.some(([{ spec = {} }]) => needsIpv6(spec))
+    ? `Your cluster is dual-stack, with the addresses for ${names}. Ours only uses IPv4.`
+    : `Your cluster's range has the \`clusterIP\` of ${names}.`;
+  if (!services[0] || !assume('addresses', text, { document: services[0][1], path: ['spec'] })) return false;
+  for (const [service, document] of services) {
+    const { ipFamilies, clusterIPs, clusterIP = clusterIPs?.[0], ...spec } = service.spec ?? {};
+    if (spec.ipFamilyPolicy === 'RequireDualStack') spec.ipFamilyPolicy = 'PreferDualStack';
+    objects[document] = Object.assign(service, {
+      spec: clusterIP === 'None' ? { ...spec, clusterIP } : spec,
+    });
+  }
+  return true;
+}

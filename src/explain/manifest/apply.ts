@@ -1,0 +1,69 @@
+/** Applies a manifest that has to be valid. If it isn't, this finds the object with the mistake. */
+import type { Cluster } from '#engine';
+import { toYaml } from '../../engine/api/encoding/yaml.ts';
+import type { KubeObject } from '../../engine/api/object.ts';
+import { withBestFix } from '../why/causes/cause.ts';
+import { clueOfRejection, errorsIn, unknownKindIn } from '../why/messages/clues.ts';
+import { code, named } from '../words.ts';
+import type { AdaptedManifest } from './adapt.ts';
+import { BadInput } from './bad-input.ts';
+import { causeOfRejection } from './diagnosis.ts';
+import { clueOfUnknownKind, isCustom } from './kinds.ts';
+import { lineOf, pathOf } from './lines.ts';
+import { guessesIn } from './placeholders.ts';
+
+const FILE = 'your.yaml';
+
+function isAboutCustomKind(error: string): boolean {
+  const type = unknownKindIn(error);
+  return type !== undefined && isCustom(type);
+}
+
+/** Returns the custom resources that kubectl skipped. Throws BadInput if it rejects anything else. */
+export async function applyValid(
+  cluster: Cluster,
+  manifest: AdaptedManifest,
+  namespace?: string,
+): Promise<KubeObject[]> {
+  const apply = async (text: string): Promise<string[]> => {
+    const command = `apply -f ${FILE}${namespace ? ` --namespace ${namespace}` : ''}`;
+    const { stderr, exitCode } = await cluster.kubectl(command, { files: { [FILE]: text } });
+    return exitCode === 0 ? [] : errorsIn(stderr);
+  };
+  const errors = await apply(manifest.applied);
+  // kubectl's messages don't always name their object. And without its Namespace, every object fails.
+  const suspects = errors.every(isAboutCustomKind) ? [] : [...manifest.objects.entries()];
+  suspects.sort(([, a], [, b]) => Number(b.kind === 'Namespace') - Number(a.kind === 'Namespace'));
+  for (const [document, object] of suspects) {
+    const own = await apply(toYaml(object));
+    if (!own.every(isAboutCustomKind)) throw rejection(manifest, object, document, own.join('\n'));
+  }
+  const unknown = errors.flatMap((error) => unknownKindIn(error) ?? []);
+  return manifest.objects.filter((object) =>
+    unknown.some(({ kind, apiVersion }) => kind === object.kind && apiVersion === object.apiVersion),
+  );
+}
+
+function rejection(
+  manifest: AdaptedManifest,
+  object: KubeObject,
+  document: number,
+  message: string,
+): BadInput {
+  const { kind = 'document', metadata } = object;
+  const found = causeOfRejection(
+    message,
+    unknownKindIn(message) ? clueOfUnknownKind(object) : clueOfRejection(message),
+  );
+  const place = { document, path: pathOf(found.fields[0] ?? 'kind') };
+  const [guess] = guessesIn(manifest.guesses, [place]);
+  const sentences = [
+    `kubectl can't apply the ${kind} ${metadata.name ? code(metadata.name) : 'without a name'}.`,
+    guess
+      ? `That may be due to our value for ${named('placeholder', guess.variables)}. Fill in your own.`
+      : found.kind === 'rejected'
+        ? 'Fix that first.'
+        : withBestFix(found),
+  ];
+  return new BadInput(sentences.join(' '), message.slice(0, 2_000), lineOf(manifest, place));
+}

@@ -1,0 +1,37 @@
+/** Tells a custom resource, which the reader's cluster may know, from a kind that no cluster of this version serves. */
+import type { KubeObject } from '../../engine/api/object.ts';
+import { resourceTypes } from '../../engine/kubectl/resource/resources.ts';
+import { type Clue, clue } from '../why/causes/clue.ts';
+import { code, series } from '../words.ts';
+
+type TypeMeta = Pick<KubeObject, 'apiVersion' | 'kind'>;
+
+export function groupVersionOf(apiVersion: unknown): [group: string, version: string] {
+  const [version = '', group = ''] = String(apiVersion).split('/').reverse();
+  return [group, version];
+}
+
+export function builtInType(kind: string): (TypeMeta & { readonly namespaced: boolean }) | undefined {
+  const type = resourceTypes.find((each) => each.kind.toLowerCase() === kind.toLowerCase());
+  return type && { ...type, apiVersion: type.group ? `${type.group}/${type.version}` : type.version };
+}
+
+/** Knative's Service is a custom resource, but an Ingress in `network.k8s.io` is a typo. */
+export function isCustom({ apiVersion, kind }: TypeMeta): boolean {
+  const [group] = groupVersionOf(apiVersion);
+  const isTypo = group.endsWith('.k8s.io') && builtInType(String(kind));
+  return group.includes('.') && !isTypo && !resourceTypes.some((each) => each.group === group);
+}
+
+export function clueOfUnknownKind(type: TypeMeta): Clue {
+  const { kind: name, apiVersion: value } = type;
+  const { kind: object, apiVersion: to } = builtInType(String(name)) ?? {};
+  return isCustom(type)
+    ? clue('custom kind', { name })
+    : clue('wrong version', { object, name, field: 'apiVersion', value, to });
+}
+
+export function skippedWords(objects: readonly KubeObject[]): string {
+  const names = objects.map(({ kind, metadata }) => `the ${kind} ${code(metadata.name)}`);
+  return `We skipped ${series(names, 'and', 12)}, because our cluster doesn't know ${names.length === 1 ? 'that custom resource' : 'those custom resources'}.`;
+}

@@ -1,0 +1,53 @@
+/** Recognizes the placeholders that a pipeline fills in before it runs kubectl, and the templates that it renders. */
+
+const styles = [
+  /\$?\{\{[^{}\n]{1,200}\}\}/, // {{ tag }}, and GitHub's with a dollar sign
+  /[$#%]\{[^{}\n]{1,200}\}#?/, // envsubst, Terraform, #{TAG}#
+  /\$\([\w.-]+\)|\$[A-Za-z_]\w*\$?/, // $(TAG), $TAG
+  /<%=[^%\n]{1,200}%>|<<?[+ ]?[A-Za-z][^<>\n]{0,200}>>?/, // <%= tag %>, <your tag>
+  /__[A-Za-z][\w.-]{0,80}?__|\b_[A-Z][A-Z\d_]*_\b/, // __TAG__, _TAG_
+  /%%?[A-Za-z][\w.-]+%%?|@@?[A-Za-z][\w.-]+@@?|##?[A-Z_]+##?/, // %TAG%, @tag@, #TAG#
+  /\(\( ?[\w.-]+ ?\)\)|\[\[ ?[\w.-]+ ?\]\]|\{[A-Za-z][\w.-]+\}|\[[A-Z][A-Z_-]+\]/, // ((tag)), {tag}, [TAG]
+];
+
+export const PLACEHOLDER = new RegExp(styles.map(({ source }) => source).join('|'), 'g');
+
+/** A word in capitals could also be a wrong name, such as a port called `HTTP`. These words suggest a `sed` script. */
+export const BARE_PLACEHOLDER =
+  /\b(?:[A-Z\d]+_)*(?:NAME|NAMESPACE|ENV|ENVIRONMENT|BRANCH|HOST|HOSTNAME|DOMAIN|URL|IP|VERSION|TAG|SHA|ID|NUMBER|YOUR|PLACEHOLDER|REPLACE(?:ME)?|CHANGE(?:ME)?)(?:_[A-Z\d]+)*\b/g;
+
+/** `TAG` for `__TAG__`. */
+export const variableOf = (placeholder: string): string =>
+  /[A-Za-z](?:[\w. -]*[A-Za-z\d])?/.exec(placeholder)?.[0] ?? 'value';
+
+/** What follows `:-` or `:=` in a shell's variable. */
+export const defaultOf = (placeholder: string): string | undefined =>
+  /^\$\{\w+:[-=](.+)\}$/.exec(placeholder)?.[1];
+
+const readable = (placeholder: string): string => `__${variableOf(placeholder).replaceAll(' ', '_')}__`;
+
+/** At the start of a value, YAML would take `#{TAG}#` for a comment, and `{TAG}` for a map. */
+export const withoutMisreadPlaceholders = (text: string): string =>
+  text.replace(
+    /^( *(?:(?:- )?[\w./-]+:|-) +)(#\{[\w.-]+\}#?|##?[A-Z_]+##?|\{[A-Z][A-Z\d_]+\})/gm,
+    (_, key: string, placeholder: string) => key + readable(placeholder),
+  );
+
+/** Writes placeholders that aren't valid YAML, such as `%TAG%`, as `__TAG__`. A template's `{{` can hold logic, so it stays. */
+export const withoutInvalidPlaceholders = (text: string): string =>
+  text.replace(PLACEHOLDER, (each, offset: number) => {
+    const isList = each.startsWith('[') && !/[\w/:-]/.test(text[offset + each.length] ?? '');
+    return each.startsWith('{{') || isList ? each : readable(each);
+  });
+
+const HELM = /\{\{[^}\n]{0,200}(?:\.(?:Values|Release|Chart|Capabilities|Files)\b|\binclude "|\bnindent\b)/;
+
+/** What to do with a text that needs rendering. */
+export const templateAdvice = (text: string): string =>
+  HELM.test(text)
+    ? 'This looks like a Helm template. Run `helm template` on the chart, and use its output.'
+    : 'This looks like a template. Render it as you do before you deploy, and use the result.';
+
+/** Whether a line has a template's expression outside quotes, a statement such as `{% if %}`, or only a variable. */
+export const isTemplateLine = (line: string): boolean =>
+  /^[^"'#]*(?:\{\{|\{%|\{#|<%|%\{)|"\{\{[^}]*"|^\s*\$\{?\w[^:]*$/.test(line);

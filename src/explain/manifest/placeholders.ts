@@ -1,0 +1,188 @@
+/** Gives each placeholder a value that suits its field's type. */
+import '../../engine/api/go-types/other-tables.ts';
+import { type GoType, goType, kindType } from '../../engine/api/go-types/go-types.ts';
+import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
+import { isQuantity } from '../../engine/api/quantities.ts';
+import { builtInType, groupVersionOf } from './kinds.ts';
+import { type Place, valueAt } from './lines.ts';
+import { BARE_PLACEHOLDER, defaultOf, PLACEHOLDER, variableOf } from './placeholder-syntax.ts';
+
+/** A field whose real value we don't know. */
+export interface Guess {
+  readonly variables: readonly string[];
+  readonly place: Place;
+  /** Undefined if we left the field out. */
+  readonly value: unknown;
+}
+
+/** Any text is valid in these fields, and `$HOME` may be meant for the container. */
+const FREE_TEXT =
+  /(?:^|\.)(?:command|args|annotations|data|stringData)\.|\.(?:env|httpHeaders)\.\d+\.value$|(?:Expr|[eE]xpression|message|description)$|\.openAPIV3Schema\./;
+const NAME = /(?<!\.env\.\d+)\.(?:name|\w+Name|namespace|host|hosts\.\d+|\w*IP|ip|cidr|schedule)$/;
+const PORT = /^(?:port|containerPort|targetPort|hostPort|number)$/;
+
+/** By a field's name or its Go type, for fields that a made-up name wouldn't suit. Undefined leaves the field out. */
+const usualValues: ReadonlyMap<string, unknown> = new Map(
+  Object.entries({
+    replicas: 2,
+    minReplicas: 2,
+    maxReplicas: 100,
+    averageUtilization: 80,
+    runAsUser: 1000,
+    schedule: '0 * * * *',
+    cidr: '0.0.0.0/0',
+    ip: '192.0.2.1',
+    addresses: '192.0.2.1',
+    nameservers: '192.0.2.1',
+    url: 'https://example.com',
+    '.dockerconfigjson': '{}',
+    except: undefined,
+    clusterIP: undefined,
+    clusterIPs: undefined,
+    externalIPs: undefined,
+    hostIP: undefined,
+    loadBalancerIP: undefined,
+    loadBalancerSourceRanges: undefined,
+    nodeName: undefined,
+    timeZone: undefined,
+    'v1.ServiceType': 'LoadBalancer',
+    'v1.PathType': 'Prefix',
+    'v1.PersistentVolumeAccessMode': 'ReadWriteMany',
+    'v1.UnsatisfiableConstraintAction': 'ScheduleAnyway',
+  }),
+);
+
+/** `my-app-name` for `$APP_NAME`. One variable always gets the same name, so references still match. */
+const nameFor = (placeholder: string): string =>
+  defaultOf(placeholder) ??
+  `my-${variableOf(placeholder).toLowerCase().slice(-20)}`.replace(/[^a-z\d]+/g, '-');
+
+/** @param namespace the one from `--namespace` */
+export function withoutPlaceholders(
+  written: readonly KubeObject[],
+  namespace?: string,
+): { objects: KubeObject[]; guesses: Guess[] } {
+  const guesses: Guess[] = [];
+  const ports: string[] = [];
+  const home = namespace ?? likelyNamespace(written);
+
+  function valueFor(text: string, type: GoType, place: Place, isRequired: boolean): unknown {
+    const [path, key] = [
+      place.path.join('.'),
+      String(place.path.findLast((each) => typeof each === 'string')),
+    ];
+    const given = defaultOf(text);
+    if (given && type.kind !== 'bool')
+      return type.kind !== 'string' && /^\d+$/.test(given) ? Number(given) : given;
+    if (type.kind === 'bytes') return btoa('{}');
+    if (type.kind === 'list' || type.kind === 'map' || type.kind === 'struct') return undefined;
+    if (type.kind === 'Quantity') return quantityFor(written, place);
+    if (/(?:abels|elector)\.[^.]+$/.test(path)) return text.replace(PLACEHOLDER, nameFor);
+    for (const name of [key, type.name]) if (usualValues.has(name)) return usualValues.get(name);
+    if (PORT.test(key) && type.kind !== 'string') {
+      if (!ports.includes(text)) ports.push(text);
+      return 18_080 + ports.indexOf(text);
+    }
+    if (key === 'restartPolicy' && /Job$/.test(String(written[place.document]?.kind))) return 'Never';
+    if (type.kind === 'IntOrString' || (type.kind === 'int' && isRequired)) return 1;
+    if (type.name !== 'string') return undefined;
+    if (key === 'apiVersion') {
+      const kind = valueAt(written, { ...place, path: [...place.path.slice(0, -1), 'kind'] });
+      return builtInType(String(kind))?.apiVersion ?? text;
+    }
+    if (path === 'metadata.namespace' && home) return home;
+    const filled = text.replace(PLACEHOLDER, nameFor);
+    if (/(?:mountPath|(?:hostPath|nfs|local|httpGet|paths\.\d+)\.path)$/.test(path))
+      return filled.replace(/^\/?/, '/');
+    if (/\.ports\.\d+\.name$/.test(path))
+      return filled.toLowerCase().replaceAll('_', '-').slice(-15).replace(/^-/, '');
+    return NAME.test(path) ? filled.replace(BARE_PLACEHOLDER, nameFor) : filled;
+  }
+
+  function filled(value: unknown, type: GoType | undefined, place: Place, isRequired = false): unknown {
+    const at = (step: string | number): Place => ({ ...place, path: [...place.path, step] });
+    if (Array.isArray(value) && type?.kind === 'list')
+      return value
+        .map((item, index) => filled(item, type.item, at(index)))
+        .filter((item) => item !== undefined);
+    if (isJsonObject(value) && (type?.kind === 'struct' || type?.kind === 'map')) {
+      const entries = Object.entries(value).map(([key, inner]) => {
+        if (type.kind === 'map') return [filledKey(key, at(key)), filled(inner, type.value, at(key))];
+        const field = type.fields.get(key);
+        return [key, filled(inner, field?.type, at(key), field?.always)];
+      });
+      return Object.fromEntries(entries.filter(([, inner]) => inner !== undefined));
+    }
+    if (typeof value !== 'string' || !type) return value;
+    const variables = placeholdersIn(value, type, place.path.join('.'))?.map(variableOf);
+    if (!variables) return value;
+    const guess = { variables, place, value: valueFor(value, type, place, isRequired) };
+    guesses.push(guess);
+    return guess.value;
+  }
+
+  const filledKey = (key: string, place: Place): string =>
+    key.replace(PLACEHOLDER, (each) => {
+      guesses.push({ variables: [variableOf(each)], place, value: nameFor(each) });
+      return nameFor(each);
+    });
+
+  const objects = written.map((object, document) => {
+    const apiVersion = filled(object.apiVersion, goType('string'), { document, path: ['apiVersion'] });
+    const [group, version] = groupVersionOf(apiVersion);
+    const type = kindType(group, String(object.kind), version);
+    if (type) return filled(object, type, { document, path: [] });
+    return {
+      ...object,
+      metadata: filled(object.metadata, goType('meta.ObjectMeta'), { document, path: ['metadata'] }),
+    };
+  });
+  return { objects: objects as KubeObject[], guesses };
+}
+
+function placeholdersIn(text: string, type: GoType, path: string): string[] | null {
+  if (type.kind === 'any') return null;
+  if (type.kind === 'string' && FREE_TEXT.test(path) && !path.endsWith('.dockerconfigjson')) return null;
+  const marked = text.match(PLACEHOLDER);
+  if (marked) return marked;
+  if (type.kind === 'int' || type.kind === 'Quantity') return text.match(/^[A-Z][A-Z\d_]{2,}/);
+  // `HTTP` and `ALWAYS` are mistakes, but `APP_PORT` and `PULL_POLICY` are placeholders.
+  if (type.name !== 'string')
+    return text.match(/^(?:[A-Z]+(?:_[A-Z\d]+)+|PORT|PLACEHOLDER|REPLACEME)$/) && !/capabilities/.test(path)
+      ? [text]
+      : null;
+  return NAME.test(path) ? text.match(BARE_PLACEHOLDER) : null;
+}
+
+/** If only some objects have a placeholder for their namespace, it probably stands for that of the others. */
+function likelyNamespace(objects: readonly KubeObject[]): string | undefined {
+  const names = new Set(
+    objects
+      .filter(({ kind }) => builtInType(String(kind))?.namespaced)
+      .map(({ metadata }) => String(metadata.namespace || 'default')),
+  );
+  const known = [...names].filter((name) => /^[a-z\d-]+$/.test(name));
+  return names.size === 2 ? known[0] : undefined;
+}
+
+/** A request can't be above its limit, so one of them copies the other. A quota or a LimitRange loses that entry. */
+function quantityFor(objects: readonly KubeObject[], { document, path }: Place): unknown {
+  const [side, resource = ''] = path.slice(-2);
+  if (/^(?:ResourceQuota|LimitRange)$/.test(String(objects[document]?.kind))) return undefined;
+  if (side === 'capacity') return '100Ti';
+  const other = valueAt(objects, {
+    document,
+    path: [...path.slice(0, -2), side === 'limits' ? 'requests' : 'limits', resource],
+  });
+  if (isQuantity(String(other))) return other;
+  return resource === 'cpu' ? '100m' : String(resource).includes('/') ? 1 : '256Mi';
+}
+
+/** The guesses for these fields, and for what's nested in them. */
+export const guessesIn = (guesses: readonly Guess[], places: readonly Place[]): Guess[] =>
+  guesses.filter(({ place }) =>
+    places.some(
+      ({ document, path }) =>
+        document === place.document && path.every((step, depth) => step === place.path[depth]),
+    ),
+  );

@@ -1,0 +1,42 @@
+/** A program can listen on a port that isn't in its container's `ports`, so stand-ins get their Services' ports, too. */
+import { declaredPorts } from '../../engine/api/declared-ports.ts';
+import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../engine/api/object.ts';
+import type { Place } from './lines.ts';
+import { selectedBy } from './service-mismatches.ts';
+import { type Template, wellFormed } from './templates.ts';
+
+interface UndeclaredPort {
+  readonly container: Container;
+  readonly port: number;
+  readonly place: Place;
+}
+
+export const undeclaredPorts = (
+  objects: readonly KubeObject[],
+  templates: readonly Template[],
+): UndeclaredPort[] =>
+  wellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
+    const { selector, ports = [], clusterIP } = service.spec ?? {};
+    const selected = selector && clusterIP !== 'None' ? selectedBy(service, selector, templates) : [];
+    const declared = selected.flatMap(({ containers }) =>
+      containers.flatMap(({ container }) => declaredPorts(container)),
+    );
+    return selected.flatMap(({ spec }) => {
+      const container = spec.containers.find((each) => each.ports?.length);
+      return ports.flatMap(({ port: own, targetPort }, index) => {
+        const [port, place] = [targetPort || own, { document, path: ['spec', 'ports', index] }];
+        return container && typeof port === 'number' && !declared.includes(port)
+          ? { container, port, place }
+          : [];
+      });
+    });
+  });
+
+/** For the engine's `standIns.ports`. */
+export function portsByContainer(undeclared: readonly UndeclaredPort[]): Record<string, number[]> {
+  const ports: Record<string, number[]> = {};
+  for (const { container, port } of undeclared)
+    (ports[`${container.name}=${container.image}`] ??= []).push(port);
+  return ports;
+}

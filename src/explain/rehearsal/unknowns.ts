@@ -1,0 +1,56 @@
+/** A failure only counts if the manifest alone proves it. Otherwise, it's a warning. */
+import { type Guess, guessesIn } from '../manifest/placeholders.ts';
+import type { Cause } from '../why/causes/cause.ts';
+import { named } from '../words.ts';
+import type { Played } from './events.ts';
+import type { Fault } from './fault.ts';
+import type { Remedy } from './remedies.ts';
+
+/** The workload's own Pods are in the way, on the number of nodes that the reader chose. */
+const ownRules: readonly Cause['kind'][] = ['ports', 'antiAffinity', 'avoided', 'spread', 'volumePlace'];
+const references: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
+
+/** A sentence about what a failure depends on, if we can't know it. */
+export function unknownBehind(played: Played, fault: Fault): string | undefined {
+  const variables = [...new Set(guessesBehind(played, fault).flatMap((guess) => guess.variables))];
+  if (variables.length > 0) return `It depends on ${named('placeholder', variables)}.`;
+  const { cause, event, ending } = played;
+  if (cause?.kind === 'resources' && cause.blame === 'missing')
+    return 'It depends on the size of your nodes.';
+  if (!cause || ending !== 'stuck') return undefined;
+  if (cause.blame === 'not simulated') return "It depends on something that we don't simulate.";
+  const isMissing = event === 'start' && cause.blame === 'missing' && !ownRules.includes(cause.kind);
+  return isMissing ? 'Your cluster may have what ours lacks.' : undefined;
+}
+
+function guessesBehind({ stage, cause, ending }: Played, { places }: Fault): Guess[] {
+  const { guesses } = stage.plan.manifest;
+  // A mismatch that depends on a guess is never a dead end.
+  if (ending === 'unreachable') return [];
+  // A reference's place is its `name`, and its `key` is next to that.
+  if (cause && references.includes(cause.kind))
+    return guessesIn(
+      guesses,
+      cause.places.map((place) =>
+        place.path.at(-1) === 'name' ? { ...place, path: place.path.slice(0, -1) } : place,
+      ),
+    );
+  // A made-up number can block a drain, but a made-up name can't.
+  return guessesIn(guesses, places).filter(({ value }) => typeof value !== 'string');
+}
+
+export const asWarning = (fault: Fault, unknown: string): Fault => ({
+  ...fault,
+  rank: 'depends',
+  text: `${fault.text} ${unknown}`,
+  remedies: [],
+});
+
+/** Whether a fix would overwrite a placeholder, or copy our made-up name or port into the reader's file. */
+export function touchesGuess({ edits, adds }: Remedy, guesses: readonly Guess[]): boolean {
+  const written = JSON.stringify([edits.map(({ value }) => value), adds]);
+  const isCopied = ({ value, place }: Guess): boolean =>
+    (typeof value === 'string' || place.path.at(-1) === 'containerPort') &&
+    written.includes(JSON.stringify(value));
+  return guessesIn(guesses, edits).length > 0 || guesses.some(isCopied);
+}
