@@ -91,6 +91,7 @@ test.for([
 test.for([
   ['{{ .Values.image }}', 'helm template'],
   ['{{ registry }}/shop', 'Render it'],
+  ['{ { image } }', 'Render it'],
   ['{{ .Image }}', 'Render it'],
   ['a\n{% if debug %}', 'Render it'],
   ['a\n<% if debug %>', 'Render it'],
@@ -119,6 +120,8 @@ test.for(
       pod: { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [partner] } } },
     }),
     'a volume from another file': single({ pod: { volumes } }) + object('v1', 'PersistentVolumeClaim', claim),
+    'a command from a placeholder': single({ container: { image: 'busybox', command: ['${PROGRAM}'] } }),
+    'a Pod for Windows': single({ pod: { os: { name: 'windows' } } }),
     'a node by name': single({ pod: { nodeName: 'worker-9' } }),
     'an AppArmor profile': single({
       pod: { securityContext: { appArmorProfile: { type: 'RuntimeDefault' } } },
@@ -157,6 +160,18 @@ test.for<[string, string]>([
   const [first, ...others] = (await tellStory({ command: '', manifest })).summary?.results ?? [];
   expect(first).toMatchObject({ subject, isWell: false });
   for (const { isWell, text } of others) if (!isWell) expect(text).toContain(subject);
+});
+
+test('another registry’s pause image starts', async () => {
+  expect(
+    await firstStart(object('v1', 'Pod', { containers: [{ name: 'a', image: 'example.com/pause:3.8' }] })),
+  ).toBe('ok');
+});
+
+test('a patch is called one', async () => {
+  await expect(quick(object('apps/v1', 'Deployment', { replicas: 2 }))).rejects.toThrow(
+    'a patch for Kustomize',
+  );
 });
 
 test('a custom resource is skipped, and named', async () => {

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { overlays } from '../rehearsal/manifests.ts';
+import { app, object, overlays } from '../rehearsal/manifests.ts';
 import { expect, test, violations } from './fixtures.ts';
 
 test('the first example shows its stuck rollout, and a fix that finishes it', async ({ page }) => {
@@ -37,4 +37,19 @@ test('on a phone, an overlay is built, and its fix brings the verdict into view'
   await expect(drain).toHaveAttribute('data-ending', 'ok', { timeout: 60_000 });
   await expect(drain).toBeInViewport({ ratio: 0.9 });
   await expect(drain).toBeFocused();
+});
+
+test('a removed API fails, and placeholders don’t', async ({ page }) => {
+  test.slow();
+  const manifest = app({ spec: { replicas: '$REPLICAS' }, container: { image: 'shop:$TAG' } });
+  await page.goto('rehearsal/');
+  await page.getByRole('button', { name: 'Your own YAML' }).click();
+  await page.getByRole('textbox').fill(manifest + object('extensions/v1beta1', 'Ingress', {}));
+  await page.getByRole('button', { name: 'Rehearse it' }).click();
+  await expect(page.getByText(/apply the Ingress/)).toBeVisible({ timeout: 60_000 });
+  await page.getByRole('textbox').fill(manifest);
+  await page.getByRole('button', { name: 'Rehearse it' }).click();
+  await expect(page.locator('[data-event="start"]')).toContainText('Both Pods are ready', {
+    timeout: 60_000,
+  });
 });

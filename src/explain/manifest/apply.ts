@@ -3,6 +3,7 @@ import type { Cluster } from '#engine';
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { withBestFix } from '../why/causes/cause.ts';
+import { clue } from '../why/causes/clue.ts';
 import { clueOfRejection, errorsIn, unknownKindIn } from '../why/messages/clues.ts';
 import { code, named } from '../words.ts';
 import type { AdaptedManifest } from './adapt.ts';
@@ -51,9 +52,14 @@ function rejection(
   message: string,
 ): BadInput {
   const { kind = 'document', metadata } = object;
+  const isWhole = object.apiVersion && object.kind && metadata.name;
   const found = causeOfRejection(
     message,
-    unknownKindIn(message) ? clueOfUnknownKind(object) : clueOfRejection(message),
+    unknownKindIn(message)
+      ? clueOfUnknownKind(object)
+      : isWhole
+        ? clueOfRejection(message)
+        : clue('invalid document'),
   );
   const place = { document, path: pathOf(found.fields[0] ?? 'kind') };
   const [guess] = guessesIn(manifest.guesses, [place]);

@@ -50,4 +50,4 @@ export const templateAdvice = (text: string): string =>
 
 /** Whether a line has a template's expression outside quotes, a statement such as `{% if %}`, or only a variable. */
 export const isTemplateLine = (line: string): boolean =>
-  /^[^"'#]*(?:\{\{|\{%|\{#|<%|%\{)|"\{\{[^}]*"|^\s*\$\{?\w[^:]*$/.test(line);
+  /^[^"'#]*(?:\{\?? ?\{|\{%|\{#|<%|%\{)|"\{\{[^}]*"|^\s*\$\{?\w[^:]*$/.test(line);

@@ -78,6 +78,9 @@ export function withoutPlaceholders(
     if (type.kind === 'list' || type.kind === 'map' || type.kind === 'struct') return undefined;
     if (type.kind === 'Quantity') return quantityFor(written, place);
     if (/(?:abels|elector)\.[^.]+$/.test(path)) return text.replace(PLACEHOLDER, nameFor);
+    const sibling = (name: string): unknown =>
+      valueAt(written, { ...place, path: [...place.path.slice(0, -1), name] });
+    if (key === 'minReplicas' && sibling('maxReplicas') === 1) return 1;
     for (const name of [key, type.name]) if (usualValues.has(name)) return usualValues.get(name);
     if (PORT.test(key) && type.kind !== 'string') {
       if (!ports.includes(text)) ports.push(text);
@@ -86,10 +89,7 @@ export function withoutPlaceholders(
     if (key === 'restartPolicy' && /Job$/.test(String(written[place.document]?.kind))) return 'Never';
     if (type.kind === 'IntOrString' || (type.kind === 'int' && isRequired)) return 1;
     if (type.name !== 'string') return undefined;
-    if (key === 'apiVersion') {
-      const kind = valueAt(written, { ...place, path: [...place.path.slice(0, -1), 'kind'] });
-      return builtInType(String(kind))?.apiVersion ?? text;
-    }
+    if (key === 'apiVersion') return builtInType(String(sibling('kind')))?.apiVersion ?? text;
     if (path === 'metadata.namespace' && home) return home;
     const filled = text.replace(PLACEHOLDER, nameFor);
     if (/(?:mountPath|(?:hostPath|nfs|local|httpGet|paths\.\d+)\.path)$/.test(path))
@@ -146,6 +146,7 @@ function placeholdersIn(text: string, type: GoType, path: string): string[] | nu
   const marked = text.match(PLACEHOLDER);
   if (marked) return marked;
   if (type.kind === 'int' || type.kind === 'Quantity') return text.match(/^[A-Z][A-Z\d_]{2,}/);
+  if (type.kind === 'bytes' && /^(?:your|base64|replace|change)[ _-]/i.test(text)) return [text];
   // `HTTP` and `ALWAYS` are mistakes, but `APP_PORT` and `PULL_POLICY` are placeholders.
   if (type.name !== 'string')
     return text.match(/^(?:[A-Z]+(?:_[A-Z\d]+)+|PORT|PLACEHOLDER|REPLACEME)$/) && !/capabilities/.test(path)

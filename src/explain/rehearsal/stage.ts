@@ -8,6 +8,7 @@ import { type Workload, wantedBy } from '../manifest/workloads.ts';
 import { type Fleet, type FleetPod, FleetWatch, workloadKey } from '../questions/fleet.ts';
 import { stateOf } from '../questions/pod-state.ts';
 import type { Cause } from '../why/causes/cause.ts';
+import { clueIn } from '../why/messages/clues.ts';
 import { readKinds } from '../why/read/fields.ts';
 import type { Plan, Subject } from './plan.ts';
 import { UnluckyNode } from './unlucky-node.ts';
@@ -91,8 +92,8 @@ export class Stage {
     return this.watch
       .list<Event>('Event')
       .filter(({ reason, involvedObject }) => reason === 'Killing' && uids.includes(involvedObject.uid))
-      .map(({ message = '' }) => /(\S+) failed (?:liveness|startup) probe/.exec(message)?.[1])
-      .find(Boolean);
+      .map(({ message }) => clueIn(message))
+      .find((clue) => clue?.kind === 'killed by probe')?.value;
   }
 
   podsOf({ key }: Subject): Pod[] {

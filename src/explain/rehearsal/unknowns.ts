@@ -19,6 +19,9 @@ export function unknownBehind(played: Played, fault: Fault): string | undefined 
     return 'It depends on the size of your nodes.';
   if (!cause || ending !== 'stuck') return undefined;
   if (cause.blame === 'not simulated') return "It depends on something that we don't simulate.";
+  // No image has a program called `npm start`, but any other name may be right.
+  const isProgramUnknown = cause.kind === 'no program' && !cause.clues[0]?.value?.includes(' ');
+  if (cause.step === 19 || isProgramUnknown) return "It depends on your image, which we don't have.";
   const isMissing = event === 'start' && cause.blame === 'missing' && !ownRules.includes(cause.kind);
   return isMissing ? 'Your cluster may have what ours lacks.' : undefined;
 }

@@ -88,7 +88,7 @@ export const hasStandInProgram = (reference: ImageReference): boolean =>
 
 /** The name of the only file in an image that has nothing else. */
 export const onlyProgram = ({ reference }: RegistryImage): string | undefined =>
-  single[originalOf(reference).repository];
+  isInCatalog(reference) ? single[originalOf(reference).repository] : undefined;
 
 /** Whether the real image may have a program that our layers don't have at this path. */
 export function mayHave(image: RegistryImage, program: string): boolean {

@@ -29,6 +29,7 @@ const kinds = {
   'memory unit': ['mistake', 'resources.limits.memory'],
   'unsafe sysctl': ['missing', 'spec.securityContext.sysctls'],
   'no profile': ['missing', 'securityContext'],
+  'other system': ['missing', 'spec.os'],
   'no room': ['missing', 'spec.nodeName'],
   'hook failed': ['mistake', 'lifecycle.postStart'],
   'out of memory': ['mistake', 'resources.limits.memory'],

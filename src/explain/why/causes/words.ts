@@ -114,6 +114,7 @@ export function clueWords(clue: Clue): readonly [text: string, fix: string | und
     'folder over file': `The volume is a folder, and it's mounted over the file ${value}.`,
     'memory unit': `The memory limit of ${name} is ${value}, which means ${raw?.replace('m', ' thousandths of a')} byte${raw?.endsWith('m') ? '' : 's'}.`,
     'unsafe sysctl': `The node's kubelet doesn't allow the sysctl ${value}.`,
+    'other system': "The Pod asks for another operating system than its node's.",
     'no room': `The node doesn't have enough ${value} left.`,
     'hook failed': 'The kubelet stopped it, because its `postStart` hook failed.',
     'out of memory': 'The kernel stops a container that uses more than its limit.',

@@ -34,8 +34,9 @@ const onNodes: Patterns = {
     /error mounting \\?"\S+kubernetes\.io~\S+ to rootfs at \\?"(?<value>[^"\\]+).*not a directory/s,
   'unsafe sysctl': /forbidden sysctl: "(?<value>.+?)"/,
   'no profile': /Cannot enforce (?<value>AppArmor)|cannot load (?<value2>seccomp) profile/,
+  'other system': /Failed to admit pod as the (?:OS field|`kubernetes.io\/os` label)/,
   'no room': /Node didn't have enough resource: (?<value>[^,]+)/,
-  'killed by probe': /failed (?<probe>liveness|startup) probe/,
+  'killed by probe': /(?:Container (?<value>\S+) )?failed (?<probe>liveness|startup) probe/,
   'probe refused': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*connection refused/s,
   'probe status': /(?:(?<probe>Readiness|Liveness|Startup) )?probe failed.*statuscode: (?<value>\d+)/s,
   'probe failed': /Readiness probe (?:failed|errored)/,
@@ -108,9 +109,13 @@ export const clueIn = (message = ''): Clue | undefined => match(onNodes, message
 
 export const clueOfRejection = (message: string): Clue => match(rejections, message) ?? clue('rejected');
 
-/** kubectl's errors, without its warnings and its advice. */
+/** kubectl's errors, without its warnings and its advice. A list of invalid fields goes on one line, as the API server sent it. */
 export const errorsIn = (stderr: string): string[] =>
-  stderr.split('\n').filter((line) => line && !/^Warning|^ensure CRDs/.test(line));
+  stderr
+    .replaceAll(': \n* ', ': ')
+    .replaceAll('\n* ', ', ')
+    .split('\n')
+    .filter((line) => line && !/^Warning|^ensure CRDs/.test(line));
 
 export function unknownKindIn(error: string): { kind: string; apiVersion: string } | undefined {
   const [, kind, apiVersion = ''] = /no matches for kind "(.*?)" in version "(.*?)"/.exec(error) ?? [];
