@@ -62,7 +62,7 @@ export default defineConfig({
     ...(site ? [sitemap({ filter: isText })] : []),
     pages(),
     search(),
-    ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
+    ...(isDraft ? [] : [offline(), workshopPack(), sitePackage()]),
   ],
   markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs] }) },
   build: { inlineStylesheets: 'never' },

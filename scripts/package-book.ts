@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
-import { PACKAGE_FILE } from '../src/build/book/site.ts';
 import { builtPack } from '../src/build/workshop-pack/pack.ts';
 import { archiveOf } from '../src/cli/book/archive.ts';
 
@@ -23,9 +22,8 @@ export function currentPack(): string {
 
 export function archiveOfPack(zip: string): Buffer {
   const files = unzipSync(readFileSync(zip), {
-    // `from-file` is for opening the book without a server, and the package needs no second copy of itself.
-    filter: ({ name }) =>
-      name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`) && name !== BOOK + PACKAGE_FILE,
+    // `from-file` is for opening the book without a server.
+    filter: ({ name }) => name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`),
   });
   return archiveOf(
     new Map(Object.entries(files).map(([name, content]) => [name.slice(BOOK.length), plain(name, content)])),

@@ -13,6 +13,7 @@ import { buildPackage } from './build-package.ts';
 /** npm's own date for packed files. With it, the same source gives the same checksum in a lockfile. */
 const PACKED_AT = new Date('1985-10-26T08:15:00Z');
 
+/** It runs after the workshop pack is made, so that the pack and the package with the book don't contain it. */
 export const sitePackage = (): AstroIntegration => ({
   name: 'site-package',
   hooks: {

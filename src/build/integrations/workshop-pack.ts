@@ -6,7 +6,7 @@ import type { AstroIntegration } from 'astro';
 import { addFromFile } from '../bundles/from-file.ts';
 import { PACK_FILE, pack } from '../workshop-pack/pack.ts';
 
-/** The pack contains the whole book and its service worker, so this integration runs last. */
+/** The pack contains the whole book and its service worker, so this integration runs after theirs. */
 export function workshopPack(): AstroIntegration {
   return {
     name: 'workshop-pack',

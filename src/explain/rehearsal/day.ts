@@ -121,7 +121,7 @@ async function entryOf(stage: Stage, subject: Subject, event: EventName, ending:
     unnoticedFaultOf(played),
     ...warningsOf(played),
   ].flatMap((fault) => fault ?? []);
-  const shots = shotsOf(played, sentence, faults[0]?.idleBudget);
+  const shots = shotsOf(played, sentence, faults[0]);
   const result = { event, ending: doubt ? null : played.ending, sentence, shots };
   return { key: subject.key, result, faults };
 }

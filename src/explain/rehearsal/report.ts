@@ -64,6 +64,8 @@ export interface Shot {
   /** For how long requests have failed so far, if there were any, and for how long no Pod has been ready. */
   readonly failedMicros: number | undefined;
   readonly outageMicros: number;
+  /** Only in the last shot of an unreachable workload: where requests end, such as at an Ingress. */
+  readonly deadEnd?: string | undefined;
   /** Only in an outage's last shot: the Pods when it began, and why none of them was ready. */
   readonly evidence?: {
     readonly fleet: Fleet;

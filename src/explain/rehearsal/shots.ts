@@ -1,6 +1,7 @@
 /** Cuts a recording down to a picture's stops. The first change of each kind plays slowly, and the others hurry. */
 import type { Fleet, FleetPod } from '../questions/fleet.ts';
 import type { Played } from './events.ts';
+import type { Fault } from './fault.ts';
 import { hasNoListener, hasOutage, losesRequests, microsWhile } from './measures.ts';
 import type { EventName, Shot } from './report.ts';
 
@@ -74,7 +75,7 @@ function evidenceOf(
   return { evidence: { fleet: take.fleet, words, idleBudget } };
 }
 
-export function shotsOf(played: Played, sentence: string, idleBudget?: string): Shot[] {
+export function shotsOf(played: Played, sentence: string, fault: Fault | undefined): Shot[] {
   const { event, takes } = played;
   const beats = takes.flatMap(({ fleet }, index) => {
     const before = takes[index - 1];
@@ -94,7 +95,8 @@ export function shotsOf(played: Played, sentence: string, idleBudget?: string): 
       name: 'The end',
       caption: sentence,
       seconds: 1,
-      ...evidenceOf(played, idleBudget),
+      ...evidenceOf(played, fault?.idleBudget),
+      deadEnd: played.ending === 'unreachable' ? fault?.title.replace(/`|\.$/g, '') : undefined,
     },
   ].flatMap(({ index, ...shot }) => {
     const [take, past] = [takes[index], takes.slice(0, index + 1)];

@@ -20,6 +20,7 @@ export interface FleetStop {
   readonly seconds?: number | undefined;
   readonly failedMicros?: number | undefined;
   readonly outageMicros?: number;
+  readonly deadEnd?: Shot['deadEnd'];
   readonly evidence?: Shot['evidence'];
 }
 
@@ -137,7 +138,7 @@ const isStuck = ({ state, trouble }: FleetPod): boolean => state === 'unschedula
 
 /** A request is green on its way. Only its arrival shows whether it fails. */
 function Requests({
-  stop: { fleet },
+  stop: { fleet, deadEnd },
   layout,
   seconds,
   isLast,
@@ -176,7 +177,7 @@ function Requests({
   return (
     <g>
       {[...layout.floors].map(([name, floor]) => {
-        const own = fleet.pods.filter(({ node, requests }) => node === name && requests);
+        const own = fleet.pods.filter(({ node, requests }) => node === name && requests && !deadEnd);
         const [toX, toY] = bottomOf(floor);
         return (
           own.length > 0 &&
@@ -190,7 +191,7 @@ function Requests({
       })}
       {pipe('in', [x, bottom - 24], [x, y], false)}
       <At spot={[x, y]}>
-        <Router tone={hasRoute ? 'good' : 'bad'} />
+        <Router tone={hasRoute && !deadEnd ? 'good' : 'bad'} />
       </At>
       <Text x={x} y={bottom - 8} tone={hasRoute ? 'good' : 'bad'} isBold>
         {hasRoute
@@ -299,7 +300,9 @@ function Losses({
       ? `The budget ${idleBudget} selects no Pod`
       : outageMicros > 0
         ? `No Pod was ready for ${unbrokenTime(outageMicros)}`
-        : failedMicros > 0 && `Some requests failed for ${unbrokenTime(failedMicros)}`;
+        : failedMicros > 0
+          ? `Some requests failed for ${unbrokenTime(failedMicros)}`
+          : stop.deadEnd;
   const [x, y] = bottomOf(area);
   const hasRun =
     hasService &&
