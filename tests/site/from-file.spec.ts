@@ -20,7 +20,7 @@ test('from a file: figures, cells, the editor, what is kept, and the search', as
   test.slow();
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
-  await page.goto(pathToFileURL(join(stick, 'index.html')).href);
+  await page.goto(`${pathToFileURL(join(stick, 'index.html')).href}#contents`);
   await page
     .getByRole('main')
     .getByRole('link', { name: /Why node-1/ })

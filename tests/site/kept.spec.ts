@@ -271,7 +271,7 @@ test('an exercise stays solved: at its program, in the contents, and in both ove
   await page.keyboard.press('Escape');
   await card.getByRole('button', { name: 'Back to my version' }).click();
   await expect(card.getByText('✓ solved')).toBeVisible();
-  for (const overview of ['', '3-handoff/']) {
+  for (const overview of ['#contents', '3-handoff/']) {
     await page.goto(overview);
     const solved = page.getByRole('main').getByRole('link', { name: /1 exercise solved/ });
     await expect(solved).toHaveAttribute('href', /\bscore\/$/);
