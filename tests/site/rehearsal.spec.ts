@@ -47,6 +47,7 @@ test('a removed API fails, and placeholders don’t', async ({ page }) => {
   await page.getByRole('textbox').fill(manifest + object('extensions/v1beta1', 'Ingress', {}));
   await page.getByRole('button', { name: 'Rehearse it' }).click();
   await expect(page.getByText(/apply the Ingress/)).toBeVisible({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Your own YAML' }).click();
   await page.getByRole('textbox').fill(manifest);
   await page.getByRole('button', { name: 'Rehearse it' }).click();
   await expect(page.locator('[data-event="start"]')).toContainText('Both Pods are ready', {
