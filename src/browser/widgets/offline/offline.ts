@@ -44,6 +44,9 @@ export async function followOffline(
     return show({ kind: 'impossible', why: whyNot() });
   if (asked) localStorage.removeItem(OFF);
   if (isOff()) return show({ kind: 'off' });
+  // Saving the book fills the connection for a while, so a step's own program loads first.
+  const program = document.querySelector<HTMLElement>('one-pod-close-up')?.dataset['program'];
+  if (program) await document.store?.runtimes.warmParts(program);
   const { serviceWorker } = navigator;
   const known = await serviceWorker.getRegistration(SERVICE_WORKER);
   // The reader has asked the worker to add headers. We leave it alone until they remove it.
