@@ -131,6 +131,7 @@ test('a trace is the same whether a part that loads on demand was there before o
       'const cluster = new Cluster();',
       "await cluster.kubectl('run nginx --image nginx');",
       "await cluster.kubectl('get pods -o yaml');",
+      "await cluster.kubectl('describe pod nginx');",
       "await cluster.kubectl('delete pod nginx');",
       'console.log(String(cluster.trace));',
     ].join('\n'),
@@ -138,7 +139,7 @@ test('a trace is the same whether a part that loads on demand was there before o
   await run(card);
   const first = await outputOf(card).textContent();
   expect(
-    asked.some((path) => /runtime\/engine-get-(?!watch-)/.test(path)),
+    asked.some((path) => /runtime\/engine-describe-/.test(path)),
     'the part came over the network',
   ).toBe(true);
   const before = asked.length;

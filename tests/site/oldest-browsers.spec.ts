@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { type TooNew, tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
-import { FIRST_RUN } from '../../src/runtime/assets.ts';
+import { FIRST_RUN, PARTS_BY_PROGRAM } from '../../src/runtime/assets.ts';
 import { cell, run } from './cell-card.ts';
 
 const files = (): string[] =>
@@ -67,11 +67,12 @@ test('the scripts use nothing that the oldest browsers lack', () => {
     );
   const inlineScript = /<script(?![^>]* (?:src=|type="application\/json"))[^>]*>([\s\S]*?)<\/script>/g;
   const inline = [...read('index.html').matchAll(inlineScript)];
+  const { [PARTS_BY_PROGRAM]: _list, ...firstScripts } = JSON.parse(read(`runtime/${FIRST_RUN}`));
   // The other scripts in `runtime` are for Node.js, and `from-file` has copies of these.
   const bundles = [
     matching(/^_astro\/(?!monaco-|.*worker).*\.js$/i),
     matching(/^(?:_astro\/(?:monaco-|.*worker)|editor\/).*\.js$/i),
-    { ...matching(/^runtime\/(?:engine-|parser|past)/), ...JSON.parse(read(`runtime/${FIRST_RUN}`)) },
+    { ...matching(/^runtime\/(?:engine-|parser|past)/), ...firstScripts },
     matching(/^(?:pagefind\/.*|service-worker)\.js$/),
     Object.fromEntries(inline.map(([, code], index) => [`script ${index + 1} of index.html`, code])),
   ];

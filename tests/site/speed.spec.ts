@@ -149,12 +149,17 @@ test('after the control’s own layout, a move takes one, without the card that�
   const height = (await card.boundingBox())?.height;
   // Otherwise, “Running…” would appear on a busy machine.
   await page.clock.pauseAt(Date.now() + 60_000);
+  const favor = (node: number): Promise<void> =>
+    closeUp.locator('[data-setting="favorite"] input').evaluate((slider: HTMLInputElement, position) => {
+      slider.valueAsNumber = position;
+      slider.dispatchEvent(new Event('input', { bubbles: true }));
+    }, node);
+  // The first move of a drag also takes the card out of the layout.
+  await favor(1);
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
   await holdRun(page);
   const atRest = await layouts();
-  await closeUp.locator('[data-setting="favorite"] input').evaluate((slider: HTMLInputElement) => {
-    slider.stepDown();
-    slider.dispatchEvent(new Event('input', { bubbles: true }));
-  });
+  await favor(2);
   const afterControl = await layouts();
   await releaseRun(page);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
