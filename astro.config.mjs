@@ -23,6 +23,8 @@ const groups = Object.entries({
   base: /preload-helper|node_modules\/@?preact\/|runtime\/time-words\.ts$|browser\/(?:base\/dom\/first-interaction|state\/saved-work\/used-solutions)\.ts$/,
   store: /browser\/state\/run\/store-of\.ts$/,
   card: /browser\/widgets\/cell\/cell-element\.tsx$/,
+  // Without this group, the Playground would download all of `result` for these small files.
+  helpers: /(?:output\/whole-words\.tsx|words\/count-words\.ts|questions\/run\.ts)$/,
   result: /browser\/widgets\/cell\/(?:result\.tsx|explain\.ts)$/,
 }).map(([name, test], index, all) => ({ name, test, priority: all.length - index }));
 

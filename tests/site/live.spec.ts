@@ -40,8 +40,11 @@ for (const editor of ['monaco', 'codemirror'] as const)
 
     release();
     await expect(editorOf(card).locator(':focus')).toBeAttached();
-    const after = await placeOf(card.locator('.setting').first());
-    expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
+    // Monaco replaces a line's elements when its colors arrive.
+    await expect(async () => {
+      const after = await placeOf(card.locator('.setting').first());
+      expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
+    }).toPass();
     expect(await placeOf(card.locator('.fold'))).toEqual(foot);
     await page.keyboard.insertText("'node-2' ? 50 : ");
     await expect(caption).toHaveText('node-2 beats node-1 by 47 points, thanks to your plugin.');

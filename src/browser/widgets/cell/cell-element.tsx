@@ -74,9 +74,10 @@ export class CellElement extends HTMLElement {
     if (!suggestion || suggestion.hidden === isHidden) return;
     if (suggestion.matches(':focus-within'))
       card.querySelector<HTMLElement>('.run')?.focus({ preventScroll: true });
-    const { top } = card.getBoundingClientRect();
+    // Measuring forces a layout, which a move of a control shouldn't wait for.
+    const before = this.matches(':focus-within, :hover') && card.getBoundingClientRect();
     suggestion.hidden = isHidden;
-    if (this.matches(':focus-within, :hover')) scrollBy(0, card.getBoundingClientRect().top - top);
+    if (before) scrollBy(0, card.getBoundingClientRect().top - before.top);
   }
 
   #onPress(action: string, press: () => unknown): void {
