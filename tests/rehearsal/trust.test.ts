@@ -82,6 +82,12 @@ test.for<[string, string, string[], Partial<Setup>?]>([
     ['outage host-path'],
   ],
   ['the node’s own logs', mounting({ hostPath: { path: '/var/log' } }), []],
+  [
+    'no listener in nginx',
+    probed({ image: 'nginx', readinessProbe: undefined, lifecycle: undefined }),
+    ['outage early'],
+    { startSeconds: 30 },
+  ],
   ['no listener', probed({ readinessProbe: undefined }), ['outage early'], { startSeconds: 30 }],
   [
     'a probe that we cannot run',

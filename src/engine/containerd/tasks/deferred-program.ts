@@ -5,6 +5,7 @@
  */
 
 import { deepEqual } from '../../api/object.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
 import { onlyWaitsForRequests } from '../images/registry.ts';
 import { IDLE_BYTES, type Node, type Task, tasksIn } from './task.ts';
 
@@ -19,6 +20,8 @@ export function canDefer(node: Node, task: Task): boolean {
   const environment = spec.process.env.join();
   return (
     onlyWaitsForRequests(image.reference) &&
+    // With this option, the trace shows when each port opens, even if nothing connects.
+    !standInsOf(node.sim).options.server &&
     !(config.command ?? config.args ?? config.stdin ?? config.devices) &&
     // Only defer a container that has default mounts and security settings, a plain environment and enough memory.
     // Any other container might crash at startup.
