@@ -5,7 +5,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Bench, type Measures, median, type Surroundings } from './bench.ts';
-import { TimedStep, type Timing } from './timed-step.ts';
+import { TimedStep, type Timing, type Visit } from './timed-step.ts';
 
 const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
@@ -24,6 +24,8 @@ export const bench: Bench = {
     for (const { number, path } of bookSteps()) {
       if (!(surroundings.steps ?? DEFAULT_STEPS).includes(number)) continue;
       const report = (what: string, timings: readonly Timing[][]): void => {
+        // A busy day may have no other controls.
+        if (!timings[0]?.length) return;
         const name = `step ${number}, ${what}`;
         measures[name] = comparison(timings);
         console.error(`${name}: ${measures[name]}`);
@@ -63,22 +65,25 @@ async function measureStep(
   }
   for (const { page } of steps) await page.close();
   if (number !== STEP_WITH_MOST_PARTS) return;
-  const slowed = await openInEachBook(surroundings, path, 10);
+  const slowed = await openInEachBook(surroundings, path, { megabits: 10 });
   report('first change at 10 Mbit/s', slowed.firstChanges);
   for (const { page } of slowed.steps) await page.close();
+  const saving = await openInEachBook(surroundings, path, { savesBook: true });
+  report('first change while the book is being saved', saving.firstChanges);
 }
 
 async function openInEachBook(
   { books, browser }: Surroundings,
   path: string,
-  megabits?: number,
+  visit: Visit = {},
 ): Promise<{ steps: TimedStep[]; firstChanges: Timing[][] }> {
   const steps: TimedStep[] = [];
   const firstChanges: Timing[][] = [];
   for (const { url } of await books()) {
-    const step = await TimedStep.open(await browser(), new URL(path, url).href, megabits);
+    const step = await TimedStep.open(await browser(), new URL(path, url).href, visit);
     const timing = await step.move();
-    steps.push(step);
+    if (visit.savesBook) await step.page.close();
+    else steps.push(step);
     firstChanges.push(timing ? [timing] : []);
   }
   return { steps, firstChanges };

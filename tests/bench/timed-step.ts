@@ -8,6 +8,12 @@ export interface Timing {
   readonly pageCpuMs: number;
 }
 
+export interface Visit {
+  readonly megabits?: number;
+  /** Saves the offline copy, as a first visit does. That goes on for seconds, so close the page before another book's turn. */
+  readonly savesBook?: boolean;
+}
+
 /** How long a reader looks at the picture before the first change. */
 const LOOKING_MS = 2_000;
 const LATENCY_MS = 40;
@@ -26,12 +32,15 @@ export class TimedStep {
   }
 
   /** Opens the page with an empty cache. */
-  static async open(browser: Browser, address: string, megabits?: number): Promise<TimedStep> {
+  static async open(
+    browser: Browser,
+    address: string,
+    { megabits, savesBook }: Visit = {},
+  ): Promise<TimedStep> {
     const page = await browser.newPage({
       viewport: { width: 1440, height: 900 },
       reducedMotion: 'reduce',
-      // One book's offline copy would be saved during the other book's turn.
-      serviceWorkers: 'block',
+      serviceWorkers: savesBook ? 'allow' : 'block',
     });
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Performance.enable');
