@@ -41,6 +41,10 @@ const homes: Readonly<Record<string, string>> = {
   Scene: 'src/browser/pictures/close-ups/scene.ts',
   Moment: 'src/browser/state/run/run.ts',
   Verdict: 'src/engine/plugin-api/scheduling/framework.ts',
+  Answer: 'src/explain/why/answer.ts',
+  Cause: 'src/explain/why/causes/cause.ts',
+  Outcome: 'src/explain/story/outcome.ts',
+  conditionOf: 'src/explain/questions/pod-state.ts',
   nameOf: 'src/explain/questions/run.ts',
 };
 const declaration = new RegExp(

@@ -20,12 +20,12 @@ export const pulse = (share: number): number => 4 * share * (1 - share);
 /** How far the move to a stop has come. The first stop needs no move. */
 export const arrival = (time: number, stop: number): number => between(time, stop - 1, stop);
 
-/** One part of a move, eased. `during(share, 0, 0.6)` and `during(share, 0.6, 1)` happen one after the other. */
-export const during = (share: number, from: number, to: number): number => ease(between(share, from, to));
+/** One part of a move, eased. `eased(share, 0, 0.6)` and `eased(share, 0.6, 1)` happen one after the other. */
+export const eased = (share: number, from: number, to: number): number => ease(between(share, from, to));
 
 /** The value at this time, from one value for each stop. It changes during the part of each move that's given. */
 export function track(time: number, values: readonly number[], from = 0, to = 1): number {
   const stop = clamp(Math.floor(time), 0, values.length - 1);
   const here = values[stop] ?? 0;
-  return mix(here, values[stop + 1] ?? here, during(time - stop, from, to));
+  return mix(here, values[stop + 1] ?? here, eased(time - stop, from, to));
 }

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
 import type { Shot } from '../../../explain/rehearsal/report.ts';
-import { clamp, during, mix } from '../clock/motion.ts';
+import { clamp, eased, mix } from '../clock/motion.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { Text, unbrokenTime } from '../close-ups/kit/text.tsx';
 import { Box } from '../close-ups/kit/things.tsx';
@@ -55,7 +55,7 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
   if (!stop) return null;
   const { fleet } = stop;
   const before = stops[index - 1]?.fleet ?? fleet;
-  const share = during(time - index + 1, 0, MOVE);
+  const share = eased(time - index + 1, 0, MOVE);
   const gone = share < 1 ? before.pods.filter(({ uid }) => !fleet.pods.some((pod) => pod.uid === uid)) : [];
   const podsOn = (node: string | undefined): ComponentChildren =>
     [...gone, ...fleet.pods]

@@ -11,7 +11,7 @@ import { splitAtRepeats } from './repeats.ts';
 /** More lines than this are shown as plain text, because an element for each would take too long. */
 const FITTING_LINES_MAX = 2_000;
 
-export function Answer({ entry }: { readonly entry: CommandEntry }): ComponentChildren {
+export function CommandOutput({ entry }: { readonly entry: CommandEntry }): ComponentChildren {
   const { text, exitCode, signs = [] } = entry.printed.value;
   const element = useRef<HTMLDivElement>(null);
   // The keyboard can only scroll an element that can have the focus.

@@ -6,7 +6,7 @@ import { counted } from '../../base/words/count-words.ts';
 import { WholeWords } from '../../pictures/output/whole-words.tsx';
 import type { Entry, Log } from '../../state/terminal/log.ts';
 import { lastFrame } from '../../state/terminal/watch-frames.ts';
-import { Answer } from './answer.tsx';
+import { CommandOutput } from './answer.tsx';
 
 interface Props {
   readonly log: Log;
@@ -88,7 +88,7 @@ const EntryView = ({ entry }: { readonly entry: Entry }): ComponentChildren =>
       <div class="command">
         <WholeWords text={`${entry.sign} ${entry.line}`} />
       </div>
-      <Answer entry={entry} />
+      <CommandOutput entry={entry} />
     </div>
   );
 

@@ -1,6 +1,6 @@
 /** The busy day's drawing: each Pod travels along its row through two checks, and leaves their answers behind. */
 import type { ComponentChildren } from 'preact';
-import { arrival, between, during, mix } from '../../../clock/motion.ts';
+import { arrival, between, eased, mix } from '../../../clock/motion.ts';
 import { Process } from '../../../shapes/process.tsx';
 import { HEIGHT, WIDE } from '../../close-up.ts';
 import { Openable } from '../../kit/openable.tsx';
@@ -83,7 +83,7 @@ export function DayDrawing({
       )}
       {day.rows.map((row, index) => {
         const delay = (0.4 * index) / day.rows.length;
-        const shareOf = (stop: number): number => during(arrival(time, stop), delay, delay + 0.6);
+        const shareOf = (stop: number): number => eased(arrival(time, stop), delay, delay + 0.6);
         return (
           <At key={index} spot={[0, HEADER + (index + 0.5) * ROW]}>
             <Openable subject={row.pod} label={summaryOf(row)} isFirst={index === 0}>

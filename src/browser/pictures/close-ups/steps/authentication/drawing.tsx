@@ -1,6 +1,6 @@
 /** Step 5's drawing: the credentials on top, the API server's gate that checks them, and the badge that it prints. */
 import type { ComponentChildren } from 'preact';
-import { during, mix, pulse } from '../../../clock/motion.ts';
+import { eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { ApiServer } from '../../kit/components.tsx';
@@ -21,8 +21,8 @@ const GROUPS_MAX = 3;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { certificate, token, user } = facts;
-  const inserted = during(progress('Signature'), 0, 0.45);
-  const printed = during(progress(user ? 'Groups' : 'Name'), 0, 0.4);
+  const inserted = eased(progress('Signature'), 0, 0.45);
+  const printed = eased(progress(user ? 'Groups' : 'Name'), 0, 0.4);
   // Everything moves up to make room for the badge.
   const lowered = 60 * (1 - printed);
   const cardsTop = CARDS_TOP + lowered * inserted;
@@ -40,7 +40,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <CertificateCard certificate={certificate} />
       </At>
       <At spot={[TICKET_X, cardsTop]}>
-        <Ticket token={token} checked={during(progress('Token'), 0, 0.6)} />
+        <Ticket token={token} checked={eased(progress('Token'), 0, 0.6)} />
       </At>
       <At spot={[0, machineTop]}>
         <Front />
@@ -115,10 +115,10 @@ const Front = (): ComponentChildren => (
 
 /** A copy of the CA's seal slides over the certificate's, and back. Then the token gets its turn, or a shutter. */
 function Checks({ facts: { certificate, token }, progress }: PartProps): ComponentChildren {
-  const compared = certificate ? during(progress('Signature'), 0.45, 0.9) : 0;
+  const compared = certificate ? eased(progress('Signature'), 0.45, 0.9) : 0;
   const isGenuine = certificate?.verdict !== 'unknown authority';
-  const shut = token === 'not checked' ? during(progress('Token'), 0, 0.8) : 0;
-  const judged = during(progress('Signature'), 0.8, 1);
+  const shut = token === 'not checked' ? eased(progress('Token'), 0, 0.8) : 0;
+  const judged = eased(progress('Signature'), 0.8, 1);
   return (
     <g data-tone="server">
       <At spot={[mix(8, CERTIFICATE_X - 14, pulse(compared)), WINDOWS]} opacity={0.8}>
@@ -142,7 +142,7 @@ function Checks({ facts: { certificate, token }, progress }: PartProps): Compone
       </At>
       {(token === 'valid' || token === 'invalid') && (
         <At spot={[TICKET_X + 22, WINDOWS + 26]}>
-          <PassOrFail isGood={token === 'valid'} shown={during(progress('Token'), 0.6, 1)} />
+          <PassOrFail isGood={token === 'valid'} shown={eased(progress('Token'), 0.6, 1)} />
         </At>
       )}
     </g>
@@ -176,7 +176,7 @@ function Identity({ facts: { certificate, token, user }, progress }: PartProps):
   const ticket: Spot = [TICKET_X - 70, CARDS_TOP + ROWS.name];
   const onCard = (row: number): Spot => [CERTIFICATE_X, CARDS_TOP + row];
   const source = isByCertificate ? onCard(ROWS.name) : token === 'valid' ? ticket : machine;
-  const named = during(progress('Name'), 0, 1);
+  const named = eased(progress('Name'), 0, 1);
   const { groups } = user;
   const shown = groups.length > GROUPS_MAX ? [...groups.slice(0, 1), '…', ...groups.slice(-1)] : groups;
   const pitch = shown.length < GROUPS_MAX ? 28 : 24;
@@ -197,7 +197,7 @@ function Identity({ facts: { certificate, token, user }, progress }: PartProps):
       </At>
       {shown.map((group, row) => {
         const isSent = isByCertificate && certificate.organizations.includes(group);
-        const flown = isSent ? during(progress('Groups'), 0.35, 0.75) : during(progress('Groups'), 0.65, 1);
+        const flown = isSent ? eased(progress('Groups'), 0.35, 0.75) : eased(progress('Groups'), 0.65, 1);
         const y = BADGE.top + BADGE.height - 18 - (shown.length - 1 - row) * pitch - (pitch - 24);
         return (
           <At

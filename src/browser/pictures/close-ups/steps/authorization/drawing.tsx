@@ -1,6 +1,6 @@
 /** Step 6's drawing: the API server's objects at the back, a wall of doors, and the askers in front. */
 import type { ComponentChildren } from 'preact';
-import { between, during, pop } from '../../../clock/motion.ts';
+import { between, eased, pop } from '../../../clock/motion.ts';
 import { Line, repeated } from '../../../shapes/block.tsx';
 import { Document, Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
@@ -89,7 +89,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           </At>
         ))}
       {kubelet && progress('Kubelet') > 0 && (
-        <At spot={thrown(podSpot, podCopy, during(progress('Kubelet'), 0, 0.25))}>
+        <At spot={thrown(podSpot, podCopy, eased(progress('Kubelet'), 0, 0.25))}>
           <Document bars={NEW_POD} isCopy />
           <Text y={13} tone="kubectl" isBold>
             Pod
@@ -110,7 +110,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
               [fetch.home, FLOOR - 8],
               [podCopy[0] + 45, FLOOR - 12],
             ],
-            during(progress('Secret'), 0, 1),
+            eased(progress('Secret'), 0, 1),
           )}
           scale={0.8}
         >
@@ -135,7 +135,7 @@ const Wall = ({ width }: { width: number }): ComponentChildren => (
 
 /** The door that says yes opens when the request gets there, and closes for the next one. */
 const opening = (trip: Trip | undefined, door: number): number =>
-  trip?.question.answers[door]?.decision === 'Allow' ? during(trip.shares[2], 0, 0.25) * (1 - trip.faded) : 0;
+  trip?.question.answers[door]?.decision === 'Allow' ? eased(trip.shares[2], 0, 0.25) * (1 - trip.faded) : 0;
 
 /** The authorizers answer one after another. A gray dash means “no opinion.” */
 function Reply({ trip, door }: { trip: Trip; door: number }): ComponentChildren {
@@ -209,7 +209,7 @@ function Request({ trip, isPod }: { trip: Trip; isPod: boolean }): ComponentChil
       )}
       {!isAllowed && (
         <At spot={isPod ? [0, -10] : [0, -34]}>
-          <Stamp tone="bad" shown={during(third, 0, 0.6)}>
+          <Stamp tone="bad" shown={eased(third, 0, 0.6)}>
             {deciderOf(question)?.decision === 'Error' ? '500' : '403'}
           </Stamp>
         </At>

@@ -1,5 +1,5 @@
 /** Where things are in step 6's drawing, and how far each request has come. */
-import { between, during } from '../../../clock/motion.ts';
+import { between, eased } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { type Spot, slot } from '../../kit/place.tsx';
 import { deciderOf, type Facts, type Question } from './facts.ts';
@@ -86,7 +86,7 @@ export function planOf({ facts: { asked, create, kubelet }, progress, width }: D
   const trips = [
     create && tripOf(create, thirds(progress('Pod')), between(progress('Kubelet') + ask, 0, 0.3)),
     kubelet && tripOf(kubelet, thirds(between(progress('Kubelet'), 0.25, 1)), between(ask, 0, 0.3)),
-    tripOf(asked, [during(ask, 0.2, 1), between(answer, 0, 0.6), between(answer, 0.6, 1)], 0),
+    tripOf(asked, [eased(ask, 0.2, 1), between(answer, 0, 0.6), between(answer, 0.6, 1)], 0),
   ].filter((trip) => !!trip);
   return { doors, podSpot, secretSpot, trips };
 }

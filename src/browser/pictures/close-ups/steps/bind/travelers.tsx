@@ -1,6 +1,6 @@
 /** What moves in step 15: a Pod, its request in each bin, and its binding. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop, track } from '../../../clock/motion.ts';
+import { between, eased, mix, pop, track } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Slip } from '../../../shapes/document.tsx';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
@@ -50,13 +50,13 @@ export function InList({ layout, attempt }: AttemptProps): ComponentChildren {
   if (!fits && (attempt.node !== undefined || !lacksCpu(attempt))) return null;
   const below = listedBefore(attempt, facts);
   const share = shareOf(layout, attempt, fits ? 'Assume' : 'Refuse');
-  const gone = during(undoneOf(layout, attempt), 0.4, 0.8);
+  const gone = eased(undoneOf(layout, attempt), 0.4, 0.8);
   const level = Math.min(levelOf(below, facts), BIN_HEIGHT);
   const height = Math.min(blockHeightOf(attempt, facts), MOST_HEIGHT - level);
-  const drop = (1 - during(share, 0.55, 0.8)) * Math.max(0, BIN_HEIGHT - level - height / 2);
+  const drop = (1 - eased(share, 0.55, 0.8)) * Math.max(0, BIN_HEIGHT - level - height / 2);
   const isRefused = !fits && share > 0.8;
   return (
-    <At spot={[listX, BOTTOM - level - drop - 40 * gone]} scale={during(share, 0.4, 0.6)} opacity={1 - gone}>
+    <At spot={[listX, BOTTOM - level - drop - 40 * gone]} scale={eased(share, 0.4, 0.6)} opacity={1 - gone}>
       <Request
         attempt={attempt}
         at={attempt.decided}
@@ -67,7 +67,7 @@ export function InList({ layout, attempt }: AttemptProps): ComponentChildren {
       />
       {fits && isRetry(attempt, facts) && (
         <At spot={[0, -height - 12]}>
-          <Stamp tone="quiet" shown={during(share, 0.8, 1)}>
+          <Stamp tone="quiet" shown={eased(share, 0.8, 1)}>
             retry
           </Stamp>
         </At>
@@ -80,7 +80,7 @@ export function InList({ layout, attempt }: AttemptProps): ComponentChildren {
             width={1.5}
           />
           <At spot={[binWidth / 2 - 8, 2 - height]}>
-            <PassOrFail isGood={false} shown={during(share, 0.8, 1)} />
+            <PassOrFail isGood={false} shown={eased(share, 0.8, 1)} />
           </At>
         </>
       )}
@@ -97,7 +97,7 @@ export function InEtcd({ layout, attempt }: AttemptProps): ComponentChildren {
     (other) => other.storedNode === storedNode && (other.stored ?? 0) < stored,
   );
   const storing = shareOf(layout, attempt, 'Store');
-  const [written, share] = [during(storing, 0.4, 0.7), during(storing, 0.7, 1)];
+  const [written, share] = [eased(storing, 0.4, 0.7), eased(storing, 0.7, 1)];
   const home: Spot = [etcdX, BOTTOM - levelOf(below, facts)];
   return (
     <>
@@ -139,7 +139,7 @@ export function Binding({ layout, attempt }: AttemptProps): ComponentChildren {
     <At
       spot={[x, road[0][1]]}
       scale={pop(between(shareOf(layout, attempt, 'Assume'), 0.8, 1))}
-      opacity={1 - during(replaced, 0.3, 0.6)}
+      opacity={1 - eased(replaced, 0.3, 0.6)}
     >
       <Box
         tone={failed > 0.1 ? 'bad' : 'scheduler'}
@@ -153,8 +153,8 @@ export function Binding({ layout, attempt }: AttemptProps): ComponentChildren {
         {words}
       </Text>
       <At spot={[width / 2 + 3, -11]}>
-        <PassOrFail isGood={false} shown={during(failed, 0.1, 0.4)} />
-        <PassOrFail isGood shown={during(shareOf(layout, attempt, 'Store'), 0.7, 0.9)} />
+        <PassOrFail isGood={false} shown={eased(failed, 0.1, 0.4)} />
+        <PassOrFail isGood shown={eased(shareOf(layout, attempt, 'Store'), 0.7, 0.9)} />
       </At>
     </At>
   );
@@ -180,11 +180,11 @@ export function WaitingPod({
   const rim: Spot = [listX, (attempt.node ?? facts.node) === facts.node ? BOTTOM - BIN_HEIGHT + 30 : -10];
   const share = shareOf(layout, attempt, attempt.node ? 'Assume' : 'Refuse');
   const back =
-    attempt.node || lacksCpu(attempt) ? during(undoneOf(layout, attempt), 0.5, 1) : during(share, 0.8, 1);
+    attempt.node || lacksCpu(attempt) ? eased(undoneOf(layout, attempt), 0.5, 1) : eased(share, 0.8, 1);
   const isCreated = [0, ...moments.map(({ at }) => at)].map((at) => Number(attempt.created <= at));
-  const start = attempt === facts.attempts[0] ? roof : thrown(queue, roof, during(share, 0, 0.2));
-  const spot = back > 0 ? thrown(rim, queue, back, 20) : thrown(start, rim, during(share, 0.25, 0.55), 50);
-  const size = back > 0 ? back : track(time, isCreated, 0, 0.1) * (1 - during(share, 0.45, 0.6));
+  const start = attempt === facts.attempts[0] ? roof : thrown(queue, roof, eased(share, 0, 0.2));
+  const spot = back > 0 ? thrown(rim, queue, back, 20) : thrown(start, rim, eased(share, 0.25, 0.55), 50);
+  const size = back > 0 ? back : track(time, isCreated, 0, 0.1) * (1 - eased(share, 0.45, 0.6));
   return (
     <At spot={spot} scale={size}>
       <At scale={0.8}>
@@ -194,7 +194,7 @@ export function WaitingPod({
         {labelOf(pod)}
       </Text>
       <At spot={[16, -4]}>
-        <PassOrFail isGood={false} shown={attempt.node ? during(back, 0.8, 1) : 0} />
+        <PassOrFail isGood={false} shown={attempt.node ? eased(back, 0.8, 1) : 0} />
       </At>
     </At>
   );

@@ -1,6 +1,6 @@
 /** Step 18's drawing: a plugin carries a cable and an address to the Pod's tray. Later, a packet takes the same way. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop } from '../../../clock/motion.ts';
+import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
@@ -32,12 +32,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const [nodeWidth, podWidth] = [width * 0.36, width * 0.54];
   const [nodeX, podX] = [width * 0.2, width * 0.71];
   const [laying, addressing, sending] = [progress('Cable'), progress('Address'), progress('Send')];
-  const laid = during(laying, 0.2, 1) * (failure ? 0.5 : 1);
+  const laid = eased(laying, 0.2, 1) * (failure ? 0.5 : 1);
   const unplugged = packet?.isPluggedIn === false ? dropped(between(sending, 0, 0.4)) : 0;
   const way = cableBetween([nodeX, SOCKET_Y], [podX, SOCKET_Y], unplugged);
   const deck: Spot = [nodeX, DECK_Y];
   const label: Spot = [podX, TRAYS_Y - 122];
-  const [fetched, brought] = [during(addressing, 0, 0.35), during(addressing, 0.4, 0.75)];
+  const [fetched, brought] = [eased(addressing, 0, 0.35), eased(addressing, 0.4, 0.75)];
   const address = thrown(deck, label, brought, 20);
   const tip = way[Math.round(laid * (way.length - 1))] ?? deck;
   const plugin = thrown(
@@ -53,10 +53,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Deck />
         </At>
       )}
-      <At opacity={1 - during(laying, 0.2, 1)}>
+      <At opacity={1 - eased(laying, 0.2, 1)}>
         <Wire way={way} tone="quiet" isDashed />
       </At>
-      <At spot={label} opacity={1 - during(addressing, 0.4, 0.6)}>
+      <At spot={label} opacity={1 - eased(addressing, 0.4, 0.6)}>
         <Tag tone="quiet">no address</Tag>
       </At>
       <Cable way={way} laid={laid} />
@@ -73,28 +73,28 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Socket />
         <Tray name="Pod’s network" width={podWidth} height={122} isPale />
         <Residents facts={facts} started={progress('Start')} />
-        <At spot={[22, 20]} opacity={during(addressing, 0.1, 0.3)}>
+        <At spot={[22, 20]} opacity={eased(addressing, 0.1, 0.3)}>
           <Text anchor="start" tone="runtime" isCode>
             {cable?.podEnd ?? ''}
           </Text>
         </At>
       </At>
-      <At opacity={during(addressing, 0.7, 0.85)}>
+      <At opacity={eased(addressing, 0.7, 0.85)}>
         <Wire way={[label, [podX + podWidth / 2 - 3, label[1]]]} tone="runtime" />
         <Wire way={[label, [podX - podWidth / 2 + 3, label[1]]]} tone="runtime" />
       </At>
       {cable && (
-        <At spot={address} scale={mix(1, 1.25, brought)} opacity={during(addressing, 0, 0.2)}>
+        <At spot={address} scale={mix(1, 1.25, brought)} opacity={eased(addressing, 0, 0.2)}>
           <Tag tone="runtime" isCode>
             {cable.address}
           </Tag>
         </At>
       )}
-      <At spot={plugin} scale={pop(between(laying, 0, 0.2))} opacity={1 - during(addressing, 0.8, 1)}>
+      <At spot={plugin} scale={pop(between(laying, 0, 0.2))} opacity={1 - eased(addressing, 0.8, 1)}>
         <Ball tone={failure && laying > 0.9 ? 'bad' : 'runtime'} radius={PLUGIN_RADIUS} name="plugin" />
       </At>
       {failure && (
-        <At spot={[width / 2, 80]} opacity={during(laying, 0.85, 1)}>
+        <At spot={[width / 2, 80]} opacity={eased(laying, 0.85, 1)}>
           <Reason width={width - 16}>{failure.message}</Reason>
         </At>
       )}
@@ -179,9 +179,9 @@ function Trip({ packet, way, ends: [nodeX, podX], sent, answered }: TripProps): 
   const trip: Spot[] = isPluggedIn
     ? [sender, ...way, ...last]
     : [sender, [nodeX, SOCKET_Y], [nodeX - 14, 318]];
-  const back = during(answered, 0.1, 0.85);
+  const back = eased(answered, 0.1, 0.85);
   const isGood = outcome === 'answered';
-  const out = during(sent, isPluggedIn ? 0.15 : 0.4, 0.95);
+  const out = eased(sent, isPluggedIn ? 0.15 : 0.4, 0.95);
   return (
     <>
       <At spot={along(trip, out - back)} turn={isPluggedIn ? 0 : -25 * out} opacity={between(sent, 0.1, 0.2)}>

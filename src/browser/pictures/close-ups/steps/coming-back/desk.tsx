@@ -1,6 +1,6 @@
 /** The inside of the loop, where the controller lays out what it has read. A dashed red place stayed empty. */
 import type { ComponentChildren } from 'preact';
-import { during } from '../../../clock/motion.ts';
+import { eased } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
@@ -42,22 +42,22 @@ interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
 export function Desk({ facts, progress, roof, bars, newBars }: Props): ComponentChildren {
   const { count, failure, next } = facts;
   const read = Math.max(progress('Count'), progress('Read'));
-  const again = during(progress('Again'), 0.65, 0.95);
+  const again = eased(progress('Again'), 0.65, 0.95);
   const places = placesOf(facts);
   const later = next ? placesOf(next) : places;
   const found = (again > 0.9 ? next?.count : count)?.found.length;
   if (failure)
     return (
-      <At spot={thrown(roof, [roof[0], 222], during(read, 0.3, 0.8))} opacity={during(read, 0.3, 0.6)}>
+      <At spot={thrown(roof, [roof[0], 222], eased(read, 0.3, 0.8))} opacity={eased(read, 0.3, 0.6)}>
         <Reason width={300}>{failure.error}</Reason>
       </At>
     );
   return (
-    <At opacity={during(read, 0.2, 0.4)}>
+    <At opacity={eased(read, 0.2, 0.4)}>
       {places.map(({ isFilled, isExtra, name }, index) => {
         const spot: Spot = [roof[0] + (index - (places.length - 1) / 2) * (count ? 54 : 90), FLOOR];
         const isFilledLater = later[index]?.isFilled ?? false;
-        const arrived = isFilled ? during(read, 0.4, 0.8) : isFilledLater ? again : 0;
+        const arrived = isFilled ? eased(read, 0.4, 0.8) : isFilledLater ? again : 0;
         const isWrong = (isExtra || !isFilled) && read > 0.8 && (again < 0.9 || isFilled === isFilledLater);
         return (
           <g key={index}>
@@ -100,7 +100,7 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
             isBold
           >{`wants ${count.wanted}, ${facts.isOwn ? 'has' : 'finds'} ${read > 0.8 ? found : '…'}`}</Text>
           <At spot={[78, 0]} opacity={found === count.wanted ? 1 : 0}>
-            <PassOrFail isGood shown={during(progress('Again'), 0.9, 1)} />
+            <PassOrFail isGood shown={eased(progress('Again'), 0.9, 1)} />
           </At>
         </At>
       )}

@@ -1,6 +1,6 @@
 /** Step 26's drawing: the API server's objects on top, the controller at the bottom, and the loop through both. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Document, Slip } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -49,7 +49,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   const writes = placed.filter(({ item }) => item.write);
   /** Several things on one way keep their distance. */
   const staggered = (share: number, index: number, end: number): number =>
-    during(share, 0.07 * index, end - 0.2 + 0.05 * index);
+    eased(share, 0.07 * index, end - 0.2 + 0.05 * index);
 
   return (
     <>
@@ -90,7 +90,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
             label={facts.label}
             room={index === 0 ? room + 16 : room}
             changed={changed}
-            written={during(written, 0.85, 1)}
+            written={eased(written, 0.85, 1)}
           />
         </At>
       ))}
@@ -98,7 +98,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         <Tower
           tone={tone}
           isStopped={wasStopped && changed > 0 && watched === 0}
-          awake={during(watched, 0.7, 1) - during(written, 0, 0.4) + pulse(between(again, 0.4, 1))}
+          awake={eased(watched, 0.7, 1) - eased(written, 0, 0.4) + pulse(between(again, 0.4, 1))}
         />
       </At>
       <Text x={roof[0]} y={328} tone={tone} width={200} isBold>
@@ -122,8 +122,8 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
           </Traveler>
         ))}
       <At
-        spot={thrown([roof[0] + 44, 232], roof, during(read, 0, 0.3) - during(progress('Retry'), 0, 1))}
-        opacity={during(watched, 0.75, 1) - during(read, 0.2, 0.35) + during(progress('Retry'), 0, 0.3)}
+        spot={thrown([roof[0] + 44, 232], roof, eased(read, 0, 0.3) - eased(progress('Retry'), 0, 1))}
+        opacity={eased(watched, 0.75, 1) - eased(read, 0.2, 0.35) + eased(progress('Retry'), 0, 0.3)}
       >
         <Tag tone={tone} width={140}>
           {subject.name}
@@ -151,11 +151,11 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         </g>
       ))}
       <At
-        spot={along(road, 0.85 * during(written, 0, 0.8))}
-        opacity={refused > 0 ? during(written, 0, 0.1) : 0}
+        spot={along(road, 0.85 * eased(written, 0, 0.8))}
+        opacity={refused > 0 ? eased(written, 0, 0.1) : 0}
       >
         <Slip tone={tone} />
-        <PassOrFail isGood={false} shown={during(written, 0.8, 1)} />
+        <PassOrFail isGood={false} shown={eased(written, 0.8, 1)} />
       </At>
     </>
   );
@@ -206,9 +206,9 @@ function Stored({ item, title, bars, label, room, written, ...props }: StoredPro
   const { earlier, change = earlier, write } = item;
   const changed = earlier ? 1 : props.changed;
   const appeared =
-    write === 'created' ? Math.min(1, 20 * written) : change === 'new' ? during(changed, 0, 0.7) : 1;
-  const removed = isDeleted(item) ? during(changed, 0.2, 0.9) : write === 'deleted' ? written : 0;
-  const moved = change === 'relabeled' ? during(changed, 0.2, 0.9) : 0;
+    write === 'created' ? Math.min(1, 20 * written) : change === 'new' ? eased(changed, 0, 0.7) : 1;
+  const removed = isDeleted(item) ? eased(changed, 0.2, 0.9) : write === 'deleted' ? written : 0;
+  const moved = change === 'relabeled' ? eased(changed, 0.2, 0.9) : 0;
   const isWritten = write !== undefined && written > 0 && change !== 'relabeled';
   const note = isWritten
     ? write

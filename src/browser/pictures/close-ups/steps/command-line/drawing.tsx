@@ -1,6 +1,6 @@
 /** Step 1's drawing: the command, the template below it, and a thread from each word to the lines that it fills. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix } from '../../../clock/motion.ts';
+import { between, eased, mix } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { ApiServer } from '../../kit/components.tsx';
@@ -48,7 +48,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     const bend =
       y + terminalHeight - source.row * TERMINAL_PITCH - 14 + 3 * Math.max(0, 2 - typed.indexOf(source));
     const way: Spot[] = [[x - 21, y], [x - 21, bend], [lane, bend], [lane, to[1]], to];
-    const flown = during(progress(stopOf(word)), 0.4 * order, 0.7 + 0.4 * order);
+    const flown = eased(progress(stopOf(word)), 0.4 * order, 0.7 + 0.4 * order);
     return [{ index, filled, to, way, flown, tone: toneOf(word) }];
   });
 
@@ -132,7 +132,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 /** The finished Pod leaves the sheet for the API server. */
 function Delivery(props: { facts: Facts; sent: number; from: number; to: number }): ComponentChildren {
   const { facts, sent, from, to } = props;
-  const flown = facts.isSent ? during(sent, 0.2, 1) : 0;
+  const flown = facts.isSent ? eased(sent, 0.2, 1) : 0;
   const bars = facts.lines
     .slice(0, 14)
     .map(({ path }) => (facts.words.some(({ paths }) => paths.includes(path)) ? 'reader' : 'kubectl'));
@@ -147,7 +147,7 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
         </Text>
         {!facts.isSent && (
           <At spot={[-30, -30]}>
-            <PassOrFail isGood={false} shown={during(sent, 0.5, 1)} />
+            <PassOrFail isGood={false} shown={eased(sent, 0.5, 1)} />
           </At>
         )}
       </At>

@@ -1,6 +1,6 @@
 /** Step 20's drawing: chips drop from the image into two slots, and the Pod's chips knock them out again. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop } from '../../../clock/motion.ts';
+import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
@@ -63,15 +63,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   if (facts.configError)
     return (
       <>
-        <Hopper slots={columns} width={width} result={facts.result} printed={during(written, 0, 1)} />
+        <Hopper slots={columns} width={width} result={facts.result} printed={eased(written, 0, 1)} />
         <Refusal message={facts.configError} width={width} shown={progress('Error')} />
       </>
     );
-  const arrived = during(pod, 0, 0.25);
+  const arrived = eased(pod, 0, 0.25);
   const imageY = mix(24, IMAGE_Y, arrived);
   return (
     <>
-      <Hopper slots={columns} width={width} result={facts.result} printed={during(written, 0, 1)} />
+      <Hopper slots={columns} width={width} result={facts.result} printed={eased(written, 0, 1)} />
       <At spot={[0, mix(-SOURCE_HEIGHT, POD_Y, arrived)]} opacity={arrived}>
         <At spot={[MARGIN, 0]}>
           <Sheet width={inner} height={SOURCE_HEIGHT} isCopy />
@@ -223,7 +223,7 @@ const Refusal = ({
         <PassOrFail isGood={false} shown={between(shown, 0.3, 0.7)} />
       </At>
     </At>
-    <At spot={[width / 2 + 54, 150]} opacity={during(shown, 0.5, 1)}>
+    <At spot={[width / 2 + 54, 150]} opacity={eased(shown, 0.5, 1)}>
       <Reason width={width - 128}>{message}</Reason>
     </At>
   </>

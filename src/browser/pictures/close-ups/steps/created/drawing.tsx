@@ -1,6 +1,6 @@
 /** Step 11's drawing: a small piece of the world, and the record close up. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
 import { Block } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { Process } from '../../../shapes/process.tsx';
@@ -32,7 +32,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   ];
   const [sent, answered, deciding] = [
     progress('Record'),
-    during(progress('Answer'), 0, 1),
+    eased(progress('Answer'), 0, 1),
     progress('Scheduler'),
   ];
   const node = (bound ?? stored)?.node;
@@ -40,7 +40,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const toKubelet = node && !isKubeletStopped ? between(progress('Kubelet'), 0, 0.7) : 0;
   const [binding, report] = [bound ? between(deciding, 0.5, 1) : 0, progress('Status')];
   const started = startedAt === undefined ? 0 : between(progress('Kubelet'), 0.72, 1);
-  const [disk, grown] = [onScreen(etcd, 0, -32), during(sent, 0.86, 1)];
+  const [disk, grown] = [onScreen(etcd, 0, -32), eased(sent, 0.86, 1)];
   const record: Spot = [isWide ? disk[0] - RECORD.width - 44 : width - RECORD.width - 5, 7];
   const ball = shifted(kubelet.at, 72, 6);
 
@@ -50,7 +50,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       ? road.at(share / 0.45)
       : share < 0.55
         ? mixPoints(road.at(1), toEtcd.at(0), between(share, 0.45, 0.55))
-        : shifted(toEtcd.at(between(share, 0.55, 0.9)), 0, 0, 50 * during(share, 0.7, 0.9));
+        : shifted(toEtcd.at(between(share, 0.55, 0.9)), 0, 0, 50 * eased(share, 0.7, 0.9));
   const status = reported?.reason ?? reported?.phase;
   const writes = [
     ['scheduler', scheduler, binding, node],
@@ -84,7 +84,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Disks />
         </g>
         <g transform={facing(scheduler.at)}>
-          <Tower tone="scheduler" awake={during(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
+          <Tower tone="scheduler" awake={eased(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
         </g>
         <Pipe way={scheduler.pipe} tone="scheduler" lit={between(toScheduler, 0, 0.7)} />
         <Copy arm={scheduler} share={toScheduler} />
@@ -95,7 +95,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Process tone="good" radius={22} />
         </g>
         <g transform={facing(kubelet.at)}>
-          <Tower tone="kubelet" awake={during(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
+          <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
         </g>
         <Copy arm={kubelet} share={toKubelet} />
         <g
@@ -176,11 +176,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 
 /** It rides along a pipe, and hops onto the watcher's roof. */
 function Copy({ arm: { pipe, at }, share }: { arm: Arm; share: number }): ComponentChildren {
-  const hop = during(share, 0.65, 1);
+  const hop = eased(share, 0.65, 1);
   const place = shifted(mixPoints(pipe.at(share / 0.7), shifted(at, 0, 0, ROOF), hop), 0, 0, 24 * pulse(hop));
   return (
     share > 0 && (
-      <g transform={facing(place, 0.8 * during(share, 0, 0.15))}>
+      <g transform={facing(place, 0.8 * eased(share, 0, 0.15))}>
         <Document bars={POD_BARS} isCopy />
       </g>
     )

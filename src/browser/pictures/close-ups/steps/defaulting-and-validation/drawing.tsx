@@ -1,6 +1,6 @@
 /** Step 8's drawing: the form, the API server that fills it in, and then the scheduler that takes its requests to a node. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { ApiServer } from '../../kit/components.tsx';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
@@ -19,7 +19,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const side = (left + formWidth + width) / 2;
   const [checked, placed] = [progress('Check'), progress('Node')];
   const error = errorOf(facts);
-  const failed = error === undefined ? 0 : during(checked + progress('Read'), 0.4, 0.9);
+  const failed = error === undefined ? 0 : eased(checked + progress('Read'), 0.4, 0.9);
   const [roof, lid]: [Spot, Spot] = [
     [side, 56],
     [side, 222],
@@ -27,7 +27,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const share = (resource: Resource): number =>
     node ? (requests[resource]?.value ?? 0) / (node[resource] || 1) : 0;
   const handedOver = between(placed, 0, 0.2);
-  const [up, down] = [during(placed, 0, 0.4), during(placed, 0.5, 0.85)];
+  const [up, down] = [eased(placed, 0, 0.4), eased(placed, 0.5, 0.85)];
 
   return (
     <>
@@ -67,12 +67,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Form facts={facts} progress={progress} width={formWidth} />
         <At spot={[formWidth - 30, 15]}>
           {qosClass && (
-            <Stamp tone="server" shown={during(progress('Class'), 0.1, 0.9)}>
+            <Stamp tone="server" shown={eased(progress('Class'), 0.1, 0.9)}>
               {qosClass}
             </Stamp>
           )}
           {!mistakes && (
-            <Stamp tone="bad" shown={during(progress('Admission'), 0.5, 1)}>
+            <Stamp tone="bad" shown={eased(progress('Admission'), 0.5, 1)}>
               rejected
             </Stamp>
           )}

@@ -1,6 +1,6 @@
 /** The Pod as a form: four large blanks for its limits and requests, and a line for each other default. */
 import type { ComponentChildren } from 'preact';
-import { between, during, pop, pulse } from '../../../clock/motion.ts';
+import { between, eased, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -97,7 +97,7 @@ function shownOf(amount: Amount | undefined, progress: Props['progress']): numbe
   if (!amount) return 0;
   return amount.origin === 'sent'
     ? 1
-    : during(progress(amount.origin === 'copied' ? 'Copy' : 'Admission'), 0, 0.9);
+    : eased(progress(amount.origin === 'copied' ? 'Copy' : 'Admission'), 0, 0.9);
 }
 
 /** A resource's limit and request. A copied request slides down from the limit, and leaves an arrow. */

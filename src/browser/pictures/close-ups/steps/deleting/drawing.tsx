@@ -1,6 +1,6 @@
 /** Step 25's drawing: the stored Pod and its kubelet are on the left, and the container is on the right. */
 import type { ComponentChildren } from 'preact';
-import { between, during, pulse } from '../../../clock/motion.ts';
+import { between, eased, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document, Slip } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
@@ -46,7 +46,7 @@ interface ContainerdProps extends Pick<DrawingProps<Facts>, 'progress'> {
 
 /** It's busy from the kubelet's call until the container has ended. */
 function Containerd({ progress, spot, kubelet }: ContainerdProps): ComponentChildren {
-  const called = during(progress('Hook'), 0.6, 1);
+  const called = eased(progress('Hook'), 0.6, 1);
   const way: Spot[] = [
     [kubelet, 222],
     [spot[0], 222],
@@ -77,12 +77,12 @@ function StoredPod({
   const [marked, seen, removal] = [progress('Delete'), progress('Hook'), progress('Remove')];
   const pod: Spot = [x, 170];
   const roof: Spot = [x, FLOOR - 62];
-  const gone = goneAt === undefined ? 0 : during(removal, 0.55, 0.9);
+  const gone = goneAt === undefined ? 0 : eased(removal, 0.55, 0.9);
   return (
     <>
       <Wire way={[pod, roof]} tone="kubelet" width={7} isPale />
       <At spot={[x, FLOOR - 12]} scale={0.62}>
-        <Tower tone="kubelet" awake={during(seen, 0.2, 0.4) - during(removal, 0.3, 0.6)} />
+        <Tower tone="kubelet" awake={eased(seen, 0.2, 0.4) - eased(removal, 0.3, 0.6)} />
       </At>
       <Text x={x} y={80} tone="server" isBold>
         Pod
@@ -103,7 +103,7 @@ function StoredPod({
         <At scale={1.5}>
           <Document bars={POD} />
         </At>
-        <At spot={[0, -36]} turn={-9} scale={2 - during(marked, 0, 0.3)} opacity={during(marked, 0, 0.3)}>
+        <At spot={[0, -36]} turn={-9} scale={2 - eased(marked, 0, 0.3)} opacity={eased(marked, 0, 0.3)}>
           <Tag tone="server">Terminating</Tag>
         </At>
         <At
@@ -118,15 +118,15 @@ function StoredPod({
         </At>
       </At>
       <At
-        spot={thrown(pod, roof, during(seen, 0, 0.4))}
+        spot={thrown(pod, roof, eased(seen, 0, 0.4))}
         scale={0.6}
-        opacity={during(seen, 0, 0.1) - during(seen, 0.4, 0.6)}
+        opacity={eased(seen, 0, 0.1) - eased(seen, 0.4, 0.6)}
       >
         <Document bars={POD} isCopy />
       </At>
       <At
-        spot={thrown(roof, pod, during(removal, 0, 0.55))}
-        opacity={isConfirmed ? during(removal, 0, 0.1) - during(removal, 0.55, 0.7) : 0}
+        spot={thrown(roof, pod, eased(removal, 0, 0.55))}
+        opacity={isConfirmed ? eased(removal, 0, 0.1) - eased(removal, 0.55, 0.7) : 0}
       >
         <Slip tone="kubelet" />
       </At>

@@ -1,6 +1,6 @@
 /** The grace period, as a fuse that ends at the weight. What has burned shows what the time was used for. */
 import type { ComponentChildren } from 'preact';
-import { during, mix, pop } from '../../../clock/motion.ts';
+import { eased, mix, pop } from '../../../clock/motion.ts';
 import { Line, repeated } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -27,15 +27,15 @@ export function Fuse({
 }: Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { end: number }): ComponentChildren {
   const { graceSeconds, stop, killedAt, exit, goneAt, endAt, hasPreStop } = facts;
   const xOf = (at: number): number => placeOnFuse(facts, end, at);
-  const laid = during(progress('Delete'), 0.4, 1);
+  const laid = eased(progress('Delete'), 0.4, 1);
   const signaled = stop?.at ?? 0;
-  const hooked = signaled * during(progress('Hook'), 0.4, 1);
+  const hooked = signaled * eased(progress('Hook'), 0.4, 1);
   const now = mix(hooked, killedAt ?? exit?.at ?? goneAt ?? endAt, progress('Wait'));
-  const isOut = during(Math.max(progress('Kill'), progress('Exit'), progress('Remove')), 0, 0.3);
+  const isOut = eased(Math.max(progress('Kill'), progress('Exit'), progress('Remove')), 0, 0.3);
   const isUsed = stop?.effect === 'handled';
   const rope = `M${rounded(end)} ${FUSE_Y}H${rounded(Math.min(end, mix(end, xOf(now), laid)))}`;
   return (
-    <At opacity={during(laid, 0, 0.2)}>
+    <At opacity={eased(laid, 0, 0.2)}>
       <g data-tone="server">
         <Line d={rope} color="var(--solid)" width={7} />
         <Line d={rope} color="var(--tint)" width={3} dashes="1 7" />
@@ -58,7 +58,7 @@ export function Fuse({
       <Text x={end + 24} y={FUSE_Y + 2} anchor="start" tone="server" size={18} isBold>
         {secondsOf(graceSeconds * 1000)}
       </Text>
-      <At spot={[xOf(now), FUSE_Y]} scale={pop(during(laid, 0.8, 1)) * (1 - isOut)} turn={now / 40}>
+      <At spot={[xOf(now), FUSE_Y]} scale={pop(eased(laid, 0.8, 1)) * (1 - isOut)} turn={now / 40}>
         <g data-tone="bad">
           <path d={SPARK} fill="var(--solid)" />
           <circle r="4" fill="#fff" />

@@ -1,6 +1,6 @@
 /** The container's processes, and the two signals. The stop signal bounces off a PID 1 that has no handler. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
@@ -27,11 +27,11 @@ type Props = Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { readonly x: num
 export function Processes({ facts: { stop, exit }, progress, x }: Props): ComponentChildren {
   const [first, ...others] = stop?.processes ?? [];
   const other = others.at(-1);
-  const [signaled, killed, exited] = [progress('Signal'), progress('Kill'), during(progress('Exit'), 0, 0.7)];
+  const [signaled, killed, exited] = [progress('Signal'), progress('Kill'), eased(progress('Exit'), 0, 0.7)];
   const crushed = between(killed, 0.55, 0.7);
   const ended = Math.max(crushed, exited);
   const tone = ended < 0.5 ? 'good' : 'quiet';
-  const shield = stop?.effect === 'dropped' ? during(signaled, HIT - 0.12, HIT) : 0;
+  const shield = stop?.effect === 'dropped' ? eased(signaled, HIT - 0.12, HIT) : 0;
   const struck = pulse(between(signaled, HIT, HIT + 0.15));
   return (
     <>
@@ -64,7 +64,7 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
 
 /** SIGKILL hangs from the end of the fuse. */
 export function Weight({ progress, x }: Props): ComponentChildren {
-  const hung = during(progress('Delete'), 0.3, 0.7);
+  const hung = eased(progress('Delete'), 0.3, 0.7);
   const fallen = between(progress('Kill'), 0.1, 0.7) ** 2;
   const top = mix(FUSE_Y + 26, BASE - 2 * RADIUS * FLAT - WEIGHT_HEIGHT, fallen);
   return (

@@ -1,6 +1,6 @@
 /** Step 10's drawing: the API server, each member's disks, and the Pod's way from one to the next. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
@@ -32,8 +32,8 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
   const from = roofOf(first);
   const door: Spot = [SERVER[0] + 58, SERVER[1] + 14];
-  const sent = leader ? during(progress('Leader'), 0, 0.85) : 0.5 * during(progress('Stuck'), 0, 0.85);
-  const answered = during(progress('Answer'), WAITED, 1);
+  const sent = leader ? eased(progress('Leader'), 0, 0.85) : 0.5 * eased(progress('Stuck'), 0, 0.85);
+  const answered = eased(progress('Answer'), WAITED, 1);
   const words = answer?.error ?? 'stored';
   const noteWidth = Math.min(widthOf(words) + 20, width - 94);
   const noteY = answer?.error ? 38 + LINE_HEIGHT * wrapped(words, noteWidth - 16, 9).length : 42;
@@ -125,12 +125,12 @@ function Crossing({
   const height = 20 + Math.abs(to[0] - from[0]) / 8;
   const spotAt = (share: number): Spot => thrown(from, to, share, height);
   const isPrompt = stopOf(member, facts) === 'Copy' && member.savedAt !== undefined;
-  const tried = during(progress('Copy'), 0, 0.75);
+  const tried = eased(progress('Copy'), 0, 0.75);
   const arrived = isPrompt
     ? tried
     : member.savedAt === undefined
       ? 0
-      : during(progress('Back'), WAITED + 0.05, 0.9);
+      : eased(progress('Back'), WAITED + 0.05, 0.9);
   const fallen = between(progress('Copy'), 0.75, 1);
   const reach = isPrompt ? tried : Math.max(DEAD_END * tried, arrived);
   const above = (share: number): Spot => [spotAt(share)[0], spotAt(share)[1] - 40];

@@ -1,6 +1,6 @@
 /** Step 13's drawing: a shelf for each plugin, the nodes that fall through them, and the scheduler with the Pod. */
 import type { ComponentChildren } from 'preact';
-import { arrival, between, during, mix } from '../../../clock/motion.ts';
+import { arrival, between, eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -29,12 +29,12 @@ function turnAt(depth: number, facts: Facts, time: number, lane?: Lane): Turn {
   if (depth === 0) {
     const own =
       lane && facts.plugins[0]?.isReaders ? share * facts.lanes.length - facts.lanes.indexOf(lane) : share;
-    return { opened: 1, fallen: 1, checked: during(share, 0, 0.3), answered: between(own, 0.1, 1) };
+    return { opened: 1, fallen: 1, checked: eased(share, 0, 0.3), answered: between(own, 0.1, 1) };
   }
   return {
-    opened: during(share, 0, 0.25),
+    opened: eased(share, 0, 0.25),
     fallen: between(share, 0.1, 0.5) ** 2,
-    checked: during(share, 0.5, 0.75),
+    checked: eased(share, 0.5, 0.75),
     answered: between(share, 0.72, 1),
   };
 }

@@ -1,6 +1,6 @@
 /** The FailedScheduling event. Each reason flies in from the node that it's about, and loses the node's name. */
 import type { ComponentChildren } from 'preact';
-import { during } from '../../../clock/motion.ts';
+import { eased } from '../../../clock/motion.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
 import { Box, Sheet } from '../../kit/things.tsx';
@@ -54,14 +54,14 @@ export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProp
   const [left, top] = [spot[0] - width / 2, spot[1] - height];
   return (
     <>
-      <At spot={[left, top + (height + 12) * (1 - during(written, 0, 0.25))]} opacity={written > 0 ? 1 : 0}>
+      <At spot={[left, top + (height + 12) * (1 - eased(written, 0, 0.25))]} opacity={written > 0 ? 1 : 0}>
         <Sheet width={width} height={height} />
         <Text x={10} y={12} anchor="start" color="var(--ink)" isBold>
           {failure ? 'FailedScheduling' : `0/${countNodes(facts)} nodes are available`}
         </Text>
       </At>
       {lines.map(({ text, from }, row) => {
-        const flown = during(written - (0.4 * row) / lines.length, 0.2, 0.6);
+        const flown = eased(written - (0.4 * row) / lines.length, 0.2, 0.6);
         const [x, y] = sourceOf(from[0]);
         const home: Spot = [left + 10, top + 12 + (row + 1) * LINE_HEIGHT];
         const length = Math.min(widthOf(text), width - 16);

@@ -1,6 +1,6 @@
 /** A plugin is a shelf, with a sign at its left end and a trapdoor for each node. */
 import type { ComponentChildren } from 'preact';
-import { during, mix, pulse } from '../../../clock/motion.ts';
+import { eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { At } from '../../kit/place.tsx';
@@ -56,7 +56,7 @@ export function Shelf(props: ShelfProps): ComponentChildren {
           <Sign plugin={plugin} facts={facts} width={left - 8} isBusy={isBusy && !plugin.isSkipped} />
         </At>
         <At spot={[left + 8, 0]}>
-          <PassOrFail isGood={false} shown={during(failed, 0.6, 1)} />
+          <PassOrFail isGood={false} shown={eased(failed, 0.6, 1)} />
         </At>
       </g>
     </At>

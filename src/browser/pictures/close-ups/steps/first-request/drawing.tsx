@@ -1,6 +1,6 @@
 /** Step 24's drawing: the Pods' addresses travel to the client's node, where one of them is stuck onto a packet. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { KubeProxy } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
@@ -19,7 +19,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const { client, desk, lanes } = layout;
   const parts = { facts, progress, layout };
   const trips = tripsOf(facts, progress('Deliver'), progress('Repeat'));
-  const arrived = during(Math.max(progress('DNS'), progress('Rewrite')), 0, 0.15);
+  const arrived = eased(Math.max(progress('DNS'), progress('Rewrite')), 0, 0.15);
   const hidden = facts.backends.length - lanes.length;
   return (
     <>
@@ -36,7 +36,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <Text x={16} y={NODE_TOP + 13} anchor="start" tone="kubelet" width={100} isBold>
         {facts.node}
       </Text>
-      <Wire way={[client, desk]} tone="server" width={5} isPale drawn={during(progress('Rewrite'), 0, 0.3)} />
+      <Wire way={[client, desk]} tone="server" width={5} isPale drawn={eased(progress('Rewrite'), 0, 0.3)} />
       <At spot={[14, 6]}>
         <Sheet width={SLICE_WIDTH} height={76} />
         <Text x={8} y={13} anchor="start" tone="server" width={SLICE_WIDTH - 22} isBold>
@@ -90,14 +90,14 @@ function Lookup({ facts, progress, layout }: PartProps): ComponentChildren {
         CoreDNS
       </Text>
       <At spot={[eye[0] + 18, 16]} opacity={unknownName ? 1 : 0}>
-        <PassOrFail isGood={false} shown={during(asked, 0.45, 0.7)} />
+        <PassOrFail isGood={false} shown={eased(asked, 0.45, 0.7)} />
       </At>
       {asked > 0 && asked < 0.9 && (
         <At
           spot={thrown(
             [x, y - 50],
             eye,
-            during(asked, 0.15, 0.42) - (unknownName ? 0 : during(asked, 0.5, 0.9)),
+            eased(asked, 0.15, 0.42) - (unknownName ? 0 : eased(asked, 0.5, 0.9)),
           )}
         >
           {asked < 0.45 || unknownName ? (
@@ -115,7 +115,7 @@ function Lookup({ facts, progress, layout }: PartProps): ComponentChildren {
 function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChildren {
   const listed = progress('List');
   return (
-    <At opacity={during(listed, 0, 0.2)}>
+    <At opacity={eased(listed, 0, 0.2)}>
       <At spot={slice}>
         <Sheet width={SLICE_WIDTH} height={76} />
         <Text x={10} y={13} anchor="start" tone="server" isBold>
@@ -130,11 +130,11 @@ function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChil
       {lanes.map(({ name, address, isReady, pod, row }, index) => (
         <At
           key={name}
-          spot={thrown([pod[0], pod[1] + 33], row, during(listed, 0.1 * index, 0.6 + 0.1 * index))}
+          spot={thrown([pod[0], pod[1] + 33], row, eased(listed, 0.1 * index, 0.6 + 0.1 * index))}
         >
           <Text tone="runtime">{address}</Text>
           <At spot={[64, 0]} scale={0.68}>
-            <PassOrFail isGood={isReady} shown={during(listed, 0.8, 1)} />
+            <PassOrFail isGood={isReady} shown={eased(listed, 0.8, 1)} />
           </At>
         </At>
       ))}
@@ -151,7 +151,7 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
   return (
     <>
       {usable.map(({ name, way }) => (
-        <Wire key={name} way={way} tone="runtime" width={5} isPale drawn={during(written, 0.6, 1)} />
+        <Wire key={name} way={way} tone="runtime" width={5} isPale drawn={eased(written, 0.6, 1)} />
       ))}
       <At spot={proxy} scale={0.54}>
         <KubeProxy awake={pulse(written)} />
@@ -159,7 +159,7 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
       <Text x={proxy[0]} y={proxy[1] + 23} tone="runtime">
         kube-proxy
       </Text>
-      <At opacity={during(written, 0.8, 1)}>
+      <At opacity={eased(written, 0.8, 1)}>
         <Text x={16} y={213} anchor="start" tone="runtime">
           rules
         </Text>
@@ -173,16 +173,16 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
         <At
           key={name}
           spot={thrown(
-            thrown(row, roof, during(written, 0.1 * index, 0.35 + 0.1 * index)),
+            thrown(row, roof, eased(written, 0.1 * index, 0.35 + 0.1 * index)),
             rule,
-            during(written, 0.4 + 0.1 * index, 0.8 + 0.1 * index),
+            eased(written, 0.4 + 0.1 * index, 0.8 + 0.1 * index),
           )}
-          opacity={during(written, 0.1 * index, 0.1 + 0.1 * index)}
+          opacity={eased(written, 0.1 * index, 0.1 + 0.1 * index)}
         >
           <Label tone="runtime">{`${address}:${port}`}</Label>
         </At>
       ))}
-      <At spot={[desk[0], 232]} opacity={usable.length === 0 ? during(written, 0.6, 1) : 0}>
+      <At spot={[desk[0], 232]} opacity={usable.length === 0 ? eased(written, 0.6, 1) : 0}>
         <Tag tone="bad">reject: no endpoints</Tag>
       </At>
     </>
@@ -197,12 +197,12 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
   const [first = { isAnswered: false }] = requests;
   const [rewrite, deliver] = [progress('Rewrite'), progress('Deliver')];
   const name = unknownName ?? (progress('DNS') < 0.9 ? askedFor : undefined);
-  const spot = thrown(besideClient(layout), layout.desk, during(rewrite, 0, 0.3));
+  const spot = thrown(besideClient(layout), layout.desk, eased(rewrite, 0, 0.3));
   const usable = layout.lanes.filter(({ isInRules }) => isInRules);
   const picked = usable.findIndex(({ address }) => address === first.address);
   const jump = Math.floor(JUMPS * between(rewrite, 0.2, 0.55));
   const considered = picked < 0 ? undefined : usable.at((picked + jump - JUMPS) % usable.length);
-  const stuck = considered ? during(rewrite, 0.6, 0.95) : 0;
+  const stuck = considered ? eased(rewrite, 0.6, 0.95) : 0;
   const target = `${considered?.address}:${considered?.port}`;
   const packet = {
     to: name ?? clusterIP,
@@ -214,7 +214,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
   const way = wayOf(facts, layout, first);
   return (
     <>
-      {!hasRule && <Wire way={way} tone="bad" isDashed drawn={during(deliver, 0, 0.85)} />}
+      {!hasRule && <Wire way={way} tone="bad" isDashed drawn={eased(deliver, 0, 0.85)} />}
       <At spot={spot} opacity={deliver > 0 ? 1 : 0}>
         <Packet {...packet} isTrace />
       </At>
@@ -222,9 +222,9 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
         <Box width={110} height={30} radius={7} fill="none" stroke="var(--ink)" />
       </At>
       <At
-        spot={deliver > 0 ? along(way, during(deliver, 0, 0.85)) : spot}
-        scale={mix(1, 0.3, during(deliver, 0, 0.6))}
-        opacity={1 - during(deliver, 0.85, 1)}
+        spot={deliver > 0 ? along(way, eased(deliver, 0, 0.85)) : spot}
+        scale={mix(1, 0.3, eased(deliver, 0, 0.6))}
+        opacity={1 - eased(deliver, 0.85, 1)}
       >
         <Packet {...packet} />
       </At>
@@ -240,7 +240,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
         spot={hasRule ? [layout.client[0] + 22, layout.client[1] - 22] : (way.at(-1) ?? spot)}
         opacity={first.address ? 0 : 1}
       >
-        <PassOrFail isGood={false} shown={during(deliver, 0.8, 1)} />
+        <PassOrFail isGood={false} shown={eased(deliver, 0.8, 1)} />
       </At>
     </>
   );

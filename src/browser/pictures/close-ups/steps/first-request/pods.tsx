@@ -1,6 +1,6 @@
 /** The Service's Pods, and the requests that follow the first one. */
 import type { ComponentChildren } from 'preact';
-import { between, during } from '../../../clock/motion.ts';
+import { between, eased } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, along, type Spot } from '../../kit/place.tsx';
@@ -53,7 +53,7 @@ export function Requests({ facts, layout, trips }: Props): ComponentChildren {
       <At
         key={index}
         spot={[spot[0], spot[1] + 12]}
-        opacity={index > 0 && trip > 0 ? 1 - during(trip, 0.85, 1) : 0}
+        opacity={index > 0 && trip > 0 ? 1 - eased(trip, 0.85, 1) : 0}
       >
         <Envelope tone={isPast && request.address ? 'runtime' : 'server'} />
       </At>

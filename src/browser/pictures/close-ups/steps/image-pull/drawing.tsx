@@ -1,6 +1,6 @@
 /** Step 19's drawing: a question passes the kubelet's barrier on its way to the registry, and layers fly back. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop } from '../../../clock/motion.ts';
+import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Block, Line } from '../../../shapes/block.tsx';
 import { facing } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -26,7 +26,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const downloads = layers.filter(({ fate }) => fate !== 'already there');
   const lastMove = downloads.length > 0 ? progress('Unpack') : asks ? asking : decided;
   const ended = between(lastMove, 0.85, 1);
-  const [there, back] = [during(asking, 0, 0.4), during(asking, 0.55, 0.9)];
+  const [there, back] = [eased(asking, 0, 0.4), eased(asking, 0.55, 0.9)];
   const hasAnswer = asking > 0.48;
   const answer = digest ? digest.replace('sha256:', 'digest ') : error ? 'error' : 'known digest';
   const [answered, tagged]: [Spot, Spot] = [
@@ -36,7 +36,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 
   return (
     <>
-      <At spot={[middle, mix(130, 30, during(named, 0.65, 0.9))]}>
+      <At spot={[middle, mix(130, 30, eased(named, 0.65, 0.9))]}>
         <FullName name={name} width={width - 24} completed={between(named, 0, 0.65)} />
       </At>
       <Wire
@@ -47,10 +47,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         tone="quiet"
         width={10}
         isPale
-        drawn={during(named, 0.7, 1)}
+        drawn={eased(named, 0.7, 1)}
       />
       <Platform x={nodeX} label={node} />
-      <At opacity={during(named, 0.8, 1)}>
+      <At opacity={eased(named, 0.8, 1)}>
         <Platform x={registryX} label={server} />
         <Stack layers={error && !digest ? [] : layers} tone="quiet" spotOf={() => [registryX, GROUND]} />
       </At>
@@ -60,14 +60,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         spotOf={(layer, index) => {
           if (layer.fate === 'already there') return [nodeX, GROUND];
           const turn = downloads.indexOf(layer) / downloads.length;
-          const flown = during(progress('Download'), 0.6 * turn, 0.6 * turn + 0.4);
-          const loose = error ? 1 : 1 - during(progress('Unpack'), 0.6 * turn, 0.6 * turn + 0.25);
+          const flown = eased(progress('Download'), 0.6 * turn, 0.6 * turn + 0.4);
+          const loose = error ? 1 : 1 - eased(progress('Unpack'), 0.6 * turn, 0.6 * turn + 0.25);
           const above: Spot = [nodeX + loose * (index % 2 ? 9 : -9), GROUND - loose * (10 + 24 * turn)];
           return flown > 0 ? thrown([registryX, GROUND], above, flown, 36) : undefined;
         }}
       />
-      <At spot={[middle, ROAD_Y]} opacity={during(decided, 0, 0.3)}>
-        <Barrier raised={asks ? during(decided, 0.45, 1) : 0} />
+      <At spot={[middle, ROAD_Y]} opacity={eased(decided, 0, 0.3)}>
+        <Barrier raised={asks ? eased(decided, 0.45, 1) : 0} />
         <Text y={24} tone="kubelet">
           pull policy
         </Text>
@@ -99,7 +99,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           </At>
         </At>
       )}
-      <At spot={[middle, 176]} opacity={during(progress('Download'), 0.85, 1)}>
+      <At spot={[middle, 176]} opacity={eased(progress('Download'), 0.85, 1)}>
         <Text tone="runtime" size={16} isBold>
           {sizeOf(downloads)}
         </Text>

@@ -1,6 +1,6 @@
 /** An image's name, which grows from what was typed. Each part has the color of its author. */
 import type { ComponentChildren } from 'preact';
-import { clamp, during, mix } from '../../../clock/motion.ts';
+import { clamp, eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -32,7 +32,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
   const longest = Math.max(...parts.map(({ text }) => text.length));
   const shown = parts.map(({ text, author }) => {
     const short = text.length === longest ? fitted(text, widthOf(text, face) - excess, face) : text;
-    const joined = { you: 1, kubelet: during(completed, 0.15, 0.55), containerd: during(completed, 0.55, 1) }[
+    const joined = { you: 1, kubelet: eased(completed, 0.15, 0.55), containerd: eased(completed, 0.55, 1) }[
       author
     ];
     return { text: short, author, joined, length: widthOf(short, face) };
@@ -41,7 +41,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
     some.reduce((sum, { length, joined }) => sum + length * joined, 0);
   const typed = lengthOf(shown.filter(({ author }) => author === 'you'));
   return (
-    <At scale={mix(clamp(width / typed, 1, 2.4), 1, during(completed, 0, 0.3))}>
+    <At scale={mix(clamp(width / typed, 1, 2.4), 1, eased(completed, 0, 0.3))}>
       {shown.map(({ text, author, joined, length }, index) => {
         const middle = lengthOf(shown.slice(0, index)) + (length * joined - lengthOf(shown)) / 2;
         return (
@@ -50,7 +50,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
               <Text {...face} tone={tones[author]} isBold>
                 {text}
               </Text>
-              <At opacity={during(completed, 0.2, 0.4)}>
+              <At opacity={eased(completed, 0.2, 0.4)}>
                 <Line
                   d={`M${rounded(3 - length / 2)} 17h${rounded(length - 6)}`}
                   color="var(--solid)"

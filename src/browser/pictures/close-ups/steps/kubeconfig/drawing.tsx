@@ -1,6 +1,6 @@
 /** Step 2's drawing: the files side by side, each above its cluster, and the wire that kubectl follows through them. */
 import type { ComponentChildren } from 'preact';
-import { during } from '../../../clock/motion.ts';
+import { eased } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Envelope } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -57,9 +57,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     [clusterX, ROWS.server + (target ? 0 : -12)],
   ];
   const [picked, found, called] = [
-    during(progress('Context'), 0, 0.85),
-    during(progress('Cluster'), 0, 0.7),
-    during(progress('Call'), 0, 0.8),
+    eased(progress('Context'), 0, 0.85),
+    eased(progress('Cluster'), 0, 0.7),
+    eased(progress('Call'), 0, 0.8),
   ];
   const tone = isMisled ? 'bad' : 'kubectl';
   const [headX, headY] =
@@ -110,7 +110,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <Wire way={toContext} drawn={picked} tone="kubectl" width={5} />
       <Wire way={toCluster} drawn={found} tone={tone} width={5} />
       <Wire way={toServer} drawn={called} tone={tone} width={5} />
-      <At spot={[headX - 42 * during(called, 0.6, 1), headY + 12 + 14 * called]} opacity={8 * picked}>
+      <At spot={[headX - 42 * eased(called, 0.6, 1), headY + 12 + 14 * called]} opacity={8 * picked}>
         <Envelope tone="kubectl" />
       </At>
       {files.map((file) => (
@@ -120,7 +120,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             width={entryWidth}
             entry={file.current}
             tone="kubectl"
-            reached={during(picked, 0.4, 0.7)}
+            reached={eased(picked, 0.4, 0.7)}
             lines={[`current-context: ${file.current?.name}`]}
           />
           <Row
@@ -128,7 +128,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             width={entryWidth}
             entry={file.context}
             tone="kubectl"
-            reached={during(picked, 0.8, 1)}
+            reached={eased(picked, 0.8, 1)}
             lines={[`context ${file.context?.name}`, `→ cluster ${file.context?.cluster}`]}
           />
           <Row
@@ -136,7 +136,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             width={entryWidth}
             entry={file.cluster}
             tone={tone}
-            reached={during(progress('Cluster'), 0.6, 1)}
+            reached={eased(progress('Cluster'), 0.6, 1)}
             lines={[`cluster ${file.cluster?.name}`, `→ ${file.cluster?.host}`]}
           />
           {file.cluster && (
@@ -173,7 +173,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       )}
       {(hasFailed || (hasConnected && !isMisled)) && (
         <At spot={[clusterX - 56, ROWS.server - 10]}>
-          <PassOrFail isGood={hasConnected} shown={during(progress('Call'), 0.8, 1)} />
+          <PassOrFail isGood={hasConnected} shown={eased(progress('Call'), 0.8, 1)} />
         </At>
       )}
     </>

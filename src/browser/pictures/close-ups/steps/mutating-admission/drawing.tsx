@@ -1,6 +1,6 @@
 /** Step 7's drawing: the plugins in a row, the Pod's way past them, and below it what each one has written. */
 import type { ComponentChildren } from 'preact';
-import { arrival, clamp, during, track } from '../../../clock/motion.ts';
+import { arrival, clamp, eased, track } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { POD_BARS } from '../../kit/components.tsx';
@@ -28,7 +28,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const x = track(time, way, 0, ARRIVED);
   const refused = mutators.findIndex(hasStopped);
   const end = hasSecondRound ? count + 1 : FIRST_MUTATOR_STOP + refused;
-  const rejected = during(
+  const rejected = eased(
     rejection !== undefined ? arrival(time, end) : invalid ? progress('Done') : 0,
     0.6,
     1,
@@ -68,7 +68,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 isOff={mutator?.outcome === 'off'}
               />
             </At>
-            <At spot={[xOf(own), GROWTH]} opacity={during(arrival(time, own), 0.6, 0.9)}>
+            <At spot={[xOf(own), GROWTH]} opacity={eased(arrival(time, own), 0.6, 0.9)}>
               <Text tone={tone} isBold>
                 {growthAt(lines, own)}
               </Text>
@@ -83,17 +83,17 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         ]}
         tone="reader"
         width={4}
-        drawn={during(progress('Round 2'), 0, ARRIVED)}
+        drawn={eased(progress('Round 2'), 0, ARRIVED)}
         hasArrow
       />
-      <At spot={[(again + xOf(count)) / 2, WAY - 11]} opacity={during(progress('Round 2'), 0.6, 0.9)}>
+      <At spot={[(again + xOf(count)) / 2, WAY - 11]} opacity={eased(progress('Round 2'), 0.6, 0.9)}>
         <Text tone="reader">{`round 2: ${growthAt(lines, count + 1)}`}</Text>
       </At>
       <At spot={[x, WAY + 13]} scale={0.56}>
         <Document bars={POD_BARS} />
       </At>
       <At spot={[width - 34, WAY - 10]} scale={0.8}>
-        <PassOrFail isGood={!invalid} shown={during(progress('Done'), ARRIVED, 1)} />
+        <PassOrFail isGood={!invalid} shown={eased(progress('Done'), ARRIVED, 1)} />
       </At>
       <At spot={[10, SHEET]}>
         <PodSheet

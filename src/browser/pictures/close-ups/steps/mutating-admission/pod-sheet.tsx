@@ -1,7 +1,7 @@
 /** Step 7's Pod: all its lines as small bars, and next to them the ones that a stop is about, as text. */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
-import { arrival, during } from '../../../clock/motion.ts';
+import { arrival, eased } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { At } from '../../kit/place.tsx';
@@ -32,7 +32,7 @@ interface Props {
 /** Its top left corner is the origin. */
 export function PodSheet({ name, lines, time, width, height, hasBars, authorOf }: Props): ComponentChildren {
   const stop = Math.floor(time + 1 - ARRIVED);
-  const written = during(arrival(time, stop), ARRIVED, 0.8);
+  const written = eased(arrival(time, stop), ARRIVED, 0.8);
   const rows = excerptAt(lines, stop, Math.floor((height - HEADER - 4) / PITCH));
   const left = hasBars ? BARS_WIDTH + 18 : 6;
   const authorAt = (row: Row | undefined): string | undefined =>

@@ -1,6 +1,6 @@
 /** Step 28's drawing: two nodes' records on top, their machines at the bottom, and a stopwatch between them. */
 import type { ComponentChildren } from 'preact';
-import { between, clamp, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Slip } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
@@ -63,13 +63,13 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
           <At key={node.name} spot={[xOf(index), 0]}>
             <NodeRecord
               {...props}
-              share={during(move, ...parts.record)}
+              share={eased(move, ...parts.record)}
               hasSettled={move > 0.9}
               tolerance={index === 0 ? tolerance : undefined}
             />
             <Machine
               {...props}
-              share={during(move, ...parts.machine)}
+              share={eased(move, ...parts.machine)}
               beat={(BEATS_IN_A_MOVE * time + 0.5) % 1}
             />
           </At>

@@ -1,6 +1,6 @@
 /** Step 22's drawing: the kubelet throws one container after another into the Pod, and the dead ones fall onto a time axis. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Envelope, Slip } from '../../../shapes/document.tsx';
 import { Process } from '../../../shapes/process.tsx';
@@ -34,7 +34,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const shareOf = (kind: Happening['kind'], life: number): number =>
     played.find((beat) => beat.kind === kind && 'life' in beat && beat.life === life)?.share ?? 0;
   const dropped = (life: number): number =>
-    during(shareOf('wait', life), 0, 0.8) || during(shareOf('start', life + 1), 0, 0.6);
+    eased(shareOf('wait', life), 0, 0.8) || eased(shareOf('start', life + 1), 0, 0.6);
   const isDead = (life: number): boolean => shareOf('exit', life) > 0.6;
   const answers = (life: number): boolean =>
     only(played, 'answer').findLast((beat) => beat.life === life && beat.share > 0.5)?.works ??
@@ -44,8 +44,8 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const reports = only(played, 'report');
   const [before, report] = [reports.at(-2), reports.at(-1)];
   const reported = report?.share ?? 1;
-  const open = mix(Number(before?.isReady ?? 0), Number(report?.isReady ?? 0), during(reported, 0.6, 1));
-  const looks = during(shareOf('notice', newest), 0, 0.7) * (1 - dropped(newest));
+  const open = mix(Number(before?.isReady ?? 0), Number(report?.isReady ?? 0), eased(reported, 0.6, 1));
+  const looks = eased(shareOf('notice', newest), 0, 0.7) * (1 - dropped(newest));
   const exit = facts.lives[newest]?.exit;
 
   return (
@@ -73,7 +73,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <Request x={middle + 66} open={open} works={!isDead(newest) && answers(newest)} />
 
       {facts.lives.slice(0, newest + 1).map((life, index) => {
-        const [arrived, fallen] = [during(shareOf('start', index), 0.3, 1), dropped(index)];
+        const [arrived, fallen] = [eased(shareOf('start', index), 0.3, 1), dropped(index)];
         const ending = shareOf('exit', index);
         const grave: Spot = [placeOf(facts, width, life.exit?.at ?? 0), AXIS + 8];
         const seat: Spot = [middle + 7 * Math.sin(25 * ending) * pulse(ending), SEAT];
@@ -85,7 +85,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
                 spot={[middle, SEAT]}
                 scale={
                   pop(between(shareOf('wait', index), 0.5, 1)) *
-                  (1 - during(shareOf('start', index + 1), 0, 0.5))
+                  (1 - eased(shareOf('start', index + 1), 0, 0.5))
                 }
               >
                 <Hourglass seconds={life.wait.seconds} run={between(now, life.wait.at, until)} />
@@ -113,7 +113,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
               </At>
             )}
             {life.exit?.wasStopped && ending > 0 && !isDead(index) && (
-              <At spot={thrown([tower, ROOF], [middle, SEAT - RADIUS], during(ending, 0, 0.6), 20)}>
+              <At spot={thrown([tower, ROOF], [middle, SEAT - RADIUS], eased(ending, 0, 0.6), 20)}>
                 <Tag tone="kubelet">stop</Tag>
               </At>
             )}
@@ -132,7 +132,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       )}
       <Columns x={middle} report={reported > 0.6 ? report : before} />
       <At
-        spot={thrown([tower, ROOF], [middle, 52], during(reported, 0, 0.6))}
+        spot={thrown([tower, ROOF], [middle, 52], eased(reported, 0, 0.6))}
         opacity={reported < 0.6 ? 1 : 0}
       >
         <Slip tone="kubelet" />
@@ -218,7 +218,7 @@ function Strikes({ name, x, target, played, life }: StrikesProps): ComponentChil
         </At>
       ))}
       {row.map(({ at, works, share }, index) => (
-        <At key={at} spot={thrown(slot(index), target, during(share, 0, 0.45) - during(share, 0.55, 1))}>
+        <At key={at} spot={thrown(slot(index), target, eased(share, 0, 0.45) - eased(share, 0.55, 1))}>
           <circle r="8" data-tone="kubelet" fill="var(--solid)" />
           <PassOrFail isGood={works} shown={between(share, 0.45, 0.6)} />
         </At>

@@ -1,6 +1,6 @@
 /** Step 4's drawing: the road from the laptop to the API server, the cache, and a list of requests for each command. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix } from '../../../clock/motion.ts';
+import { between, eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -129,7 +129,7 @@ function Letter({
   trip: Trip;
   way: readonly [Spot, Spot, Spot];
 }): ComponentChildren {
-  const [left, entered] = [during(share, 0, MIDWAY), during(share, MIDWAY, INSIDE)];
+  const [left, entered] = [eased(share, 0, MIDWAY), eased(share, MIDWAY, INSIDE)];
   const open = left - entered;
   const spot = entered > 0 ? thrown(way[1], way[2], entered) : thrown(way[0], way[1], left);
   return (
@@ -169,7 +169,7 @@ function Reply({
   from: Spot;
   to: Spot;
 }): ComponentChildren {
-  const back = during(share, INSIDE, 1);
+  const back = eased(share, INSIDE, 1);
   if (isSaved(request))
     return (
       <At

@@ -1,6 +1,6 @@
 /** Step 17's drawing: containerd builds a sandbox. If pause ends, the trays fall, and containerd builds another. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix } from '../../../clock/motion.ts';
+import { between, eased, mix } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -22,7 +22,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
   return (
     <>
       <Floor width={width} />
-      <Builders width={width} aside={during(progress('Network'), 0, 0.5)} turns={time} />
+      <Builders width={width} aside={eased(progress('Network'), 0, 0.5)} turns={time} />
       <At spot={[width / 2, FLOOR]}>
         <Network
           {...before}
@@ -59,7 +59,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         )}
         {previous && previous.address !== sandbox.address && (
           <At
-            spot={[trayWidth / 2 - 62, mix(-19, -73, during(again, 0, 0.25))]}
+            spot={[trayWidth / 2 - 62, mix(-19, -73, eased(again, 0, 0.25))]}
             opacity={between(again, 0, 0.1)}
           >
             <Text isCode>{previous.address}</Text>

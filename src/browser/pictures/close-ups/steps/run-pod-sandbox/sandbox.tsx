@@ -1,6 +1,6 @@
 /** One sandbox, from its first tray to its fall. The origin is on the floor, under its middle. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { rounded } from '../../../shapes/projection.ts';
@@ -39,7 +39,7 @@ export function Network({ sandbox, width, made, ended }: PartProps): ComponentCh
   return (
     <>
       {nodes.map((type, index) => (
-        <At key={type} spot={[0, -index * TRAY_FLOOR]} opacity={during(made, 0, 0.6)}>
+        <At key={type} spot={[0, -index * TRAY_FLOOR]} opacity={eased(made, 0, 0.6)}>
           <Tray
             name={`node’s ${namespaceNames[type]}`}
             width={width - 14 * index}
@@ -50,13 +50,13 @@ export function Network({ sandbox, width, made, ended }: PartProps): ComponentCh
         </At>
       ))}
       {!isOwn && (
-        <At opacity={during(made, 0.5, 1)}>
+        <At opacity={eased(made, 0.5, 1)}>
           <Outline side={width / 2 - 16} bottom={BASKET_Y + 7} />
         </At>
       )}
       {isOwn && (
         <>
-          <At opacity={during(made, 0, 0.3) - during(ended, 0, 0.3)}>
+          <At opacity={eased(made, 0, 0.3) - eased(ended, 0, 0.3)}>
             <Outline side={width / 2 + 7} bottom={0} />
             <At scale={0.8}>
               <Document bars={['runtime', 'runtime', 'runtime']} />
@@ -65,7 +65,7 @@ export function Network({ sandbox, width, made, ended }: PartProps): ComponentCh
               file
             </Text>
           </At>
-          <At spot={[0, mix(-90, 0, dropped(between(made, 0.2, 0.8)))]} opacity={during(made, 0.2, 0.4)}>
+          <At spot={[0, mix(-90, 0, dropped(between(made, 0.2, 0.8)))]} opacity={eased(made, 0.2, 0.4)}>
             <FallingTray
               type="network"
               spot={[0, NETWORK_Y]}
@@ -78,7 +78,7 @@ export function Network({ sandbox, width, made, ended }: PartProps): ComponentCh
           </At>
         </>
       )}
-      <At spot={tag} scale={pop(between(made, 0.75, 1))} opacity={isOwn ? 1 - during(ended, 0, 0.4) : 1}>
+      <At spot={tag} scale={pop(between(made, 0.75, 1))} opacity={isOwn ? 1 - eased(ended, 0, 0.4) : 1}>
         {isOwn && <Line d="M0-23V-12" color="var(--solid)" width={2} />}
         <Tag tone={isOwn ? 'runtime' : 'quiet'} isCode>
           {sandbox.address}
@@ -114,21 +114,21 @@ const heldBy = (sandbox: Sandbox): NamespaceType[] =>
 
 /** pause rises like a balloon, and lifts the shared trays. */
 export function Pause({ sandbox, width, made, ended, replaced = 0 }: PartProps): ComponentChildren {
-  const lifted = during(made, 0.45, 1);
-  const knot = mix(BASKET_Y - 30, KNOT_Y, during(made, 0.1, 1));
+  const lifted = eased(made, 0.45, 1);
+  const knot = mix(BASKET_Y - 30, KNOT_Y, eased(made, 0.1, 1));
   const sag = 32 * (1 - lifted);
   const rim = rounded(BASKET_Y - BASKET_WALL + sag);
   const side = (width - 44) / 2 - 2.5;
-  const slack = 50 * Math.max(1 - during(made, 0.3, 0.55), during(ended, 0.15, 0.45));
+  const slack = 50 * Math.max(1 - eased(made, 0.3, 0.55), eased(ended, 0.15, 0.45));
   const rope = (x: number): string =>
     `M0 ${rounded(knot)}Q${x / 2} ${rounded((knot + rim) / 2 + slack)} ${x} ${rim}`;
   return (
     <>
-      <At opacity={during(made, 0.15, 0.3) - during(ended, 0.35, 0.55)}>
+      <At opacity={eased(made, 0.15, 0.3) - eased(ended, 0.35, 0.55)}>
         <Line d={rope(-side) + rope(side)} color="var(--ink)" width={2.2} />
         <circle cy={rounded(knot + 2)} r="4.5" fill="var(--ink)" />
       </At>
-      <At spot={[0, sag]} opacity={during(made, 0.1, 0.35)}>
+      <At spot={[0, sag]} opacity={eased(made, 0.1, 0.35)}>
         {heldBy(sandbox).map((type, index) => (
           <FallingTray
             key={type}
@@ -170,7 +170,7 @@ export function Container({
   const x = slot(index, containers.length, -room / 2, room / 2);
   const floor = BASKET_Y - heldBy(sandbox).length * TRAY_FLOOR - 1;
   return (
-    <At spot={thrown([width / 2 - 50, -100], [0, 0], during(made, 0, 1), 20)} opacity={during(made, 0, 0.3)}>
+    <At spot={thrown([width / 2 - 50, -100], [0, 0], eased(made, 0, 1), 20)} opacity={eased(made, 0, 0.3)}>
       {own.map((type, level) => (
         <FallingTray
           key={type}

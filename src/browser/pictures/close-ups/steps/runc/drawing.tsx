@@ -1,6 +1,6 @@
 /** Step 21's drawing: a ball gets a glass, trays and an image to stand on, and then waits at a gate. */
 import type { ComponentChildren } from 'preact';
-import { between, clamp, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -23,15 +23,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   /** How far a stage has come. One that fails builds nothing. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
   const middle = width / 2;
-  const gone = during(progress('Error'), 0, 0.8);
-  const [shared, own] = [during(built('namespaces'), 0, 0.5), during(built('namespaces'), 0.5, 1)];
-  const rooted = during(built('root'), 0, 1);
+  const gone = eased(progress('Error'), 0, 0.8);
+  const [shared, own] = [eased(built('namespaces'), 0, 0.5), eased(built('namespaces'), 0.5, 1)];
+  const rooted = eased(built('root'), 0, 1);
   const ownFloor = FLOOR - shared * joined.length * TRAY_FLOOR;
   const imageFloor = ownFloor - own * created.length * TRAY_FLOOR - 2;
   const glassFloor = imageFloor - rooted * IMAGE_HEIGHT;
   const zoom = mix(width === WIDE ? 1.3 : 1.1, 1, shared);
   const ball: Spot = [middle, glassFloor - zoom * 89];
-  const failed = failure ? during(progress(stopNames[failure.stage]), 0.8, 0.9) : 0;
+  const failed = failure ? eased(progress(stopNames[failure.stage]), 0.8, 0.9) : 0;
   const [waits, starts] = [built('wait'), built('execve')];
   const hasBecome = starts > 0.75;
   const tone: Tone = failed > 0 || (hasBecome && exitCode) ? 'bad' : hasBecome ? 'good' : 'runtime';
@@ -76,17 +76,17 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         ))}
         <At spot={[middle - (1 - rooted) * width * 0.4, imageFloor]} opacity={rooted}>
           <Slabs layerBytes={facts.layerBytes} width={150} height={IMAGE_HEIGHT - 3} />
-          <At spot={[0, -IMAGE_HEIGHT / 2]} opacity={1 - during(search, 0.3, 0.5) + during(starts, 0.6, 0.9)}>
+          <At spot={[0, -IMAGE_HEIGHT / 2]} opacity={1 - eased(search, 0.3, 0.5) + eased(starts, 0.6, 0.9)}>
             <Tag tone="runtime" width={140}>{`${shortName(facts.image).replace(/:latest$/, '')} image`}</Tag>
           </At>
         </At>
-        <At spot={[middle, glassFloor]} opacity={during(built('cgroup'), 0, 0.3)}>
+        <At spot={[middle, glassFloor]} opacity={eased(built('cgroup'), 0, 0.3)}>
           <Glass
             width={zoom * 146}
-            height={during(built('cgroup'), 0, 1) * zoom * 176}
+            height={eased(built('cgroup'), 0, 1) * zoom * 176}
             hasLid={Boolean(facts.memoryLimitBytes)}
           />
-          <At opacity={during(built('cgroup'), 0.8, 1)}>
+          <At opacity={eased(built('cgroup'), 0.8, 1)}>
             <Text y={16 - zoom * 176} tone="runtime" isBold>
               cgroup
             </Text>
@@ -95,22 +95,22 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Wire
           way={[create, [create[0], ball[1]], ball]}
           tone={failed > 0 ? 'bad' : 'runtime'}
-          drawn={1 - during(waits, 0.5, 1)}
+          drawn={1 - eased(waits, 0.5, 1)}
         />
-        <At opacity={1 - during(starts, 0.8, 1)}>
+        <At opacity={1 - eased(starts, 0.8, 1)}>
           <Wire
             way={[ball, [start[0], ball[1]], [start[0], start[1] + 20]]}
             tone="runtime"
             width={12}
             isPale
-            drawn={during(waits, 0, 0.5)}
+            drawn={eased(waits, 0, 0.5)}
           />
-          <At spot={[gate[0], gate[1] - 34 * during(starts, 0.1, 0.4)]} opacity={during(waits, 0.3, 0.5)}>
+          <At spot={[gate[0], gate[1] - 34 * eased(starts, 0.1, 0.4)]} opacity={eased(waits, 0.3, 0.5)}>
             <Box width={10} height={40} radius={3} fill="var(--ink)" />
             <Line d="M-4-8 4-14M-4 3 4-3M-4 14 4 8" color="var(--paper)" width={3} />
           </At>
         </At>
-        <At spot={ball} scale={zoom * (1 + 0.12 * pulse(during(starts, 0.6, 0.9)))}>
+        <At spot={ball} scale={zoom * (1 + 0.12 * pulse(eased(starts, 0.6, 0.9)))}>
           <Capabilities kept={facts.capabilities} dropped={built('privileges')} />
           <At spot={[0, 42]}>
             <Ball
@@ -125,8 +125,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           {`${Math.round(mix(ALL_CAPABILITIES, facts.capabilities, built('privileges')))} privileges`}
         </Text>
         <At
-          spot={thrown(thrown(ball, imageEdge, during(search, 0, 0.5)), ball, during(starts, 0.4, 0.75))}
-          opacity={during(search, 0, 0.15) - during(starts, 0.65, 0.75)}
+          spot={thrown(thrown(ball, imageEdge, eased(search, 0, 0.5)), ball, eased(starts, 0.4, 0.75))}
+          opacity={eased(search, 0, 0.15) - eased(starts, 0.65, 0.75)}
         >
           <Tag tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'} width={146}>
             {`${failure && search >= 0.8 ? 'no ' : ''}${shortName(program)}`}
@@ -135,12 +135,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       </At>
 
       {facts.folders.length > 0 && (
-        <At spot={thrown(list, [middle, 56], gone)} opacity={during(search, 0, 0.15) - during(waits, 0, 0.3)}>
+        <At spot={thrown(list, [middle, 56], gone)} opacity={eased(search, 0, 0.15) - eased(waits, 0, 0.3)}>
           <Search facts={facts} searched={between(search, 0.2, 0.8)} />
         </At>
       )}
       {failure && (
-        <At spot={[middle + 50, FLOOR - 30]} opacity={during(progress('Error'), 0.6, 1)}>
+        <At spot={[middle + 50, FLOOR - 30]} opacity={eased(progress('Error'), 0.6, 1)}>
           <Reason width={width - 116}>{failure.message}</Reason>
         </At>
       )}
@@ -149,14 +149,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         name="runc create"
         spot={create}
         isBusy={waits < 0.8 && failed < 1}
-        ended={failure ? during(progress(stopNames[failure.stage]), 0.9, 1) : during(waits, 0.8, 1)}
+        ended={failure ? eased(progress(stopNames[failure.stage]), 0.9, 1) : eased(waits, 0.8, 1)}
         isGood={!failure}
       />
       <Call
         name="runc start"
         spot={start}
         isBusy={starts > 0 && starts < 0.8}
-        ended={during(starts, 0.8, 1)}
+        ended={eased(starts, 0.8, 1)}
         isGood
       />
     </>

@@ -1,7 +1,7 @@
 /** Step 14's drawing: the plugins at the top, a stack of bricks on each node, and the scheduler with the Pod. */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
-import { arrival, between, during, mix } from '../../../clock/motion.ts';
+import { arrival, between, eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
@@ -43,7 +43,7 @@ function bricksOf({ points }: ScoredNode, place: number, { plugins, nodes }: Fac
       const size = (each * weight) / count;
       const start = (0.5 * index) / count;
       top += size;
-      const flown = during(share, start, start + 0.5 + 0.4 / count);
+      const flown = eased(share, start, start + 0.5 + 0.4 / count);
       return {
         plugin,
         label: count === weight ? `${each}` : `${weight} × ${each}`,
@@ -105,7 +105,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       {nodes.map((node, index) => {
         const bricks = bricksOf(node, index, facts, time);
         const landed = bricks.reduce((sum, { size, flown }) => sum + (flown === 1 ? size : 0), 0);
-        const makesWay = index === best ? during(won, 0.5, 0.9) : 0;
+        const makesWay = index === best ? eased(won, 0.5, 0.9) : 0;
         return (
           <g key={node.name} data-node={node.name}>
             <At spot={[nodeX(index), FLOOR + 23]}>
@@ -173,11 +173,11 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             <Reason width={width - 16}>{failure.message}</Reason>
           </At>
           <At spot={[110, -14]}>
-            <PassOrFail isGood={false} shown={during(progress('Error'), 0.7, 1)} />
+            <PassOrFail isGood={false} shown={eased(progress('Error'), 0.7, 1)} />
           </At>
         </At>
       )}
-      <At spot={thrown(roof, [peak[0] + 22, peak[1]], during(won, 0.3, 0.95), 50)} scale={mix(1, 0.8, won)}>
+      <At spot={thrown(roof, [peak[0] + 22, peak[1]], eased(won, 0.3, 0.95), 50)} scale={mix(1, 0.8, won)}>
         <PodCopy />
       </At>
     </>

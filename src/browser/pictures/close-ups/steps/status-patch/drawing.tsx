@@ -1,6 +1,6 @@
 /** Step 23's drawing: the kubelet's patches turn the Pod's Ready condition true, which lifts the gate for requests. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop } from '../../../clock/motion.ts';
+import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Envelope, Slip } from '../../../shapes/document.tsx';
 import { rounded } from '../../../shapes/projection.ts';
@@ -34,7 +34,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const patched = version?.share ?? 1;
   const readiness = (share: number): number =>
     mix(Number(before?.conditions['Ready'] ?? 0), Number(version?.conditions['Ready'] ?? 0), share);
-  const open = readiness(during(patched, 0.55, 1));
+  const open = readiness(eased(patched, 0.55, 1));
   const works = only(played, 'answer').at(-1)?.works ?? facts.answers[0]?.works ?? true;
   const hasCrashed = /Error|BackOff|Killed/.test(version?.status ?? '');
   const probe = only(played, 'probe').at(-1);
@@ -88,7 +88,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
           <Text x={node + 14} y={TOWER_FLOOR + 53} anchor="start" tone="kubelet">
             probe
           </Text>
-          <At spot={thrown(...probeWay, during(probe.share, 0, 0.45) - during(probe.share, 0.55, 1))}>
+          <At spot={thrown(...probeWay, eased(probe.share, 0, 0.45) - eased(probe.share, 0.55, 1))}>
             <circle r="8" data-tone="kubelet" fill="var(--solid)" />
             <PassOrFail isGood={probe.works} shown={between(probe.share, 0.45, 0.6)} />
           </At>
@@ -113,10 +113,10 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
           spot={thrown(
             version.tone === 'kubelet' ? [node, TOWER_FLOOR - 74] : [width + 30, TOP + 40],
             [sheet[0] + slip[0], TOP + slip[1]],
-            during(patched, 0, 0.5),
+            eased(patched, 0, 0.5),
             14,
           )}
-          scale={mix(1, 0.7, during(patched, 0.2, 0.5))}
+          scale={mix(1, 0.7, eased(patched, 0.2, 0.5))}
         >
           <Slip tone={version.tone} />
         </At>
@@ -198,8 +198,8 @@ function Request({
   place,
   size,
 }: RequestProps): ComponentChildren {
-  const reached: Spot = [mix(from, to, during(share, 0, 0.5)), FLOOR - 2];
-  const filed = during(share, 0.6, 1);
+  const reached: Spot = [mix(from, to, eased(share, 0, 0.5)), FLOOR - 2];
+  const filed = eased(share, 0.6, 1);
   const tone = share < 0.5 ? 'kubectl' : !wasReady ? 'quiet' : works ? 'good' : 'bad';
   return (
     <At spot={thrown(reached, [place, REQUEST_ROW], filed)} scale={mix(1, size, filed)}>

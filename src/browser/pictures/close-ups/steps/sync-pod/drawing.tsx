@@ -1,6 +1,6 @@
 /** Step 16's drawing: the Pod reaches the kubelet, a stopwatch runs, and each slice fills in one thing that's missing. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
@@ -65,7 +65,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   });
   const elapsed = timed.reduce((sum, { millis }) => sum + millis, 0);
   const wait = waitOf(facts);
-  const isLooping = during(progress('Volumes'), 0, 0.08) - during(progress('Sandbox'), 0, 0.2);
+  const isLooping = eased(progress('Volumes'), 0, 0.08) - eased(progress('Sandbox'), 0, 0.2);
 
   return (
     <>
@@ -90,11 +90,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       {timed.map(({ name, move, millis, from, to, isFault, label, tone }, index) => {
         const place: Spot = [slot(index, timed.length, width * 0.02, width * 0.98), SHELF];
         const [x, y] = onDial((from + to) / 2, 62);
-        const made = during(move, SWEEP, 1);
+        const made = eased(move, SWEEP, 1);
         const hasResult = name !== gap;
         return (
           <g key={name}>
-            <At spot={place} opacity={during(progress('Pod'), 0.6 + index * 0.07, 0.79 + index * 0.07)}>
+            <At spot={place} opacity={eased(progress('Pod'), 0.6 + index * 0.07, 0.79 + index * 0.07)}>
               {(made < 1 || !hasResult) && (
                 <Parts
                   facts={facts}
@@ -142,7 +142,7 @@ function Kubelet({ facts, spot, arrived }: { facts: Facts; spot: Spot; arrived: 
       <Wire way={pipe} tone="server" width={12} isPale />
       <Wire way={pipe} tone="server" width={2} isDashed />
       <At spot={spot}>
-        <Tower tone="kubelet" awake={during(arrived, 0.4, 0.65)} isStopped={!facts.nodeExists} />
+        <Tower tone="kubelet" awake={eased(arrived, 0.4, 0.65)} isStopped={!facts.nodeExists} />
         <Text y={38} tone="kubelet" isBold>
           kubelet
         </Text>
@@ -150,8 +150,8 @@ function Kubelet({ facts, spot, arrived }: { facts: Facts; spot: Spot; arrived: 
           {facts.node}
         </Text>
       </At>
-      <At spot={along(pipe, during(arrived, 0, 0.65))} opacity={between(arrived, 0, 0.1)}>
-        <At spot={[0, 22 * (1 - during(arrived, 0.4, 0.65))]}>
+      <At spot={along(pipe, eased(arrived, 0, 0.65))} opacity={between(arrived, 0, 0.1)}>
+        <At spot={[0, 22 * (1 - eased(arrived, 0.4, 0.65))]}>
           <Document bars={POD_BARS} isCopy />
         </At>
       </At>

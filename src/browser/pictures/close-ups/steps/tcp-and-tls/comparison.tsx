@@ -1,6 +1,6 @@
 /** What kubectl knows, next to what the certificate says. For each check, a copy slides from one to the other. */
 import type { ComponentChildren } from 'preact';
-import { during, mix, pulse } from '../../../clock/motion.ts';
+import { eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -23,7 +23,7 @@ interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
 
 export function Comparison({ facts, progress, sender }: Props): ComponentChildren {
   const { today, until, host, isListed, peer, failed } = facts;
-  const arrived = during(progress('Certificate'), 0.2, 1);
+  const arrived = eased(progress('Certificate'), 0.2, 1);
   const known: Values = {
     dates: <Value>{`today ${today}`}</Value>,
     address: <Value>{`calls ${host}`}</Value>,
@@ -52,19 +52,19 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
       </At>
       {checks.map((check) => {
         const done = progress(stopNames[check]);
-        const slid = during(done, 0, 0.7);
+        const slid = eased(done, 0, 0.7);
         return (
           <At key={check} spot={[0, ROWS[check]]}>
             <At spot={[mix(-SIDE, SIDE, slid), 0]} opacity={3 * pulse(slid)}>
               <Box tone="kubectl" width={CARD.width - 6} height={24} />
               {known[check]}
             </At>
-            <PassOrFail isGood={check !== failed} shown={during(done, 0.6, 0.9)} />
+            <PassOrFail isGood={check !== failed} shown={eased(done, 0.6, 0.9)} />
           </At>
         );
       })}
       <At spot={[0, CARD.height / 2 + 24]}>
-        <Stamp tone="reader" shown={during(progress('Skip'), 0, 0.8)}>
+        <Stamp tone="reader" shown={eased(progress('Skip'), 0, 0.8)}>
           unchecked
         </Stamp>
       </At>

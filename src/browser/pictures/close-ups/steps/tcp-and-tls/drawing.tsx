@@ -1,6 +1,6 @@
 /** Step 3's drawing: the connection on top, and below it the checks of the certificate. */
 import type { ComponentChildren } from 'preact';
-import { during, mix } from '../../../clock/motion.ts';
+import { eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document, Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
@@ -22,9 +22,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const margin = width > 400 ? 36 : 6;
   const [laptop, server] = [margin + 50, width - margin - 46];
   const other = peer === 'server' ? server : width / 2 + 14;
-  const hungUp = failed ? during(progress(stopNames[failed]), 0.7, 1) : 0;
-  const [sent, relayed] = [during(progress('Send'), 0, 0.85), during(progress('Relay'), 0, 0.7)];
-  const unlocked = peer === 'server' ? 0 : during(progress('Send'), 0.8, 1);
+  const hungUp = failed ? eased(progress(stopNames[failed]), 0.7, 1) : 0;
+  const [sent, relayed] = [eased(progress('Send'), 0, 0.85), eased(progress('Relay'), 0, 0.7)];
+  const unlocked = peer === 'server' ? 0 : eased(progress('Send'), 0.8, 1);
   const door = server - 50;
   const cargoX = mix(mix(laptop + 58, peer === 'server' ? door : other - 46, sent), door, relayed);
   const cargo = hasPod ? (
@@ -58,20 +58,20 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Text y={14} tone="bad" isBold>
             impostor
           </Text>
-          <At spot={[-42, -56]} turn={-10} scale={during(progress('Send'), 0.8, 1)}>
+          <At spot={[-42, -56]} turn={-10} scale={eased(progress('Send'), 0.8, 1)}>
             {hasPod ? <Document bars={NEW_POD} isCopy /> : <Envelope tone="kubectl" />}
           </At>
         </At>
       )}
       <At spot={[cargoX, ROAD + 22]} scale={0.85}>
         {cargo}
-        <At spot={[15, -6]} scale={during(progress('Send'), 0, 0.2) - unlocked}>
+        <At spot={[15, -6]} scale={eased(progress('Send'), 0, 0.2) - unlocked}>
           <Lock />
         </At>
       </At>
       {status !== undefined && peer !== 'server' && (
         <At spot={[server, 34]}>
-          <Stamp tone={status < 400 ? 'good' : 'bad'} shown={during(progress('Relay'), 0.7, 1)}>
+          <Stamp tone={status < 400 ? 'good' : 'bad'} shown={eased(progress('Relay'), 0.7, 1)}>
             {status === 201 ? 'created' : status < 400 ? 'accepted' : 'refused'}
           </Stamp>
         </At>

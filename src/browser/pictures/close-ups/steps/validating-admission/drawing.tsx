@@ -1,6 +1,6 @@
 /** Step 9's drawing: a road through the gates to etcd, the Pods on it, and what each gate reads. */
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Block, Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { facing, onGround, type Point, project, rounded } from '../../../shapes/projection.ts';
@@ -60,12 +60,12 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
     if (gate.outcome === 'not asked') return 1;
     const lead =
       first && gate.name !== facts.earlier?.stoppedBy ? first.at[0] - gate.u : Number.NEGATIVE_INFINITY;
-    const forFirst = during(lead, -GAP - 16, -12) - during(lead, 45, 85);
-    return Math.max(first?.refused ? 0 : forFirst, isClosed(gate) ? 0 : during(shareOf(gate), READ, 1));
+    const forFirst = eased(lead, -GAP - 16, -12) - eased(lead, 45, 85);
+    return Math.max(first?.refused ? 0 : forFirst, isClosed(gate) ? 0 : eased(shareOf(gate), READ, 1));
   };
   const reading = gates.filter((gate) => gate.outcome !== 'not asked' && shareOf(gate) > ARRIVED);
   const reader = reading.find(isClosed) ?? reading.at(-1);
-  const reach = reader ? during(shareOf(reader), ARRIVED, READ) : 0;
+  const reach = reader ? eased(shareOf(reader), ARRIVED, READ) : 0;
   const checked = reader ? (reader.reads ?? LISTS) : [];
   const tone = (gate: Gate): Tone => (gate.outcome === 'not asked' ? 'quiet' : toneOf(gate));
   const lamp = ({ u }: Placed): Spot => onScreen([u + 6, HALF_WIDTH + 6, GATE_HEIGHT + 16]);
@@ -179,7 +179,7 @@ function placed(all: readonly Gate[]): Placed[] {
 
 /** From a place on the road to a place on etcd's disks. */
 function toEtcd(from: number, share: number, side: number): Point {
-  const hop = during(share, 0.75, 1);
+  const hop = eased(share, 0.75, 1);
   return [
     mix(mix(from, ROAD_END - 20, between(share, 0, 0.75)), ETCD + 17 * side, hop),
     13 * side * hop,
@@ -197,9 +197,9 @@ function earlierRider(
   const share = progress('First');
   const start = FIRST_GATE - GAP - 16;
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
-  const back = during(progress(stopOf(gates[0] as Gate)), 0, ARRIVED);
+  const back = eased(progress(stopOf(gates[0] as Gate)), 0, ARRIVED);
   const at: Point = stopper
-    ? [mix(mix(start, stopper.u - GAP, during(share, 0, 0.5)), 20, back), -32 * back, 0]
+    ? [mix(mix(start, stopper.u - GAP, eased(share, 0, 0.5)), 20, back), -32 * back, 0]
     : toEtcd(start, share, 1);
   return {
     name: earlier.pod,
@@ -217,8 +217,8 @@ function ownRider(
   let u = 0;
   for (const stop of new Set(gates.map(stopOf))) {
     const own = gates.filter((gate) => stopOf(gate) === stop);
-    u = mix(u, (own[0] as Placed).u - GAP, during(progress(stop), 0, ARRIVED));
-    u = mix(u, (own.find(isClosed) ?? (own[0] as Placed)).u - GAP, during(progress(stop), 0.85, 1));
+    u = mix(u, (own[0] as Placed).u - GAP, eased(progress(stop), 0, ARRIVED));
+    u = mix(u, (own.find(isClosed) ?? (own[0] as Placed)).u - GAP, eased(progress(stop), 0.85, 1));
   }
   const closed = gates.find(isClosed);
   return {

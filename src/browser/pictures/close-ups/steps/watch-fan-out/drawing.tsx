@@ -1,7 +1,7 @@
 /** Step 12's drawing: the API server, a pipe with a filter for each watch, and the messages that get through. */
 
 import type { ComponentChildren } from 'preact';
-import { between, during, mix, pop, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { type Point, RISE, TILT, TURN } from '../../../shapes/projection.ts';
@@ -116,7 +116,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
   const firstAway = deliveries.findIndex(({ wasAway }) => wasAway);
   const backAt = deliveries.findIndex(({ wasAway }, row) => row > firstAway && !wasAway);
   const mended = shares[backAt] ?? (endsOpen ? later : 0);
-  const broken = firstAway < 0 ? 0 : during(shares[firstAway] ?? 0, 0, 0.25) - during(mended, 0, 0.2);
+  const broken = firstAway < 0 ? 0 : eased(shares[firstAway] ?? 0, 0, 0.25) - eased(mended, 0, 0.2);
   /** A message for a closed watch lines up in front of the filter, and goes on when the watch is back. */
   const heldUp = (row: number): number =>
     mix(
@@ -161,7 +161,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
       <Inbox cards={cards} shares={messages.map(({ share }) => share)} />
       {messages.map(({ type, row, share }) => {
         const home = cards.find(({ rows }) => rows.includes(row))?.spot[0] ?? filter;
-        const beyond = during(share, AT_FILTER, 1);
+        const beyond = eased(share, AT_FILTER, 1);
         const [x, height] =
           share < AT_FILTER ? along(inside, share / AT_FILTER) : [mix(filter, home, beyond), y];
         return (
