@@ -169,7 +169,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       {failure && (
         <At spot={[width / 2, PLUGINS]}>
           <Station title={failure.plugin ?? 'Filter'} tone="bad" width={220} />
-          <At spot={[0, 170]} opacity={progress('Error')}>
+          <At spot={[0, 135]} opacity={progress('Error')}>
             <Reason width={width - 16}>{failure.message}</Reason>
           </At>
           <At spot={[110, -14]}>
