@@ -219,7 +219,7 @@ test('the drawer opens over the text, is dragged to full height, and Escape lead
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(handoff);
   const box = async () => (await terminalOf(page).boundingBox()) ?? { y: 0, width: 0, height: 0 };
-  const link = page.locator('main a').first();
+  const link = page.getByRole('main').getByRole('link').first();
   await link.focus();
   await page.keyboard.press('Alt+k');
   await expect(lineOf(page)).toBeFocused();
