@@ -58,7 +58,7 @@ describe('the history equals etcd at 200 random positions', () => {
   const programs = readdirSync(cells, { recursive: true, encoding: 'utf8' }).filter(
     (name) =>
       name.endsWith('.ts') &&
-      !/[\\/](check|solution|near-miss-[\w-]+|other-solution)\.ts$/.test(name) &&
+      !/[\\/](check|solution|(near-miss|starter)-[\w-]+|other-solution)\.ts$/.test(name) &&
       // It runs in a process of its own.
       !needsNode({ [name]: readFileSync(join(cells, name), 'utf8') }),
   );
