@@ -19,7 +19,8 @@ const folder = join(root, 'content/cells');
 const cells = (await readdir(folder, { recursive: true }))
   .filter(
     (file) =>
-      file.endsWith('.ts') && !/[\\/](check|solution|other-solution|near-miss-[\w-]+)\.ts$/.test(file),
+      file.endsWith('.ts') &&
+      !/[\\/](check|solution|other-solution|(near-miss|starter)-[\w-]+)\.ts$/.test(file),
   )
   // Their servers all want the same ports; node-programs.spec.ts runs them.
   .filter((file) => !needsNode({ [file]: readFileSync(join(folder, file), 'utf8') }))
