@@ -93,8 +93,8 @@ test('the Playground has its program, the map and a terminal’s worth of output
 }) => {
   await page.setViewportSize(laptop);
   await page.goto('playground/#typescript');
-  await expect(playerOf(page)).toContainText('Nothing has happened yet');
-  await expect(await answerTo(page, 'get pods')).toHaveText('No resources found in default namespace.');
+  await expect(playerOf(page)).toContainText('3 ready, wants 3');
+  await expect(await answerTo(page, 'get pods')).toContainText(/sample-\S+ +1\/1 +Running/);
   const card = cell(page, 'playground/own.ts');
   await run(card);
   await page.getByRole('separator', { name: 'Height of the terminal' }).press('End');

@@ -108,7 +108,7 @@ test('the contents lead to every step, and mark the one that’s open', async ({
   await steps.getByRole('link', { name: 'Step 14: Score' }).click();
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
-  await expect(steps.locator('[aria-current=page]')).toHaveText('14 Score');
+  await expect(steps.locator('[aria-current=page]')).toHaveText('14 Score Why node-1?');
 });
 
 test('a phase’s overview leads to its steps', async ({ page }) => {
