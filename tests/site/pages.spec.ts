@@ -113,7 +113,7 @@ test('the contents lead to every step, and mark the one that’s open', async ({
 
 test('a phase’s overview leads to its steps', async ({ page }) => {
   await page.goto('3-handoff/score/');
-  await page.getByRole('main').getByRole('link', { name: 'The scheduler', exact: true }).click();
+  await (await openContents(page)).getByRole('link', { name: 'The scheduler', exact: true }).click();
   await expect(page).toHaveURL(/3-handoff\/$/);
   const steps = page.getByRole('main').getByRole('listitem');
   await expect(steps).toHaveCount(4);
