@@ -31,7 +31,7 @@ export function causeOfRejection(quote: string, found = clueOfRejection(quote)):
   return cause({ step: isFromAdmission(quote) ? 9 : 8, title, quote, clues: [found] });
 }
 
-/** Adds the places to the cause of a workload's Pod. If a mismatch is behind it, that has the better words. */
+/** Adds the manifest's lines to a stuck Pod's cause. If a broken reference is behind it, uses that one's text. */
 export function inManifest<T extends Cause>(
   found: T,
   objects: readonly KubeObject[],

@@ -4,7 +4,7 @@ import type { Place } from './lines.ts';
 interface Effect {
   /** The document of the workload that it affects. */
   readonly workload?: number | undefined;
-  /** If it keeps that workload's Pods from starting: the name or the key that leads nowhere. */
+  /** The missing name or key, if it keeps the workload's Pods from starting. */
   readonly blocks?: string | undefined;
   /** Requests can't reach that workload, whatever its app does. */
   readonly isDeadEnd?: boolean;
