@@ -1,5 +1,5 @@
 /** What was typed at a prompt, made a cell: run by itself, it gives the same trace. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { Cluster, type Micros, type PromptAnswer, type PromptRequest } from '#engine';
@@ -94,4 +94,9 @@ display((await cluster.kubectl('get podz')).stderr);
 test('the last Cluster of a program is the one that lines name; one in no variable cannot be', () => {
   expect(clusterVariable('const a = new Cluster();\nlet b: Cluster = new Cluster({});')).toBe('b');
   expect(typedProgram(program('new Cluster();'), [])).toBeUndefined();
+  expect(clusterVariable('if (true) {\n  const a = new Cluster();\n}')).toBeUndefined();
+});
+
+test.each(globSync('content/cells/steps/*.ts'))('commands can be added to %s', (file) => {
+  expect(clusterVariable(readFileSync(file, 'utf8'))).toBe('cluster');
 });

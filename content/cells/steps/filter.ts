@@ -29,9 +29,21 @@ const plugins = { multiPoint: first, filter: first };
 const config = { profiles: [{ plugins }] };
 const scheduler = { plugins: [{ plugin }], config };
 
-if (busyDay) await runBusyDay();
-else {
-  const cluster = new Cluster({ scheduler });
+// A busy day runs without your plugin first.
+const dayOptions = busyDay ? { nodes: dayNodes() } : {};
+const firstRun = busyDay
+  ? await runDay(new Cluster(dayOptions))
+  : undefined;
+const cluster = new Cluster({ ...dayOptions, scheduler });
+if (busyDay) {
+  await runDay(cluster, firstRun);
+  for (const { name, cpu, labels } of dayNodes()) {
+    const pairs = Object.entries(labels).map((each) =>
+      each.join('='),
+    );
+    console.log(name, `${cpu} CPUs`, pairs.join());
+  }
+} else {
   await cluster.kubectl('label node node-2 disk=ssd');
   await cluster.kubectl('label node node-3 disk=hdd');
   if (isCordoned) await cluster.kubectl('cordon node-1');
@@ -43,13 +55,8 @@ else {
   display(cluster.scores('nginx'));
 }
 
-// Runs the day without your plugin, and then with it.
-async function runBusyDay() {
-  const size = (cpus = 1) => ({
-    cpu: `${cpus}`,
-    memory: `${4 * cpus}Gi`,
-  });
-  const nodes = [
+function dayNodes() {
+  return [
     { cpus: 8, zone: 'zone-a', disk: 'ssd', price: '9' },
     { cpus: 2, zone: 'zone-a', disk: 'hdd', price: '1' },
     { cpus: 6, zone: 'zone-b', disk: 'hdd', price: '3' },
@@ -59,43 +66,34 @@ async function runBusyDay() {
   ].map(({ cpus, zone, ...labels }, index) => ({
     name: `node-${index + 1}`,
     labels: { ...labels, 'topology.kubernetes.io/zone': zone },
-    ...size(cpus),
+    cpu: `${cpus}`,
+    memory: `${4 * cpus}Gi`,
   }));
-  const cpus: Record<string, number> = {
-    web: 0.5,
-    api: 1,
-    db: 1.5,
-    ml: 4,
-  };
+}
+
+async function runDay(cluster: Cluster, before?: Cluster) {
   const apps = `api web db web api web api web web api web db
     web web web db ml web web api api web web ml`.split(/\s+/);
-
-  async function send(cluster: Cluster, before?: Cluster) {
-    for (const [index, app] of apps.entries()) {
-      const name = `${app}-${index + 1}`;
-      // The picture draws the first run from this annotation.
-      const node = before?.pod(name)?.spec.nodeName ?? '';
-      const annotations = { 'without-your-plugin': node };
-      const resources = { requests: size(cpus[app]) };
-      const containers = [
-        { name: app, image: 'nginx', resources },
-      ];
-      await cluster.create({
-        apiVersion: 'v1',
-        kind: 'Pod',
-        metadata: { name, labels: { app }, annotations },
-        spec: { containers },
-      });
-    }
-    await cluster.sleep('20ms');
+  for (const [index, app] of apps.entries()) {
+    const name = `${app}-${index + 1}`;
+    // The picture draws the first run from this annotation.
+    const node = before?.pod(name)?.spec.nodeName ?? '';
+    const annotations = { 'without-your-plugin': node };
+    const cpus = { web: 0.5, api: 1, db: 1.5, ml: 4 }[app] ?? 1;
+    const requests = {
+      cpu: `${cpus}`,
+      memory: `${4 * cpus}Gi`,
+    };
+    const containers = [
+      { name: app, image: 'nginx', resources: { requests } },
+    ];
+    await cluster.create({
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name, labels: { app }, annotations },
+      spec: { containers },
+    });
   }
-  const before = new Cluster({ nodes });
-  await send(before);
-  await send(new Cluster({ nodes, scheduler }), before);
-  for (const { name, cpu, labels } of nodes) {
-    const pairs = Object.entries(labels).map((each) =>
-      each.join('='),
-    );
-    console.log(name, `${cpu} CPUs`, pairs.join());
-  }
+  await cluster.sleep('20ms');
+  return cluster;
 }

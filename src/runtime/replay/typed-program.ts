@@ -39,10 +39,13 @@ export function typedAcross(
   return [...across, ...typed];
 }
 
-/** The last one: the prompt talks to the Cluster that was made last. */
+/** The prompt talks to the last Cluster. If its line is indented, a line at the program's end can't use its variable. */
 export function clusterVariable(source: string): string | undefined {
-  const found = source.matchAll(/\b(?:const|let|var)\s+([\w$]+)\s*(?::\s*\w+\s*)?=\s*new\s+Cluster\b/g);
-  return [...found].at(-1)?.[1];
+  const found = source.matchAll(
+    /^([ \t]*).*\b(?:const|let|var)\s+([\w$]+)\s*(?::\s*\w+\s*)?=\s*new\s+Cluster\b/gm,
+  );
+  const [, indent, name] = [...found].at(-1) ?? [];
+  return indent ? undefined : name;
 }
 
 /** kubectl commands that only read, such as `get`. The program displays their output. */

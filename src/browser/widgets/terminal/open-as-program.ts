@@ -4,7 +4,7 @@ import type { Terminal } from '../../state/terminal/terminal.ts';
 const IN_A_COMMAND =
   "You went back to a moment while a command was running, and a program can't do that. Go back to a moment between two commands.";
 const NO_VARIABLE =
-  "The program doesn't have a variable for its cluster. Write const cluster = new Cluster() there.";
+  "The program doesn't have a variable for its cluster. Write const cluster = new Cluster() there, outside any block.";
 
 export async function openAsProgram({ store, message }: Terminal): Promise<void> {
   const run = store.run.value;
