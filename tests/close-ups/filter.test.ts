@@ -41,7 +41,7 @@ test('the event in the step’s text', async () => {
     '0/4 nodes are available 1 Insufficient cpu 1 wrong affinity/selector 1 untolerated taint(s) 1 unschedulable',
   );
   expect(at('Room').caption).toBe('node-2 has less than 1.5\u00a0CPUs left.');
-  expect(caption).toBe('Each node failed a different filter. Only its first failure counts.');
+  expect(caption).toBe('Each node failed a different filter for nginx. Only its first failure counts.');
   expect(at('Taint').caption).toBe('control-plane has a taint, which keeps Pods away.');
   expect(at('Taint').text).not.toMatch(/available/);
   expect(at('Labels').text).toContain('node-3 hdd');

@@ -135,7 +135,7 @@ function resultOf(facts: Facts): ComponentChildren {
   const stoppers = new Set(facts.lanes.map(({ stoppedBy }) => stoppedBy));
   if (left === 0)
     return stoppers.size > 1 && stoppers.size === countNodes(facts)
-      ? `Each node failed a different filter. Only its first failure counts.`
+      ? `Each node failed a different filter for ${pod}. Only its first failure counts.`
       : `No node is left for ${facts.pod}. Only each one’s first failure counts.`;
   return (
     <>
