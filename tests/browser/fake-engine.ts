@@ -42,6 +42,9 @@ export const platform = { fetch, XMLHttpRequest, WebSocket, EventSource, Worker,
 export class Cluster {
   readonly trace = {
     events: [] as FakeEvent[],
+    get length(): number {
+      return this.events.length;
+    },
     untraced: [],
     listeners: new Set<(event: FakeEvent) => void>(),
     subscribe(listener: (event: FakeEvent) => void): () => void {

@@ -48,7 +48,7 @@ console.log(new Date().toISOString());
 const cluster = new Cluster();
 await cluster.sleep('10s');
 console.log(new Date().toISOString());
-const securityContext = { supplementalGroupsPolicy: 'Strict' };
+const securityContext = { supplementalGroupsPolicy: 'Merge' };
 const spec = { securityContext, containers: [{ name: 'a', image: 'nginx' }] };
 await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec });`;
 
