@@ -40,6 +40,9 @@ const claim = (spec: object = {}): string =>
 const withoutService = (text: string): string => text.slice(0, text.lastIndexOf('---'));
 const worker = withoutService(app({ spec: recreate, container: { ports: undefined } }));
 const probed = (container: object): string => app({ spec: single, container });
+const gpu = { resources: { limits: { 'nvidia.com/gpu': 1 } } };
+const inShop = (text: string): string => text.replace('metadata:', 'metadata:\n  namespace: shop');
+const shop = object('v1', 'Namespace', {}, 'shop');
 const httpGet = { port: 8080 };
 
 describe('a ReadWriteOnce disk', () => {
@@ -113,6 +116,15 @@ test.for<[string, string, string[], Partial<Setup>?]>([
     { startSeconds: 60 },
   ],
   ['a single worker', worker, []],
+  ['a database without a volume', probed({ image: 'postgres:17' }), ['depends no-volume']],
+  ['a database’s client', probed({ image: 'postgres:17', command: ['psql'] }), []],
+  ['a claim from another file', mounting(disk), ['depends attached-elsewhere']],
+  ['that claim with Recreate', mounting(disk, recreate), []],
+  ['a GPU', probed(gpu), ['depends spare-device']],
+  ['a GPU with Recreate', app({ spec: recreate, container: gpu }), []],
+  ['a Service that needs --namespace', inShop(probed({})), ['depends not-selected']],
+  ['a claim that needs --namespace', mounting(disk) + inShop(claim()), ['depends claim']],
+  ['a Service outside the namespace that’s created', shop + inShop(probed({})), ['fatal not-selected']],
 ])('%s', async ([, text, findings, setup]) => {
   expect(loud(await first(text, setup))).toEqual(findings);
 });
@@ -121,6 +133,11 @@ test('a liveness probe that only kills the slower app is a warning', async () =>
   expect(loud(await first(probed({ livenessProbe: { httpGet, periodSeconds: 2 } }), {}, false))).toEqual([
     'depends liveness',
   ]);
+});
+
+test('the slower app’s outage comes with its cause', async () => {
+  const { results } = await first(probed({ readinessProbe: undefined }), {}, false);
+  expect(results[1]?.scope).toMatch(/No Pod listens.*Without a readiness probe/);
 });
 
 test('without a Service, it says that requests weren’t checked', async () => {
@@ -162,6 +179,7 @@ describe('a fix', () => {
       app({ spec: single, service: { ports: [{ name: 'metrics', port: 8080 }] } }),
       0,
     ],
+    ['a GPU', probed(gpu), 0],
     ['a database in memory', probed({ image: 'redis:7' }), 0],
   ] as const)('only adds a Pod where that’s safe: %s', ([, text, offered]) => {
     const [, subject] = planned(text);

@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../engine/api/object.ts';
 import { type Cause, cause } from '../why/causes/cause.ts';
 import type { Place } from './lines.ts';
 
@@ -8,6 +9,8 @@ interface Effect {
   readonly blocks?: string | undefined;
   /** Requests can't reach that workload, whatever its app does. */
   readonly isDeadEnd?: boolean;
+  /** With this `--namespace`, the reference would match. */
+  readonly matchesIn?: string | undefined;
 }
 
 /** A reference that leads nowhere. Its first place is the reference itself. */
@@ -34,4 +37,14 @@ export function mismatch(
 ): Mismatch {
   const [step, title] = kinds[kind];
   return cause({ kind, step, title, text, fixes: [fix], places: [place] as const, ...rest });
+}
+
+/**
+ * The `--namespace` that would put all objects together, if they only name one. A manifest that creates that namespace
+ * is meant to work without the flag.
+ */
+export function commonNamespace(objects: readonly KubeObject[]): string | undefined {
+  const [name, ...others] = new Set(objects.flatMap(({ metadata }) => metadata.namespace || []));
+  const isCreated = objects.some(({ kind, metadata }) => kind === 'Namespace' && metadata.name === name);
+  return others.length > 0 || isCreated ? undefined : name;
 }

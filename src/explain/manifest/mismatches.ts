@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, named } from '../words.ts';
 import type { Place } from './lines.ts';
-import { type Mismatch, mismatch } from './mismatch.ts';
+import { commonNamespace, type Mismatch, mismatch } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { meantLabel, termsOf } from './node-labels.ts';
 import { type Guess, guessesIn } from './placeholders.ts';
@@ -88,7 +88,8 @@ function ofReference(
       `Refer to it as a ${meant.kind}, or make it a ${kind}.`,
     );
   const text = `${asks} in the namespace ${code(namespace)}, but that one goes to ${code(namespaceOf(meant))}.`;
-  return wrong(text, 'Give both the same `namespace`.');
+  const matchesIn = commonNamespace(objects);
+  return wrong(text, 'Give both the same `namespace`.').map((each) => ({ ...each, matchesIn }));
 }
 
 const ofNamespaces = (objects: readonly KubeObject[]): Mismatch[] =>

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../engine/api/object.ts';
 import { code, series } from '../words.ts';
 import { lateLabels } from './late-labels.ts';
 import type { Place } from './lines.ts';
-import { type Mismatch, mismatch } from './mismatch.ts';
+import { commonNamespace, type Mismatch, mismatch } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { namespaceOf, type Template, wellFormed } from './templates.ts';
 import { templatePath } from './workloads.ts';
@@ -97,7 +97,8 @@ function selectsNothing(
     owner.kind === 'Service'
       ? { isDeadEnd: isOnlyFor(owner, wrong, meant, objects) }
       : ({ step: 28 } as const);
-  return mismatch('not selected', text, fix, place, { workload: document, places, ...effect });
+  const matchesIn = wrong.length === 0 ? commonNamespace(objects) : undefined;
+  return mismatch('not selected', text, fix, place, { workload: document, places, matchesIn, ...effect });
 }
 
 /** Where Docker's official images listen by default. */

@@ -4,7 +4,7 @@ import { BadInput } from '../manifest/bad-input.ts';
 import { busiestNode } from './commands.ts';
 import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './events.ts';
 import type { Fault } from './fault.ts';
-import { faultOf, sideFaultOf, unnoticedFaultOf, warningsOf } from './faults.ts';
+import { faultOf, sideFaultOf, warningsOf } from './faults.ts';
 import { hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
 import { type Plan, planOf, type Subject } from './plan.ts';
 import { type Ending, type EventName, type EventResult, eventNames, isFatal } from './report.ts';
@@ -13,6 +13,7 @@ import { shotsOf } from './shots.ts';
 import { Stage } from './stage.ts';
 import { asWarning, unknownBehind } from './unknowns.ts';
 import { claimsOf, waitsForDisk } from './unlucky-node.ts';
+import { unnoticedFaultOf } from './unnoticed-faults.ts';
 
 export interface Entry {
   readonly key: string;

@@ -183,9 +183,12 @@ function allAtOnce(played: Played): Fault {
   const { subject } = played;
   const isRecreate =
     (subject.workload.spec as { strategy?: { type?: string } }).strategy?.type === 'Recreate';
-  // For a database or a worker that must not run twice, stopping first is the point.
+  // For a database, a Pod with a GPU, or a worker that must not run twice, stopping first is the point.
   if (
-    (sharesFolder(subject) || remedies.isDatabase(subject) || !remedies.takesRequests(subject)) &&
+    (sharesFolder(subject) ||
+      remedies.isDatabase(subject) ||
+      remedies.deviceOf(subject) ||
+      !remedies.takesRequests(subject)) &&
     played.stage.wanted(subject) === 1
   )
     return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
@@ -360,29 +363,5 @@ function slowHook({ stage, subject, takes }: Played): Fault | undefined {
       { ...late.place, path: [...late.place.path, 'lifecycle', 'preStop'] },
     ],
     remedies: [remedies.longerGrace(subject, sleep + 30)],
-  };
-}
-
-/** Faults that a stand-in survives, because it has no data and starts on time. */
-export function unnoticedFaultOf(played: Played): Fault | undefined {
-  if (played.event === 'drain') return dataLeftBehind(played);
-  return played.event === 'start' && played.ending !== 'stuck' ? impatientProbe(played) : undefined;
-}
-
-function dataLeftBehind({ subject: { nodeData, spec }, takes }: Played): Fault | undefined {
-  const nodes = new Set(takes.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
-  if (!nodeData || nodes.size < 2) return undefined;
-  // All our nodes get the labels that a Pod asks for, but only one of the reader's may have them.
-  const picksNodes =
-    Object.keys(spec.nodeSelector ?? {}).some((key) => !/kubernetes\.io\/(?:os|arch)$/.test(key)) ||
-    spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return {
-    id: 'host path',
-    rank: picksNodes ? 'depends' : 'outage',
-    title: `A drain moves the Pod away from its data in ${code(nodeData.path)}.`,
-    text: `A \`hostPath\` is a folder on one node, so the new Pod starts on another node without the old one's files. That's fine if ${picksNodes ? 'only one node has the labels that it asks for' : 'all your nodes mount the same storage there'}.`,
-    step: 28,
-    places: [nodeData.place],
-    remedies: [],
   };
 }

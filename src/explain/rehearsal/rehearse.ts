@@ -70,7 +70,7 @@ async function run(
       const { key, kind, name, services } = subject;
       const entries = eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
       const results = entries.map(({ result }) =>
-        other ? scoped(result, entryIn(other, key, result.event)?.result, otherSetup) : result,
+        other ? scoped(result, entryIn(other, key, result.event), otherSetup) : result,
       );
       const findings = findingsOf(plan, subject, entries, other).map((finding) => {
         const fix = fixes.get(`${key} ${finding.id}`);
@@ -131,12 +131,14 @@ const contrastTo = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
   sigterm: sigterm === 'stops' ? 'lingers' : 'stops',
 });
 
-function scoped(result: EventResult, other: EventResult | undefined, setup: Setup): EventResult {
+function scoped(result: EventResult, entry: Entry | undefined, setup: Setup): EventResult {
+  const other = entry?.result;
   if (!result.ending || !other?.ending) return result;
+  const reason = entry?.faults.find(({ rank }) => rank === 'outage')?.title;
   const scope =
     other.ending === result.ending
       ? `It ends the same way for a fast and a slow app, on ${count(setup.nodes, 'node')}.`
-      : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
+      : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}${reason && other.ending === 'outage' ? ` ${reason}` : ''}`;
   return {
     ...result,
     scope,

@@ -7,7 +7,7 @@ import { labelSelector } from '../../engine/api/selectors.ts';
 import type { Place } from '../manifest/lines.ts';
 import { pathOf, valueAt } from '../manifest/lines.ts';
 import { isNear } from '../manifest/near-names.ts';
-import { templatesOf } from '../manifest/templates.ts';
+import { type Template, templatesOf } from '../manifest/templates.ts';
 import type { Edit } from './edit.ts';
 import type { Plan, Subject } from './plan.ts';
 import type { Ending } from './report.ts';
@@ -51,6 +51,12 @@ export function takesRequests({ services, containers }: Subject): boolean {
 export const isDatabase = ({ containers }: Subject): boolean =>
   containers.some(({ container, isInit }) => !isInit && DATABASES.test(container.image ?? ''));
 
+/** A device that the Pod asks for, such as `nvidia.com/gpu`. Our nodes have a spare one, but few real clusters do. */
+export const deviceOf = ({ containers }: Template): string | undefined =>
+  containers
+    .flatMap(({ container }) => Object.entries(container.resources?.limits ?? {}))
+    .find(([resource, amount]) => resource.includes('/') && Number(amount) !== 0)?.[0];
+
 const fewestReplicas = ({ autoscaler, replicas }: Subject): number =>
   autoscaler?.[0].spec?.minReplicas ?? replicas;
 
@@ -59,6 +65,7 @@ const canRunTwice = (subject: Subject): boolean =>
   subject.kind === 'Deployment' &&
   !sharesFolder(subject) &&
   !isDatabase(subject) &&
+  !deviceOf(subject) &&
   !subject.spec.hostNetwork &&
   !subject.containers.some(({ container }) => container.ports?.some(({ hostPort }) => hostPort)) &&
   (fewestReplicas(subject) > 1 || (subject.services.length > 0 && takesRequests(subject)));

@@ -1,13 +1,11 @@
 /** What a rehearsal didn't check, so that "we found nothing" doesn't promise too much. */
 
-import { isDiskDriver } from '../../engine/api/attachable-volumes.ts';
-import type { PersistentVolume, PersistentVolumeClaim, Service } from '../../engine/api/generated/core-v1.ts';
+import type { Service } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { namespaceOf, type Template, wellFormed } from '../manifest/templates.ts';
+import type { Template } from '../manifest/templates.ts';
 import { workloadKey } from '../questions/fleet.ts';
 import { code, series } from '../words.ts';
-import { claimsOf } from './unlucky-node.ts';
-import { canBind } from './volumes.ts';
+import { outsideClaimOf } from './volumes.ts';
 
 export function uncheckedRequests({ spec }: Template, services: readonly Service[]): string | undefined {
   const because = (reason: string): string => `We didn't check requests, because ${reason}.`;
@@ -20,17 +18,8 @@ export function uncheckedRequests({ spec }: Template, services: readonly Service
   return spec.hostNetwork ? because("the Pods use their node's network") : undefined;
 }
 
-/** The engine only attaches the disks that it has created, for the manifest's own claims. */
 export function uncheckedDisk(template: Template, objects: readonly KubeObject[]): string | undefined {
-  const claims = wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
-  const disks = wellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>
-    spec.csi ? isDiskDriver(spec.csi.driver) : !(spec.hostPath || spec.local || spec.nfs),
-  );
-  const unknown = claimsOf(template).find((name) => {
-    const [claim] =
-      claims.find(([each]) => each.metadata.name === name && namespaceOf(each) === template.namespace) ?? [];
-    return !claim || disks.some(([disk]) => canBind(claim, disk));
-  });
+  const unknown = outsideClaimOf(template, objects);
   return (
     unknown &&
     `We didn't check whether the disk of the claim ${code(unknown)} can follow a Pod to another node, because this manifest doesn't create that disk.`

@@ -1,7 +1,7 @@
 /** A failure only counts if the manifest alone proves it. Otherwise, it's a warning. */
 import { type Guess, guessesIn } from '../manifest/placeholders.ts';
 import type { Cause } from '../why/causes/cause.ts';
-import { named } from '../words.ts';
+import { code, named } from '../words.ts';
 import type { Played } from './events.ts';
 import type { Fault } from './fault.ts';
 import type { Remedy } from './remedies.ts';
@@ -14,7 +14,13 @@ const references: readonly Cause['kind'][] = ['no object', 'no key', 'not admitt
 export function unknownBehind(played: Played, fault: Fault): string | undefined {
   const variables = [...new Set(guessesBehind(played, fault).flatMap((guess) => guess.variables))];
   if (variables.length > 0) return `It depends on ${named('placeholder', variables)}.`;
-  const { cause, event, ending } = played;
+  const { stage, subject, cause, event, ending } = played;
+  const obstacles = stage.plan.mismatches.filter(
+    ({ workload, isDeadEnd, blocks }) => workload === subject.document && (isDeadEnd || blocks),
+  );
+  const namespace = obstacles.find(({ places }) => fault.places.includes(places[0]))?.matchesIn;
+  if (namespace && obstacles.every(({ matchesIn }) => matchesIn))
+    return `It depends on whether you apply the manifest with ${code(`--namespace ${namespace}`)}.`;
   if (cause?.kind === 'resources' && cause.blame === 'missing')
     return 'It depends on the size of your nodes.';
   if (!cause || ending !== 'stuck') return undefined;

@@ -1,8 +1,11 @@
 /** Where a workload keeps its files, which decides whether its Pod can move or run twice. */
+
+import { isDiskDriver } from '../../engine/api/attachable-volumes.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import type { Place } from '../manifest/lines.ts';
 import { namespaceOf, type Template, wellFormed } from '../manifest/templates.ts';
+import { claimsOf } from './unlucky-node.ts';
 
 /** Each Pod gets its own copy of these. */
 const PRIVATE_VOLUMES = ['emptyDir', 'ephemeral', 'configMap', 'secret', 'projected', 'downwardAPI', 'image'];
@@ -59,10 +62,20 @@ export function nodeDataOf(template: Template, objects: readonly KubeObject[]): 
   )[0];
 }
 
-export function canBind(
-  claim: Partial<PersistentVolumeClaim>,
-  { metadata, spec }: PersistentVolume,
-): boolean {
+/** A claim whose disk exists outside the manifest. The engine only attaches the disks that it has created. */
+export function outsideClaimOf(template: Template, objects: readonly KubeObject[]): string | undefined {
+  const claims = wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
+  const disks = wellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>
+    spec.csi ? isDiskDriver(spec.csi.driver) : !(spec.hostPath || spec.local || spec.nfs),
+  );
+  return claimsOf(template).find((name) => {
+    const [claim] =
+      claims.find(([each]) => each.metadata.name === name && namespaceOf(each) === template.namespace) ?? [];
+    return !claim || disks.some(([disk]) => canBind(claim, disk));
+  });
+}
+
+function canBind(claim: Partial<PersistentVolumeClaim>, { metadata, spec }: PersistentVolume): boolean {
   const { volumeName, selector, storageClassName = '' } = claim.spec ?? {};
   if (volumeName) return volumeName === metadata.name;
   if (spec?.claimRef) return String(spec.claimRef.name).startsWith(String(claim.metadata?.name));
