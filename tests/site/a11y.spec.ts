@@ -116,9 +116,7 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
   await page.setViewportSize(desktop);
   await page.goto('3-handoff/score/');
   const reached: (string | null)[] = [];
-  for (const _ of 'skip skip skip title back contents next rehearsal mysteries playground search'.split(
-    ' ',
-  )) {
+  for (const _ of 'skip skip skip title back contents next rehearsal search'.split(' ')) {
     await page.keyboard.press('Tab');
     const focused = page.locator(':focus');
     reached.push(await focused.evaluate((element) => element.ariaLabel ?? element.textContent.trim()));
@@ -135,8 +133,6 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
     expect.stringMatching(new RegExp(`14 of ${stepPages.length}\\s*Score`)),
     'Next',
     'Rehearsal',
-    'Mysteries',
-    'Playground',
     'Search',
   ]);
 });

@@ -80,11 +80,13 @@ for (const { name, number, path } of bookSteps())
     await expectWhole(closeUp);
   });
 
-for (const { number, path } of bookSteps().filter((step) => [7, 9, 13, 14].includes(step.number)))
+for (const { number, path } of bookSteps())
   test(`step ${number}: the first screen has at most 20 controls`, async ({ page }) => {
     await page.goto(path);
     await closeUpOf(page);
-    const controls = await page.locator('a[href], button, input, select, summary, textarea').evaluateAll(
+    // The steps with a reader's plugin or hook also count the links in their sentences.
+    const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
+    const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
       (all) =>
         all.filter((control) => {
           const { top, bottom } = control.getBoundingClientRect();
