@@ -61,6 +61,24 @@ test('an error waits while the list of completions is open', async ({ page }) =>
   await expect(error).toBeVisible();
 });
 
+test('a pasted program replaces the folded lines too, and its denial is in the status', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(pageOf('steps/mutating-admission.ts'));
+  const card = cell(page, 'steps/mutating-admission.ts');
+  await card.locator('.line', { hasText: 'allowed: true, patch' }).click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  const program = (await codeOf(card)).replace('true, patch', "false, status: { message: 'Not here' }");
+  await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(outputOf(card)).toContainText('Not here');
+  await expect(statusOf(card)).toHaveText('Ran, and a request was rejected');
+  expect(await codeOf(card)).toBe(program);
+});
+
 test('one press undoes several starters', async ({ page }) => {
   await page.goto(score);
   const card = cell(page, 'steps/score.ts');

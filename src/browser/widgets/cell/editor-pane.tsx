@@ -57,5 +57,23 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
       parent.current?.replaceChildren();
     };
   }, [createEditor, cell.file]);
-  return <div ref={parent} class="editor" data-part="editor" />;
+  return (
+    <div
+      ref={parent}
+      class="editor"
+      data-part="editor"
+      onPasteCapture={(event) => pasteWholeProgram(event, cell)}
+    />
+  );
+}
+
+/** Select All leaves out the folded lines, so a pasted program would otherwise end up between them. */
+function pasteWholeProgram(event: ClipboardEvent, cell: Cell): void {
+  const text = event.clipboardData?.getData('text/plain') ?? '';
+  const [first, last] = cell.inView.peek();
+  const isFolded = last - first + 1 < cell.text.peek().split('\n').length;
+  if (!isFolded || !/^\s?import [^;]*\bCluster\b/m.test(text) || !text.includes('new Cluster(')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  void cell.write(text.replace(/\r\n?/g, '\n').trim(), 'solution');
 }

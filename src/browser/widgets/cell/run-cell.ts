@@ -107,11 +107,16 @@ function originOf({ isForeign, text, source }: Cell): Origin {
   return text.peek() === source.original ? 'book' : 'edit';
 }
 
+/** How kubectl begins when the API server says no. */
+const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
+
 function statusOf({ status, cell, from, outputs }: PageRun, byReader: boolean): Parameters<Cell['say']> {
   if (status === 'stopped')
     return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
   if (status === 'failed') return ['Stopped with an error', 'failed'];
   if (cell?.original && outputs.some(({ kind }) => kind === 'error')) return ['Ran into an error', 'failed'];
+  if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
+    return ['Ran, and a request was rejected', 'done'];
   return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];
 }
 
