@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { arrival, between, eased, mix } from '../../../clock/motion.ts';
 import { Process } from '../../../shapes/process.tsx';
 import { HEIGHT, WIDE } from '../../close-up.ts';
-import { Openable } from '../../kit/openable.tsx';
+import { Openable, OpenHint } from '../../kit/openable.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail, Sheet, Station } from '../../kit/things.tsx';
@@ -62,9 +62,11 @@ export function DayDrawing({
   const scale = Math.min(1, HEIGHT / (HEADER + day.rows.length * ROW + 4));
   return (
     <At spot={[(width * (1 - scale)) / 2, 0]} scale={scale}>
-      <Text x={10} y={19} anchor="start">
-        Select a Pod
-      </Text>
+      <OpenHint>
+        <Text x={10} y={19} anchor="start">
+          {width === WIDE ? 'Click a Pod ↓' : 'Tap a Pod ↓'}
+        </Text>
+      </OpenHint>
       {columns.map(({ title, tone, left, width }, column) => (
         <At key={title} spot={[left + width / 2, 19]}>
           <Station
@@ -114,7 +116,6 @@ function Row({ row, columns: [first, second], width, shareOf }: RowProps): Compo
   const end = second.left + second.width;
   const x = mix(mix(first.left, second.left, shareOf(1)), end + 4, shareOf(2));
   const passed = Math.round(shareOf(1)) + Math.round(shareOf(2));
-  const [image = '', ...others] = containers[0].map(({ image }) => image);
   const indent = containers[0].some(({ isPrivileged }) => isPrivileged) ? 68 : 0;
   return (
     <>
@@ -128,7 +129,7 @@ function Row({ row, columns: [first, second], width, shareOf }: RowProps): Compo
         {indent ? 'privileged' : ''}
       </Text>
       <Text x={10 + indent} y={8} anchor="start" width={first.left - 12 - indent} isCode>
-        {others.length > 0 ? `${image} +${others.length}` : image}
+        {containers[0].map(({ image }) => image).join(', ')}
       </Text>
       <CheckCell check={checks[0]} column={first} lines={note ? 1 : 2} shown={shareOf(1)} />
       <CheckCell check={checks[1]} column={second} lines={note ? 1 : 2} shown={shareOf(2)} />

@@ -7,9 +7,8 @@ import { At } from '../../../kit/place.tsx';
 import { Text, widthOf } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
 import { appsOf, type Day, type DayPod, type Side } from './facts.ts';
-import type { ExtensionPoint } from './words.tsx';
 
-const [TOP, CEILING, FLOOR, BOTTOM] = [28, 72, 222, 263];
+const [TOP, CEILING, FLOOR, BOTTOM] = [28, 82, 222, 263];
 const PADDING = 4;
 /** How many Pods are in the air at once. */
 const FALLING = 4;
@@ -28,13 +27,12 @@ export const PodBlock = ({
 interface Props {
   readonly day: Day;
   readonly side: Side;
-  readonly point: ExtensionPoint;
   readonly width: number;
   /** How much of the day has passed, from 0 to 1. */
   readonly arrived: number;
 }
 
-export function ClusterSide({ day, side, point, width, arrived }: Props): ComponentChildren {
+export function ClusterSide({ day, side, width, arrived }: Props): ComponentChildren {
   const { nodes, pods } = day;
   const isYours = side === 'with';
   const [apps, zones] = [appsOf(day), [...new Set(nodes.map(({ zone }) => zone))]];
@@ -73,9 +71,11 @@ export function ClusterSide({ day, side, point, width, arrived }: Props): Compon
             <At spot={[0, -height / 2]}>
               <Box width={pitch - 2} height={height + 3} radius={4} fill="var(--wash)" stroke="var(--mid)" />
             </At>
-            <Text y={-height - 11} isCode={pitch > 28}>
-              {(point === 'score' ? price && `$${price}` : disk) ?? ''}
-            </Text>
+            {[disk, price && `$${price}`].map((label, line) => (
+              <Text key={line} y={-height - 10 - 13 * line} isCode={pitch > 28}>
+                {label ?? ''}
+              </Text>
+            ))}
             <Text y={11} color="var(--ink)" width={pitch} isBold>
               {name.replace(/^node-/, '')}
             </Text>

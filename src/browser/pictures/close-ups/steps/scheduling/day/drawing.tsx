@@ -1,24 +1,19 @@
 /** A busy day's drawing: the cluster without the reader's plugin and with it, and three figures under both. */
 import type { ComponentChildren } from 'preact';
 import { type DrawingProps, HEIGHT, WIDE } from '../../../close-up.ts';
+import { OpenHint } from '../../../kit/openable.tsx';
 import { At, slot } from '../../../kit/place.tsx';
 import { Text } from '../../../kit/text.tsx';
 import { Box, Reason } from '../../../kit/things.tsx';
 import { ClusterSide, PodBlock } from './cluster-side.tsx';
 import { appsOf, type Day, figuresOf } from './facts.ts';
-import type { ExtensionPoint } from './words.tsx';
 
 const MARGIN = 5;
 const LEGEND = 14;
 const FIRST_FIGURE = 279;
 const FIGURE_HEIGHT = 23;
 
-export function DayDrawing({
-  facts: day,
-  progress,
-  width,
-  point,
-}: DrawingProps<Day> & { point: ExtensionPoint }): ComponentChildren {
+export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): ComponentChildren {
   const apps = appsOf(day);
   const half = (width - 3 * MARGIN) / 2;
   const legendWidth = Math.min(width - 100, 56 * apps.length);
@@ -33,12 +28,14 @@ export function DayDrawing({
           </Text>
         </At>
       ))}
-      <Text x={width - 14} y={LEGEND} anchor="end" tone="reader">
-        {width === WIDE ? 'Click a Pod ↓' : 'Tap a Pod ↓'}
-      </Text>
+      <OpenHint>
+        <Text x={width - 14} y={LEGEND} anchor="end" tone="reader">
+          {width === WIDE ? 'Click a Pod ↓' : 'Tap a Pod ↓'}
+        </Text>
+      </OpenHint>
       {(['without', 'with'] as const).map((side, index) => (
         <At key={side} spot={[MARGIN + index * (half + MARGIN), 0]}>
-          <ClusterSide day={day} side={side} point={point} width={half} arrived={progress('Pods')} />
+          <ClusterSide day={day} side={side} width={half} arrived={progress('Pods')} />
         </At>
       ))}
       {error ? (

@@ -20,7 +20,7 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
     },
     stops: (facts) => (facts.day && !facts.pod ? dayStops(facts.day, point) : onePod.stops(facts)),
     Drawing({ facts, ...props }) {
-      if (facts.day && !facts.pod) return <DayDrawing {...props} facts={facts.day} point={point} />;
+      if (facts.day && !facts.pod) return <DayDrawing {...props} facts={facts.day} />;
       return <onePod.Drawing {...props} facts={facts} />;
     },
   };
