@@ -75,7 +75,7 @@ test('a pasted program replaces the folded lines too, and its denial is in the s
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.press('ControlOrMeta+v');
   await expect(outputOf(card)).toContainText('Not here');
-  await expect(statusOf(card)).toHaveText('Ran, and a request was rejected');
+  await expect(statusOf(card)).toHaveText('A request was rejected');
   expect(await codeOf(card)).toBe(program);
 });
 

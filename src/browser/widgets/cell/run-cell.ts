@@ -116,7 +116,7 @@ function statusOf({ status, cell, from, outputs }: PageRun, byReader: boolean): 
   if (status === 'failed') return ['Stopped with an error', 'failed'];
   if (cell?.original && outputs.some(({ kind }) => kind === 'error')) return ['Ran into an error', 'failed'];
   if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
-    return ['Ran, and a request was rejected', 'done'];
+    return ['A request was rejected', 'done'];
   return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];
 }
 
