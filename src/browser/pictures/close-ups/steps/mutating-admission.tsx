@@ -43,10 +43,10 @@ export const closeUp: CloseUp<Facts> = {
   },
   goals: [
     {
-      text: 'Get a Pod without a token, but leave automount on.',
+      text: 'Lose the token, but leave automountServiceAccountToken on.',
       isMet: (facts) => hasNoToken(facts) && !podOptsOut(facts),
       finding: (facts) =>
-        hadToken(facts) ? 'Your webhook removed the token’s mount.' : 'One plugin adds the token.',
+        hadToken(facts) ? 'Your webhook removed the token’s mount.' : 'ServiceAccount added no token.',
       hint: (facts) => (podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts)),
     },
     {

@@ -113,7 +113,9 @@ export function read(run: Run, pod: string): Facts | undefined {
     sender: versions[0]?.author.role === 'controller' ? 'a controller' : 'kubectl',
     containers: containers.map(({ name, volumeMounts = [] }) => ({
       name,
-      hasToken: volumeMounts.some(({ mountPath }) => mountPath === TOKEN_PATH),
+      hasToken: volumeMounts.some(
+        (mount) => mount.mountPath === TOKEN_PATH || mount.name?.startsWith('kube-api-access-'),
+      ),
     })),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
