@@ -53,7 +53,8 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Get node-1’s kubelet refused.',
       isMet: ({ asked: { node, resource, isAllowed } }) =>
         node === 'node-1' && resource === 'secrets' && !isAllowed,
-      finding: 'A kubelet only gets its Pods’ Secrets.',
+      finding: ({ asked: { verb } }) =>
+        verb === 'get' ? 'A kubelet only gets its Pods’ Secrets.' : `node-1’s ${verb} request was refused.`,
       hint,
     },
   ],

@@ -32,7 +32,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Give redis the node instead of nginx.',
       isMet: (facts) => facts.attempts.some((attempt) => takesSpot(attempt, facts)),
-      finding: 'A failed binding frees the CPU.',
+      finding: 'A failed attempt frees the CPU.',
       hint,
     },
     {
@@ -48,7 +48,7 @@ export const closeUp: CloseUp<Facts> = {
 function takesSpot(attempt: Attempt | undefined, { attempts: [first], node, cpuMillis }: Facts): boolean {
   return (
     attempt?.storedNode === node &&
-    attempt.pod !== first.pod &&
+    ![first.pod, 'nginx'].includes(attempt.pod) &&
     first.stored === undefined &&
     first.cpuMillis + attempt.cpuMillis > cpuMillis
   );

@@ -37,7 +37,10 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Get an address, but no container.',
-      isMet: ({ cable, container }) => cable !== undefined && container === undefined,
+      isMet: ({ cable, container, hasPause, packet }) =>
+        cable !== undefined &&
+        container === undefined &&
+        (hasPause || (!!packet && packet.outcome !== 'lost')),
       finding: 'The address doesn’t need a container.',
       hint: ({ packet }) => (packet?.outcome === 'lost' ? 'It’s cut off, but nginx still runs.' : undefined),
     },

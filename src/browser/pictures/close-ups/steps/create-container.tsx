@@ -16,7 +16,7 @@ const argsOptions: readonly Option[] = [
   [['echo', 'hello'], 'echo hello'],
 ];
 
-const saysHello = ({ result }: Facts): boolean => result.join(' ') === 'echo hello';
+const saysHello = ({ result }: Facts): boolean => result[0] === 'echo' && result.join(' ') === 'echo hello';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/create-container.ts',
@@ -40,6 +40,7 @@ export const closeUp: CloseUp<Facts> = {
       isMet: saysHello,
       finding: 'The first word is the program.',
       hint({ command, entrypoint, result }) {
+        if (result[0]?.includes(' ')) return 'Give each word its own string.';
         if (command.length > 0) return 'Your args come after your command.';
         if (!result.includes('hello')) return undefined;
         return entrypoint.length > 0 ? 'The image’s script still comes first.' : 'Which word is the program?';

@@ -42,13 +42,19 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get SIGKILL despite a handler.',
       isMet: ({ stop, killedAt }) => stop?.effect === 'handled' && killedAt !== undefined,
-      finding: 'A handler only gets the time that’s left.',
+      finding: (facts) =>
+        endsLate(facts)
+          ? 'Even a little extra time wasn’t enough.'
+          : 'A handler only gets the time that’s left.',
       hint: ({ stop }) => (stop?.effect === 'handled' ? 'It ended in time. What if it had less?' : undefined),
     },
     {
       text: 'Delay SIGTERM 25\u00a0s. Lose no work.',
       isMet: (facts) => isDelayed(facts) && hasSaved(facts),
-      finding: 'The grace period covered preStop and the handler.',
+      finding: (facts) =>
+        endsLate(facts)
+          ? 'The handler finished just after the grace period.'
+          : 'The grace period covered preStop and the handler.',
       hint(facts) {
         const { stop, killedAt, hasPreStop } = facts;
         if (!stop) return undefined;
@@ -63,6 +69,10 @@ export const closeUp: CloseUp<Facts> = {
     },
   ],
 };
+
+/** The kubelet rounds preStop's time down, and leaves a handler at least two seconds. */
+const endsLate = ({ exit, graceSeconds }: Facts): boolean =>
+  Math.round((exit?.at ?? 0) / 1000) > graceSeconds;
 
 const isDelayed = ({ stop }: Facts): boolean => stop !== undefined && stop.at >= PAUSE_MS;
 

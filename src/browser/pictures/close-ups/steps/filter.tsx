@@ -45,7 +45,7 @@ const onePod: CloseUp<Facts> = {
         fateOf('node-2', facts) === 'passes' &&
         fateOf('node-1', facts) === 'NodeUnschedulable' &&
         facts.selects === 'ssd',
-      finding: 'node-2 has room for nginx now.',
+      finding: 'node-2 passes every filter now.',
       hint(facts) {
         if (facts.day) return undefined;
         if (fateOf('node-2', facts) === 'passes') return 'That’s more than one change.';

@@ -30,7 +30,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Get nginx from another server.',
-      isMet: ({ server, requests, error }) => server !== 'docker.io' && requests > 0 && !error,
+      isMet: ({ server, requests, error }) => !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,
       finding: 'The name’s first part picks the server.',
       hint: ({ name }) =>
         name.some(({ role, author }) => role !== 'name' && author === 'you')

@@ -50,7 +50,8 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Pick test, but call prod’s server.',
-      isMet: ({ context, isMisled }) => context === 'test' && isMisled,
+      isMet: ({ context, isMisled, files, host }) =>
+        context === 'test' && isMisled && files.some(({ cluster }) => cluster?.host === host),
       finding: 'The mistake works both ways.',
       hint({ context, host }) {
         if (context === 'test') return 'Which cluster entry counts?';

@@ -46,7 +46,10 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Run three Pods, but only briefly.',
       isMet: (facts) =>
         facts.evictedAt !== undefined && hasExtra(facts) && lastIn(facts).running === facts.wanted,
-      finding: 'Only its own kubelet stops an evicted Pod.',
+      finding: ({ snapshots }) =>
+        snapshots.some(({ nodes }) => nodes[0].failure === 'power')
+          ? 'The evicted Pod died with its machine.'
+          : 'Only its own kubelet stops an evicted Pod.',
       hint(facts) {
         if (hasExtra(facts)) return 'Three run for good. Who could stop one?';
         if (facts.backAt === undefined) return undefined;

@@ -34,7 +34,10 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Make both commands send just one request.',
       isMet: ({ calls }) => calls.length === 2 && calls.every(({ requestCount }) => requestCount === 1),
-      finding: 'With a full cache, there’s no discovery.',
+      finding: ({ calls }) =>
+        calls.every((call) => call.isCached && !hasDiscovery(call))
+          ? 'With a full cache, there’s no discovery.'
+          : 'Each command sent just one request.',
       hint: ({ calls: [first] }) => (first?.requestCount === 1 ? 'Command 2 still needs more.' : undefined),
     },
     {

@@ -7,11 +7,12 @@ import { stops } from './rollout/stops.tsx';
 
 const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
 
-/** It listened a whole second longer than its rule needed. */
-function lingers({ deletedAt, listening, routed }: Backend): boolean {
+/** It listened a whole second longer than its rule needed, or would have if the run had gone on. */
+function lingers({ deletedAt, listening, routed, preStopSeconds }: Backend): boolean {
   if (deletedAt === undefined) return false;
   const secondsUntil = (end = deletedAt): number => (end - deletedAt) / 1000;
-  return Math.round(secondsUntil(listening.at(-1)?.to)) > Math.ceil(secondsUntil(routed.at(-1)?.to));
+  const listened = Math.round(secondsUntil(listening.at(-1)?.to));
+  return Math.max(listened, preStopSeconds) > Math.ceil(secondsUntil(routed.at(-1)?.to));
 }
 
 const isSafe = (facts: Facts): boolean =>

@@ -48,7 +48,7 @@ export const closeUp: CloseUp<Facts> = {
         failure !== undefined && (failure.stage !== 'search' || realPrograms.includes(program)),
       finding: ({ failure }) =>
         failure?.stage === 'search'
-          ? 'runc only sees the container’s files.'
+          ? 'runc only searches the container’s $PATH.'
           : 'runc failed while it set up the container.',
       hint({ program, exitCode }) {
         if (program === 'sh' && exitCode) return 'runc found sh, so the shell failed instead.';

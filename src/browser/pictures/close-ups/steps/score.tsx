@@ -39,7 +39,7 @@ const onePod: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make node-3 win.',
-      isMet: taintedWins,
+      isMet: (facts) => facts.winner === 'node-3' && taintedWins(facts),
       finding: ({ winner }) => `${winner} wins despite its soft taint.`,
       hint: (facts) => (gapOf(facts) ? `It’s ${gapOf(facts)} points behind. Try another weight.` : undefined),
     },

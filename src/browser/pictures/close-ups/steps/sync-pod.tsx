@@ -32,7 +32,7 @@ export const closeUp: CloseUp<Facts> = {
       text: `Beat ${GOAL_MILLIS} ms with one change.`,
       isMet: (facts) => isFast(facts) && facts.hasDownloaded,
       finding: ({ mountedAfter }) =>
-        mountedAfter === undefined ? 'No volume, no wait.' : 'It’s faster, but still waits for a volume.',
+        mountedAfter === undefined ? 'No mount, no wait.' : 'It’s faster, but still waits for a volume.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
         if (gapOf(facts) || facts.hasDownloaded) return undefined;

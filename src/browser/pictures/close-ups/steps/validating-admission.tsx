@@ -43,7 +43,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'On the busy day, reject privileged Pods, except in kube-system.',
       isMet: ({ day }) => day?.rows.every((row) => !mistakeIn(row)) ?? false,
-      finding: 'Only kube-system’s privileged Pod got in.',
+      finding: 'No privileged Pod got in outside kube-system.',
       hint: ({ day }) => day?.rows.map(mistakeIn).find(Boolean),
     },
   ],

@@ -12,6 +12,7 @@ export interface Backend {
   /** When it was told to stop, and when it left the API server. */
   readonly deletedAt: number | undefined;
   readonly goneAt: number | undefined;
+  readonly preStopSeconds: number;
   /** When its program listens, when the EndpointSlice says that it's ready, and when the client's node has a rule for it. */
   readonly listening: readonly Period[];
   readonly ready: readonly Period[];
@@ -145,6 +146,7 @@ function historiesOf(run: Run, service: string, syncs: readonly TraceEvent<'prox
       createdAt: msOf(first),
       deletedAt: deleted && msOf(deleted),
       goneAt: gone && msOf(gone),
+      preStopSeconds: versions[0]?.spec.containers[0]?.lifecycle?.preStop?.sleep?.seconds ?? 0,
       // A server that nothing has reached has no port events. It listens for as long as its container runs.
       listening: periods(
         reached.has(key)
