@@ -2,14 +2,30 @@
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { play } from './play.ts';
-import { code, type Solution } from './solutions.ts';
+import { code, type Solution, solutions } from './solutions.ts';
 
-test.each<[step: string, goal: number, change: Solution, finding: string | undefined]>([
-  ['command-line', 1, { name: 'web', flags: ['-l app=nginx'] }, 'but the name doesn’t'],
+const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;
+const node1 = '--as system:node:node-1 --as-group system:nodes';
+const moveToken =
+  "spec.automountServiceAccountToken = false; spec.containers[0].volumeMounts[0].mountPath = '/t';";
+const accountOptsOut = kubectl('patch sa default -p "automountServiceAccountToken: false"');
+const overwriteSecond = "spec.containers[1] = { name: 'log', image: 'busybox' };";
+const deleteNginx = ["await cluster.sleep('2s');", kubectl('delete pod nginx')] as const;
+const taintNode2 = [/(?=await cluster.kubectl)/, kubectl('taint node node-2 a:PreferNoSchedule')] as const;
+const powerCycle = ['setFaults([])', 'setFaults(second < 400 ? [faults.power] : [])'] as const;
+
+/** A row without a finding only seems to reach its goal. */
+const rows: [step: string, goal: number, change: Solution, finding?: string][] = [
   ['command-line', 0, { flags: [`--overrides '{"metadata":{"labels":null}}'`] }, 'doesn’t need that label'],
+  ['command-line', 1, { name: 'web', flags: ['-l app=nginx'] }, 'but the name doesn’t'],
   ['kubeconfig', 0, { flag: '--context prod --server https://10.0.9.5:6443' }, 'No other entry'],
+  ['kubeconfig', 1, { flag: '--context test -s 10.0.9.6', KUBECONFIG: 'prod.conf:~/.kube/config' }],
+  ['tcp-and-tls', 0, { impostor: 'apiserver.crt', flags: ['--tls-server-name kubernetes'] }, 'Stolen keys'],
   ['tcp-and-tls', 1, { impostor: 'apiserver.crt', flags: ['-n nowhere'] }, 'a request that failed'],
+  ['post', 0, code({ second: 'version' }, ['run nginx --image nginx', 'get --raw /healthz']), 'Each command'],
   ['post', 1, { emptyCache: false, second: 'api-resources' }, 'even with a full cache'],
+  ['authentication', 0, { issuer: 'me', sendToken: true }, 'A token'],
+  ['authentication', 1, code({ sendToken: true }, ['2027', '2020']), 'first check'],
   [
     'authorization',
     0,
@@ -17,17 +33,66 @@ test.each<[step: string, goal: number, change: Solution, finding: string | undef
     'may read',
   ],
   ['authorization', 0, { nodeName: 'node-2' }, 'follows the Pod'],
+  ['authorization', 1, code({ asker: node1 }, ['get secret', 'delete secret']), 'delete request'],
+  ['mutating-admission', 0, code({}, [/metadata.labels = .*/, moveToken])],
+  ['mutating-admission', 0, code({}, [/(?=const noToken)/, accountOptsOut]), 'added no token'],
+  ['mutating-admission', 1, code({ busyDay: true }, [/metadata.labels = .*/, overwriteSecond])],
+  ['defaulting-and-validation', 0, { cpuLimit: '500m' }],
   ['defaulting-and-validation', 1, { cpuRequest: '2', memoryLimit: '1Gi' }, 'equal their limits'],
   ['validating-admission', 0, code({}, [/!c\..*/, "c.name != 'risky'"]), 'still skips initContainers'],
-  ['sync-pod', 0, { automount: false }, 'No volume'],
+  ['validating-admission', 1, code({ busyDay: true, lists: [] }, [/privileged: true/g, '']), 'No privileged'],
+  ['etcd-and-raft', 0, { stopped: ['etcd-1', 'etcd-2'], backAfter: 3 }, 'waits'],
+  ['etcd-and-raft', 1, { stopped: ['etcd-1', 'etcd-2'], backAfter: 10 }, 'doesn’t undo'],
+  ['created', 0, code({}, [': {}', ": { nodeSelector: { disk: 'none' } }"]), 'stored'],
+  ['created', 1, { stopped: ['kube-scheduler', 'kubelet/node-1'], nodeName: 'node-2' }, 'stored Pod'],
+  ['watch-fan-out', 0, code({}, deleteNginx)],
+  ['watch-fan-out', 1, code({ breaks: true, resumes: true }, deleteNginx)],
+  [
+    'filter',
+    0,
+    code({}, ['filter: first', "filter: { disabled: [{ name: 'NodeResourcesFit' }] }"]),
+    'passes',
+  ],
+  [
+    'filter',
+    1,
+    code({ busyDay: true }, ["['disk'] !== 'floppy'", ".price !== '1'"], ['ml: 4', 'ml: 1']),
+    '5 nodes',
+  ],
+  ['score', 0, code({ favorite: 'node-2', yourWeight: 4 }, taintNode2)],
+  ['score', 1, code({ busyDay: true }, ['=== favorite', '.match(/[135]/)'], ['ml: 4', 'ml: 1']), '3 nodes'],
+  [
+    'bind',
+    0,
+    code(
+      { fails: true },
+      ['preBindPreFlight', 'permit'],
+      ['undefined : Status.skip()', "Status.error('no') : undefined"],
+      [/preBind:.*/, ''],
+    ),
+    'failed attempt',
+  ],
+  ['bind', 1, code({ fails: true, redisAfter: '8ms' }, [/'nginx'/g, "'httpd'"], ["'redis'", "'nginx'"])],
+  ['sync-pod', 0, code({ automount: false, dirs: ['a'] }, ['dirs.map(mount)', '[]']), 'No mount'],
+  ['sync-pod', 1, code({ automount: false, dirs: ['a'] }, ['dirs.map(mount)', '[]'])],
+  ['run-pod-sandbox', 0, code({}, [/`pkill.*`/, "'crictl stopp $(crictl pods -q)'"]), 'pause ends'],
+  ['run-pod-sandbox', 1, { victim: 'pause; rm -r /var/lib/cni/networks' }],
+  ['cni-add', 0, code({}, ['const ip', `${kubectl('delete pod nginx')} const ip`])],
+  ['cni-add', 1, { image: 'busybox', tool: 'ping -c 1' }, 'without any'],
+  ['image-pull', 0, { image: 'registry-1.docker.io/library/nginx' }],
   [
     'image-pull',
     1,
     code({ onNode: ['nginx'] }, ['{ image }', "{ image, imagePullPolicy: 'Never' }"]),
     'Never',
   ],
-  ['pleg', 0, { script: 'nginx; sleep 61.5; exit 1' }, undefined],
+  ['create-container', 0, { command: ['echo hello'], args: [] }],
+  ['create-container', 1, { image: 'busybox', args: ['echo hello'] }],
+  ['runc', 0, code({}, ['command }', 'args: command }']), 'first word'],
+  ['runc', 1, code({}, ['command }', "command: ['nginx'], env: [{ name: 'PATH', value: '/' }] }"]), '$PATH'],
+  ['pleg', 0, { script: 'nginx; sleep 61.5; exit 1' }],
   ['pleg', 1, { script: 'sleep 1h', probe: true }, 'A failing probe'],
+  ['status-patch', 0, code({ probe: true }, ['readinessProbe', 'startupProbe']), 'even without'],
   [
     'status-patch',
     1,
@@ -35,11 +100,28 @@ test.each<[step: string, goal: number, change: Solution, finding: string | undef
     'soon',
   ],
   ['first-request', 0, code({}, [", 'web-2', 'web-3'", '']), 'went to one Pod'],
+  ['first-request', 1, code({ withoutNginx: ['web-1'] }, [/tcp.*?}/, "exec: { command: ['ls'] }"]), 'rule'],
+  ['deleting', 0, { handler: 'sleep 10; exit 0', preStopSeconds: 35 }, 'extra time'],
+  ['deleting', 1, { handler: 'sleep 10; exit 0', preStopSeconds: 25.9, graceSeconds: 35 }, 'just after'],
   ['coming-back', 0, code({}, [/wanted = .*/, 'wanted = 5;']), 'There are 5 Pods'],
   ['coming-back', 0, { firstPod: 'relabel' }, 'gets replaced'],
-])('%s, goal %i (%#)', async (step, goal, change, finding) => {
+  ['coming-back', 1, { firstPod: 'label POD app-', secondPod: 'delete', isPaused: true }, 'doesn’t match'],
+  ['rollout', 0, code({ preStopSeconds: 30 }, ['(4 +', '(3 +'])],
+  ['rollout', 1, code({ preStopSeconds: 3 }, [/rollout.*web/, 'set image deploy/web *=redis']), 'before it'],
+  ['node-dies', 0, { failure: 'kubelet', downSeconds: 340 }, 'came back'],
+  ['node-dies', 1, code({ failure: 'network', downSeconds: 380 }, powerCycle), 'its machine'],
+];
+
+test('every goal has a row', () => {
+  const goals = Object.keys(solutions).flatMap((step) => [`${step} 0`, `${step} 1`]);
+  expect(new Set(rows.map(([step, goal]) => `${step} ${goal}`))).toEqual(new Set(goals));
+});
+
+test.for(rows)('%s, goal %i (%#)', async ([step, goal, change, finding]) => {
   const { closeUp }: { closeUp: CloseUp } = await import(
     `../../src/browser/pictures/close-ups/steps/${step}.tsx`
   );
-  expect((await play(closeUp, change, goal)).finding).toEqual(finding && expect.stringContaining(finding));
+  const drawn = await play(closeUp, change, goal);
+  expect(drawn.facts, 'the run reaches the step').toBeDefined();
+  expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));
 });
