@@ -120,6 +120,15 @@ test.for<[string, string, string[], Partial<Setup>?]>([
   ['a database’s client', probed({ image: 'postgres:17', command: ['psql'] }), []],
   ['a claim from another file', mounting(disk), ['depends attached-elsewhere']],
   ['that claim with Recreate', mounting(disk, recreate), []],
+  [
+    'a class in an annotation',
+    mounting(disk) +
+      claim().replace(
+        'metadata:',
+        'metadata:\n  annotations: {volume.beta.kubernetes.io/storage-class: nfs}',
+      ),
+    [],
+  ],
   ['a GPU', probed(gpu), ['depends spare-device']],
   ['a GPU with Recreate', app({ spec: recreate, container: gpu }), []],
   ['a Service that needs --namespace', inShop(probed({})), ['depends not-selected']],
@@ -135,9 +144,42 @@ test('a liveness probe that only kills the slower app is a warning', async () =>
   ]);
 });
 
-test('the slower app’s outage comes with its cause', async () => {
-  const { results } = await first(probed({ readinessProbe: undefined }), {}, false);
-  expect(results[1]?.scope).toMatch(/No Pod listens.*Without a readiness probe/);
+test('the slower app’s outage is a warning with its own cause', async () => {
+  expect(loud(await first(probed({ readinessProbe: undefined }), {}, false))).toEqual(['depends early']);
+});
+
+test('a hook that we can’t run gets no verdict, and doesn’t rule out a budget’s fix', async () => {
+  const hooked = app({
+    container: { lifecycle: { preStop: { exec: { command: ['nginx', '-s', 'quit'] } } } },
+  });
+  const { results } = await first(hooked + budget({ maxUnavailable: 1 }), { sigterm: 'lingers' });
+  expect(results.map(({ ending }) => ending)).toEqual(['ok', null, null, 'ok']);
+  const { findings } = await first(hooked + budget({ maxUnavailable: 0 }), {}, false);
+  expect(findings[0]?.fix?.diff).toContain('+  maxUnavailable: 1');
+});
+
+test('it says that a NetworkPolicy wasn’t checked', async () => {
+  const policy = object('networking.k8s.io/v1', 'NetworkPolicy', { podSelector: {} });
+  expect(quietLine(await first(probed({}) + policy))).toContain('the NetworkPolicy `web`');
+});
+
+test('the namespace’s placeholder has one value everywhere, and a variable’s name is no placeholder', () => {
+  const env = [{ name: 'APP__SERVER__HOST', value: 'a' }];
+  const deployment = inShop(withoutService(app({ name: 'shop', container: { env } }))).replaceAll(
+    'shop',
+    '$NS',
+  );
+  const service = inShop(object('v1', 'Service', { selector: { app: 'shop' }, ports: [{ port: 8080 }] }));
+  const { mismatches, manifest } = planOf(deployment + service + claim(), usualSetup);
+  expect(mismatches).toEqual([]);
+  expect(new Set(manifest.guesses.flatMap(({ variables }) => variables))).toEqual(new Set(['NS']));
+});
+
+test('an autoscaler without its target isn’t sent to an unrelated workload', () => {
+  const scaleTargetRef = { kind: 'Deployment', name: 'checkout' };
+  const text =
+    app() + app({ name: 'mail' }) + object('autoscaling/v2', 'HorizontalPodAutoscaler', { scaleTargetRef });
+  expect(planOf(text, usualSetup).mismatches[0]?.fixes[0]).toContain('comes from somewhere else');
 });
 
 test('without a Service, it says that requests weren’t checked', async () => {
@@ -213,8 +255,8 @@ describe('a fix', () => {
       app({ pod: { terminationGracePeriodSeconds: 6 }, container: { lifecycle: undefined } }),
     );
     expect(remedies.sleepFirst(subject).edits.map(({ value }) => value)).toEqual([
-      11,
       { sleep: { seconds: 5 } },
+      11,
     ]);
   });
 });

@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../engine/api/object.ts';
 import { type Cause, cause } from '../why/causes/cause.ts';
+import { code } from '../words.ts';
 import type { Place } from './lines.ts';
 
 interface Effect {
@@ -39,12 +40,11 @@ export function mismatch(
   return cause({ kind, step, title, text, fixes: [fix], places: [place] as const, ...rest });
 }
 
-/**
- * The `--namespace` that would put all objects together, if they only name one. A manifest that creates that namespace
- * is meant to work without the flag.
- */
+/** The `--namespace` that would put all objects together, if they only name one. */
 export function commonNamespace(objects: readonly KubeObject[]): string | undefined {
   const [name, ...others] = new Set(objects.flatMap(({ metadata }) => metadata.namespace || []));
-  const isCreated = objects.some(({ kind, metadata }) => kind === 'Namespace' && metadata.name === name);
-  return others.length > 0 || isCreated ? undefined : name;
+  return others.length > 0 ? undefined : name;
 }
+
+export const namespaceAdvice = (name: string | undefined): string =>
+  name ? `, or use ${code(`--namespace ${name}`)}` : '';

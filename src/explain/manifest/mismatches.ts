@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, named } from '../words.ts';
 import type { Place } from './lines.ts';
-import { commonNamespace, type Mismatch, mismatch } from './mismatch.ts';
+import { commonNamespace, type Mismatch, mismatch, namespaceAdvice } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { meantLabel, termsOf } from './node-labels.ts';
 import { type Guess, guessesIn } from './placeholders.ts';
@@ -89,7 +89,10 @@ function ofReference(
     );
   const text = `${asks} in the namespace ${code(namespace)}, but that one goes to ${code(namespaceOf(meant))}.`;
   const matchesIn = commonNamespace(objects);
-  return wrong(text, 'Give both the same `namespace`.').map((each) => ({ ...each, matchesIn }));
+  return wrong(text, `Give both the same \`namespace\`${namespaceAdvice(matchesIn)}.`).map((each) => ({
+    ...each,
+    matchesIn,
+  }));
 }
 
 const ofNamespaces = (objects: readonly KubeObject[]): Mismatch[] =>
@@ -170,11 +173,16 @@ function ofAutoscalers(objects: readonly KubeObject[], templates: readonly Templ
   return wellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').flatMap(([scaler, document]) => {
     const { kind = '', name = '' } = scaler.spec?.scaleTargetRef ?? {};
     const target = { kind, name, namespace: namespaceOf(scaler) };
-    const [first] = templates;
+    const [first, second] = templates;
     if (!first || objects.some((object) => refersTo(target, object))) return [];
-    const { workload } = templates.find((each) => isNear(String(each.workload.metadata.name), name)) ?? first;
+    const near = templates.find(
+      ({ workload: { metadata } }) => metadata.name === name || isNear(String(metadata.name), name),
+    );
+    const workload = (near ?? (second ? undefined : first))?.workload;
     const text = `${subjectOf(scaler)} scales the ${kind} ${code(name)}, which isn't in its namespace in this manifest.`;
-    const fix = `If it's meant for the ${workload.kind} ${code(workload.metadata.name)}, name that in \`scaleTargetRef\`.`;
+    const fix = workload
+      ? `If it's meant for the ${workload.kind} ${code(workload.metadata.name)}, name that in \`scaleTargetRef\`.`
+      : `That's fine if that ${kind} comes from somewhere else.`;
     return mismatch('no object', text, fix, { document, path: ['spec', 'scaleTargetRef'] }, { step: 26 });
   });
 }

@@ -5,7 +5,8 @@ const styles = [
   /[$#%]\{[^{}\n]{1,200}\}#?/, // envsubst, Terraform, #{TAG}#
   /\$\([\w.-]+\)|\$[A-Za-z_]\w*\$?/, // $(TAG), $TAG
   /<%=[^%\n]{1,200}%>|<<?[+ ]?[A-Za-z][^<>\n]{0,200}>>?/, // <%= tag %>, <your tag>
-  /__[A-Za-z][\w.-]{0,80}?__|\b_[A-Z][A-Z\d_]*_\b/, // __TAG__, _TAG_
+  /(?<![A-Za-z\d])__[A-Za-z][\w.-]{0,80}?__|\b_[A-Z][A-Z\d_]*_\b/, // __TAG__, _TAG_
+  /__[A-Za-z][\w.-]{0,80}?__(?![A-Za-z\d])/, // v__TAG__, but not the variable APP__SERVER__HOST
   /%%?[A-Za-z][\w.-]+%%?|@@?[A-Za-z][\w.-]+@@?|##?[A-Z_]+##?/, // %TAG%, @tag@, #TAG#
   /\(\( ?[\w.-]+ ?\)\)|\[\[ ?[\w.-]+ ?\]\]|\{[A-Za-z][\w.-]+\}|\[[A-Z][A-Z_-]+\]/, // ((tag)), {tag}, [TAG]
 ];

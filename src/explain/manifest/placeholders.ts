@@ -53,7 +53,7 @@ const usualValues: ReadonlyMap<string, unknown> = new Map(
 );
 
 /** `my-app-name` for `$APP_NAME`. One variable always gets the same name, so references still match. */
-const nameFor = (placeholder: string): string =>
+const madeUpName = (placeholder: string): string =>
   defaultOf(placeholder) ??
   `my-${variableOf(placeholder).toLowerCase().slice(-20)}`.replace(/[^a-z\d]+/g, '-');
 
@@ -65,6 +65,11 @@ export function withoutPlaceholders(
   const guesses: Guess[] = [];
   const ports: string[] = [];
   const home = namespace ?? likelyNamespace(written);
+  // A placeholder that stands for the namespace has the same value in names and labels.
+  const nameFor = (placeholder: string): string =>
+    home && written.some(({ metadata }) => metadata.namespace === placeholder)
+      ? (defaultOf(placeholder) ?? home)
+      : madeUpName(placeholder);
 
   function valueFor(text: string, type: GoType, place: Place, isRequired: boolean): unknown {
     const [path, key] = [
@@ -162,6 +167,8 @@ function likelyNamespace(objects: readonly KubeObject[]): string | undefined {
       .filter(({ kind }) => builtInType(String(kind))?.namespaced)
       .map(({ metadata }) => String(metadata.namespace || 'default')),
   );
+  // Next to a named namespace and a placeholder, objects without one probably rely on `--namespace`.
+  if (names.size === 3) names.delete('default');
   const known = [...names].filter((name) => /^[a-z\d-]+$/.test(name));
   return names.size === 2 ? known[0] : undefined;
 }

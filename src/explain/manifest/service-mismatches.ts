@@ -7,7 +7,7 @@ import type { KubeObject } from '../../engine/api/object.ts';
 import { code, series } from '../words.ts';
 import { lateLabels } from './late-labels.ts';
 import type { Place } from './lines.ts';
-import { commonNamespace, type Mismatch, mismatch } from './mismatch.ts';
+import { commonNamespace, type Mismatch, mismatch, namespaceAdvice } from './mismatch.ts';
 import { isNear } from './near-names.ts';
 import { namespaceOf, type Template, wellFormed } from './templates.ts';
 import { templatePath } from './workloads.ts';
@@ -87,7 +87,8 @@ function selectsNothing(
   const has = Object.entries(meant.labels).filter(([key]) => wrong.some(([other]) => key === other));
   const labels = has.length === wrong.length ? has : Object.entries(meant.labels);
   const action = labels.length > 0 ? `select ${labelText(labels)}` : `give its Pods ${labelText(wrong)}`;
-  const fix = `If it's meant for the ${meant.workload.kind} ${code(meant.workload.metadata.name)}, ${wrong.length > 0 ? action : `move it to the namespace ${code(meant.namespace)}`}.`;
+  const matchesIn = wrong.length === 0 ? commonNamespace(objects) : undefined;
+  const fix = `If it's meant for the ${meant.workload.kind} ${code(meant.workload.metadata.name)}, ${wrong.length > 0 ? action : `move it to the namespace ${code(meant.namespace)}`}${namespaceAdvice(matchesIn)}.`;
   const { document } = meant;
   const places = [
     place,
@@ -97,7 +98,6 @@ function selectsNothing(
     owner.kind === 'Service'
       ? { isDeadEnd: isOnlyFor(owner, wrong, meant, objects) }
       : ({ step: 28 } as const);
-  const matchesIn = wrong.length === 0 ? commonNamespace(objects) : undefined;
   return mismatch('not selected', text, fix, place, { workload: document, places, matchesIn, ...effect });
 }
 

@@ -57,6 +57,12 @@ export function meantNamespace(name: string, objects: readonly KubeObject[]): st
     .find((each) => isNear(name, each) && stem(name) !== stem(each));
 }
 
+/** Older claims name their class in an annotation, which wins over the field. */
+function specWithClass({ metadata, spec }: Partial<PersistentVolumeClaim>): PersistentVolumeClaim['spec'] {
+  const storageClassName = metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'];
+  return typeof storageClassName === 'string' ? { ...spec, storageClassName } : spec;
+}
+
 /** The classes that claims name, and a default one. A claim that a volume in the manifest is meant for needs none. */
 export function classesFor(
   objects: readonly KubeObject[],
@@ -67,15 +73,15 @@ export function classesFor(
   const classes = wellFormed<StorageClass>(objects, 'StorageClass').map(([each]) => each);
   const volumes = wellFormed<PersistentVolume>(objects, 'PersistentVolume');
   const claims = [
-    ...wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').map(([{ spec }, document]) => ({
-      spec,
+    ...wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').map(([claim, document]) => ({
+      spec: specWithClass(claim),
       document,
     })),
     ...templates.flatMap(({ workload, spec: { volumes = [] }, document }) =>
       [
         ...(workload.spec?.volumeClaimTemplates ?? []),
         ...volumes.flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate ?? []),
-      ].map(({ spec }) => ({ spec, document })),
+      ].map((claim) => ({ spec: specWithClass(claim), document })),
     ),
   ].filter(({ spec: { storageClassName: name, volumeName } = {} }) => {
     if (

@@ -7,7 +7,7 @@ import type { Fault } from './fault.ts';
 import { faultOf, sideFaultOf, warningsOf } from './faults.ts';
 import { hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
 import { type Plan, planOf, type Subject } from './plan.ts';
-import { type Ending, type EventName, type EventResult, eventNames, isFatal } from './report.ts';
+import { badness, type Ending, type EventName, type EventResult, eventNames, isFatal } from './report.ts';
 import { sentenceOf } from './sentences.ts';
 import { shotsOf } from './shots.ts';
 import { Stage } from './stage.ts';
@@ -18,6 +18,8 @@ import { unnoticedFaultOf } from './unnoticed-faults.ts';
 export interface Entry {
   readonly key: string;
   readonly result: EventResult;
+  /** How the run ended, even if the result says that we can't tell. */
+  readonly observed?: Ending;
   readonly faults: readonly Fault[];
 }
 
@@ -124,7 +126,7 @@ async function entryOf(stage: Stage, subject: Subject, event: EventName, ending:
   ].flatMap((fault) => fault ?? []);
   const shots = shotsOf(played, sentence, faults[0]);
   const result = { event, ending: doubt ? null : played.ending, sentence, shots };
-  return { key: subject.key, result, faults };
+  return { key: subject.key, result, observed: ending, faults };
 }
 
 /** Why an ending may only be due to our stand-ins. */
@@ -136,7 +138,11 @@ function doubtAbout(played: Played): string | undefined {
     const hook = lifecycle?.preStop;
     return hook && !/\bsleep\b/.test(JSON.stringify(hook));
   });
-  return played.ending === 'loses-requests' && hasUnknownHook
+  // A hook such as `nginx -s quit` can close the port sooner than our stand-in did.
+  const stopsServer =
+    played.event === 'rollout' || (played.event === 'drain' && played.subject.kind !== 'DaemonSet');
+  const hasRequests = played.takes[0]?.fleet.pods.some(({ requests }) => requests);
+  return hasUnknownHook && stopsServer && hasRequests && badness(played.ending) <= badness('loses-requests')
     ? "It depends on your preStop hook, which we can't run."
     : undefined;
 }

@@ -37,8 +37,8 @@ export function impatientProbe({ stage, subject }: Played): Fault | undefined {
 export const readyTooEarly = ({ subject, takes, ending }: Played): Fault => ({
   id: 'early',
   rank: ending === 'outage' ? 'outage' : 'depends',
-  title: 'Without a readiness probe, a Pod gets requests before its app listens.',
-  text: `It counts as ready once its container runs. In this run, requests failed for ${timeWords(microsWhile(takes, hasDeadRoute))}.`,
+  title: 'A Pod gets requests before its app listens.',
+  text: `Without a readiness probe, it counts as ready once its container runs. In this run, requests failed for ${timeWords(microsWhile(takes, hasDeadRoute))}.`,
   step: 23,
   places: subject.containers
     .filter(({ isInit, container }) => !isInit && !container.readinessProbe)

@@ -30,7 +30,7 @@ import {
   type Setup,
   urgencyOf,
 } from './report.ts';
-import { uncheckedDisk, uncheckedRequests } from './unchecked.ts';
+import { uncheckedDisk, uncheckedPolicy, uncheckedRequests } from './unchecked.ts';
 import { touchesGuess } from './unknowns.ts';
 
 /** A liveness probe with the default settings allows 20 seconds. */
@@ -70,7 +70,7 @@ async function run(
       const { key, kind, name, services } = subject;
       const entries = eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
       const results = entries.map(({ result }) =>
-        other ? scoped(result, entryIn(other, key, result.event), otherSetup) : result,
+        other ? scoped(result, entryIn(other, key, result.event)?.result, otherSetup) : result,
       );
       const findings = findingsOf(plan, subject, entries, other).map((finding) => {
         const fix = fixes.get(`${key} ${finding.id}`);
@@ -82,6 +82,7 @@ async function run(
           subject,
           services.map(([each]) => each),
         ),
+        uncheckedPolicy(subject, plan.manifest.objects),
         uncheckedDisk(subject, plan.manifest.objects),
       ]
         .filter(Boolean)
@@ -131,14 +132,12 @@ const contrastTo = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
   sigterm: sigterm === 'stops' ? 'lingers' : 'stops',
 });
 
-function scoped(result: EventResult, entry: Entry | undefined, setup: Setup): EventResult {
-  const other = entry?.result;
+function scoped(result: EventResult, other: EventResult | undefined, setup: Setup): EventResult {
   if (!result.ending || !other?.ending) return result;
-  const reason = entry?.faults.find(({ rank }) => rank === 'outage')?.title;
   const scope =
     other.ending === result.ending
       ? `It ends the same way for a fast and a slow app, on ${count(setup.nodes, 'node')}.`
-      : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}${reason && other.ending === 'outage' ? ` ${reason}` : ''}`;
+      : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
   return {
     ...result,
     scope,
@@ -162,9 +161,11 @@ function findingsOf(
       ending === 'outage' &&
       second?.result.ending &&
       badness(second.result.ending) < badness(ending);
-    // What's only fatal for the other app, such as an impatient liveness probe, is a warning too.
+    // What only hurts the other app, such as an impatient liveness probe, is a warning too.
     const risks =
-      ending && !isFatal(ending) ? (second?.faults.filter(({ rank }) => rank === 'fatal') ?? []) : [];
+      ending && !isFatal(ending) && second && badness(second.result.ending) > badness(ending)
+        ? second.faults.filter(({ rank }) => rank === 'fatal' || rank === 'outage')
+        : [];
     return [...faults, ...risks].map((fault): Finding => {
       const { id, rank, title, text, step, places } = fault;
       return {
@@ -211,11 +212,11 @@ async function proven(
     const manifest = added ? `${change.manifest.trimEnd()}\n${added}` : change.manifest;
     const after = await playDay(planOf(manifest, plan.setup));
     const passes = before.entries.every((was) => {
-      const { result, faults = [] } = entryIn(after, was.key, was.result.event) ?? {};
+      const { result, observed, faults = [] } = entryIn(after, was.key, was.result.event) ?? {};
       const ending = result?.ending;
       if (was.key === key && finding.events.includes(was.result.event))
         return (
-          ending && badness(ending) <= badness(settlesFor) && !faults.some(({ id }) => id === finding.id)
+          observed && badness(observed) <= badness(settlesFor) && !faults.some(({ id }) => id === finding.id)
         );
       if (was.result.ending === null) return !isFatal(ending);
       return ending && badness(ending) <= Math.max(badness(was.result.ending), badness('loses-requests'));

@@ -243,8 +243,8 @@ export function sleepFirst({ containers, spec, at }: Subject): Remedy {
   };
   return {
     title: `Keep answering for ${SLEEP_SECONDS} more seconds`,
-    cost: "It needs Kubernetes 1.30 or later. The rollout that adds it still loses requests, because the old Pods don't have it. We play the next one.",
-    edits: [grace, ...hooks],
+    cost: "It needs Kubernetes 1.30 or later. The rollout that adds it still loses requests, because the old Pods don't have it. We tested the rollout after that.",
+    edits: [...hooks, grace],
     settlesFor: 'ok',
   };
 }

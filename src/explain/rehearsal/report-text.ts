@@ -62,7 +62,9 @@ function findingText(
   { site, nameLine = String }: TextOptions,
 ): string[] {
   const { title, text, lines, fix, step, events } = finding;
-  const scope = results.find(({ event, ending }) => event === events[0] && ending !== 'ok')?.scope;
+  const scope = results.find(
+    ({ event, ending, isWorseForOtherApp }) => event === events[0] && (ending !== 'ok' || isWorseForOtherApp),
+  )?.scope;
   const width = Math.max(0, ...lines.map(({ number }) => nameLine(number).length));
   const explains = site ? `[Step ${step}](${site}${stepPaths[step]})` : `Step ${step} of the book`;
   return [

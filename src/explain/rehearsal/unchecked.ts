@@ -1,8 +1,10 @@
 /** What a rehearsal didn't check, so that "we found nothing" doesn't promise too much. */
 
 import type { Service } from '../../engine/api/generated/core-v1.ts';
+import type { NetworkPolicy } from '../../engine/api/generated/networking-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import type { Template } from '../manifest/templates.ts';
+import { labelSelector } from '../../engine/api/selectors.ts';
+import { namespaceOf, type Template, wellFormed } from '../manifest/templates.ts';
 import { workloadKey } from '../questions/fleet.ts';
 import { code, series } from '../words.ts';
 import { outsideClaimOf } from './volumes.ts';
@@ -18,6 +20,21 @@ export function uncheckedRequests({ spec }: Template, services: readonly Service
   return spec.hostNetwork ? because("the Pods use their node's network") : undefined;
 }
 
+/** We don't know where a workload's clients run, or which labels they have. */
+export function uncheckedPolicy(
+  { namespace, labels }: Template,
+  objects: readonly KubeObject[],
+): string | undefined {
+  const [policy] =
+    wellFormed<NetworkPolicy>(objects, 'NetworkPolicy').find(
+      ([each]) =>
+        namespaceOf(each) === namespace && labelSelector(each.spec?.podSelector ?? {}).matches(labels),
+    ) ?? [];
+  return (
+    policy && `We didn't check which connections the NetworkPolicy ${code(policy.metadata.name)} allows.`
+  );
+}
+
 export function uncheckedDisk(template: Template, objects: readonly KubeObject[]): string | undefined {
   const unknown = outsideClaimOf(template, objects);
   return (
@@ -26,15 +43,17 @@ export function uncheckedDisk(template: Template, objects: readonly KubeObject[]
   );
 }
 
-/** A sentence about the workloads that get no verdict, such as Jobs, and one about those that are there twice. */
+/** Sentences about the workloads that get no verdict, such as Jobs, or that are there twice. */
 export function uncheckedWorkloads(all: readonly Template[], rehearsed: readonly Template[]): string[] {
   const names = (templates: readonly Template[]): string =>
     series(templates.map(({ workload: { kind, metadata } }) => `the ${kind} ${code(metadata.name)}`));
   const keys = rehearsed.map(({ workload }) => workloadKey(workload));
   const skipped = all.filter((each) => !rehearsed.includes(each));
   const repeated = skipped.filter(({ workload }) => keys.includes(workloadKey(workload)));
-  const others = skipped.filter((each) => !repeated.includes(each));
+  const idle = skipped.filter((each) => !repeated.includes(each) && each.replicas === 0);
+  const others = skipped.filter((each) => !repeated.includes(each) && !idle.includes(each));
   return [
+    idle.length > 0 ? `There are no replicas to check in ${names(idle)}.` : [],
     others.length > 0 ? `We only rehearse Pods that keep running, so we didn't check ${names(others)}.` : [],
     repeated.length > 0
       ? `The manifest has ${names(repeated)} more than once. We only checked the last copy.`

@@ -14,13 +14,9 @@ const references: readonly Cause['kind'][] = ['no object', 'no key', 'not admitt
 export function unknownBehind(played: Played, fault: Fault): string | undefined {
   const variables = [...new Set(guessesBehind(played, fault).flatMap((guess) => guess.variables))];
   if (variables.length > 0) return `It depends on ${named('placeholder', variables)}.`;
-  const { stage, subject, cause, event, ending } = played;
-  const obstacles = stage.plan.mismatches.filter(
-    ({ workload, isDeadEnd, blocks }) => workload === subject.document && (isDeadEnd || blocks),
-  );
-  const namespace = obstacles.find(({ places }) => fault.places.includes(places[0]))?.matchesIn;
-  if (namespace && obstacles.every(({ matchesIn }) => matchesIn))
-    return `It depends on whether you apply the manifest with ${code(`--namespace ${namespace}`)}.`;
+  const { cause, event, ending } = played;
+  const namespace = namespaceBehind(played, fault);
+  if (namespace) return `It depends on whether you apply the manifest in ${code(namespace)}.`;
   if (cause?.kind === 'resources' && cause.blame === 'missing')
     return 'It depends on the size of your nodes.';
   if (!cause || ending !== 'stuck') return undefined;
@@ -30,6 +26,18 @@ export function unknownBehind(played: Played, fault: Fault): string | undefined 
   if (cause.step === 19 || isProgramUnknown) return "It depends on your image, which we don't have.";
   const isMissing = event === 'start' && cause.blame === 'missing' && !ownRules.includes(cause.kind);
   return isMissing ? 'Your cluster may have what ours lacks.' : undefined;
+}
+
+/** The `--namespace` that would end a failure. A manifest that creates its namespace is meant to work without the flag. */
+function namespaceBehind({ stage: { plan }, subject }: Played, fault: Fault): string | undefined {
+  const obstacles = plan.mismatches.filter(
+    ({ workload, isDeadEnd, blocks }) => workload === subject.document && (isDeadEnd || blocks),
+  );
+  const name = obstacles.find(({ places }) => fault.places.includes(places[0]))?.matchesIn;
+  const isCreated = plan.manifest.objects.some(
+    ({ kind, metadata }) => kind === 'Namespace' && metadata.name === name,
+  );
+  return !isCreated && obstacles.every(({ matchesIn }) => matchesIn) ? name : undefined;
 }
 
 function guessesBehind({ stage, cause, ending }: Played, { places }: Fault): Guess[] {

@@ -29,7 +29,7 @@ function dataLeftBehind({ subject: { nodeData, spec }, takes }: Played): Fault |
     id: 'host path',
     rank: picksNodes ? 'depends' : 'outage',
     title: `A drain moves the Pod away from its data in ${code(nodeData.path)}.`,
-    text: `A \`hostPath\` is a folder on one node, so the new Pod starts on another node without the old one's files. That's fine if ${picksNodes ? 'only one node has the labels that it asks for' : 'all your nodes mount the same storage there'}.`,
+    text: `A \`hostPath\` is a folder on one node, so the new Pod starts on another node without the old one's files. That's fine if the Pod recreates them, or if ${picksNodes ? 'only one node has the labels that it asks for' : 'all your nodes mount the same storage there'}.`,
     step: 28,
     places: [nodeData.place],
     remedies: [],

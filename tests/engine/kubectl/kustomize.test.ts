@@ -22,7 +22,7 @@ test.each([
   ['resources: [https://example.com/base]', "can't reach the internet"],
   ['replicas: [{name: web, count: 1}]', 'resource with name web does not match a config'],
   ['patches: [{path: a.yaml}]', 'no resource matches strategic merge patch'],
-  ['replacements: []', "Kustomization.replacements doesn't work on this page"],
+  ['replacements: []', "Kustomization.replacements isn't simulated"],
   ['commonLabels: {a: b}', "# Warning: 'commonLabels' is deprecated. Please use 'labels' instead."],
 ])('%s', async (text, message) => {
   const files = { 'k/kustomization.yaml': text, 'k/a.yaml': MAP, 'b.yaml': MAP };

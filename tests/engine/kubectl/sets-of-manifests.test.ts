@@ -60,7 +60,7 @@ test('an overlay patches and renames its base, and references follow', async () 
 test.each([
   ['resources: [.]', 'cycle detected'],
   ['resources: pod.yaml', 'must be of type array'],
-  ['helmCharts: []', "Kustomization.helmCharts doesn't work on this page"],
+  ['helmCharts: []', "Kustomization.helmCharts isn't simulated"],
 ])('kustomize says what is wrong with %s', async (text, why) => {
   expect(await said('kustomize', { 'kustomization.yaml': text })).toContain(why);
 });

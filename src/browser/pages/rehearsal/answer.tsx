@@ -117,7 +117,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
             <p class="label">
               {isChecking
                 ? 'Looking for a fix that passes all four events…'
-                : 'We have no fix that’s safe and passes all four events.'}
+                : 'We have no tested fix for this.'}
             </p>
           )}
           <p class="label">

@@ -162,9 +162,7 @@ function check(value: unknown, example: unknown, path: string): void {
     }
     const expected = fields.get(Array.isArray(example) ? '0' : key) ?? fields.get('*');
     if (expected === undefined)
-      throw new CommandError(
-        `${path}.${key} doesn't work on this page. You can use ${[...fields.keys()].join(', ')}.`,
-      );
+      throw new CommandError(`${path}.${key} isn't simulated. You can use ${[...fields.keys()].join(', ')}.`);
     check(each, expected, `${path}.${key}`);
   }
 }

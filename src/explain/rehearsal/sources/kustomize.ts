@@ -106,7 +106,7 @@ export async function buildOverlay(
     throw new BadFile(
       disk.nameOf(path),
       new BadInput(
-        "We can't build this kustomization. Check that its bases are among your files, or rehearse the output of `kubectl kustomize`.",
+        "We can't build this kustomization. If `kubectl kustomize` can, rehearse its output.",
         stderr.replace(/^# Warning.*\n/gm, '').trim(),
       ),
     );

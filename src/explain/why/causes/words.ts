@@ -248,7 +248,8 @@ export function clueWords(clue: Clue): readonly [text: string, fix: string | und
     'rejected object': `Fix the ${object} first.`,
     patch: 'Use the output of `kubectl kustomize` instead.',
     'unknown field': 'Check its spelling and its indentation.',
-    'wrong type': 'Check the units of quantities, such as `256Mi`, and which fields are lists.',
+    'wrong type':
+      "Check the units of quantities, such as `256Mi`, which fields are lists, and that a Secret's `data` is base64.",
     'pod security': value
       ? `Set ${value}, and whatever else the message lists.`
       : 'Remove the settings that the message lists.',
