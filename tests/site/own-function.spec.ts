@@ -79,6 +79,15 @@ test('a pasted program replaces the folded lines too, and its denial is in the s
   expect(await codeOf(card)).toBe(program);
 });
 
+test('a program without the busy day says how to get it', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, 'steps/score.ts');
+  await rewrite(card, (text) => text.replaceAll('busyDay', 'other'));
+  await expect(card.getByText('has no busy day')).toBeVisible();
+  await card.getByRole('button', { name: 'Reset' }).click();
+  await expect(card.getByText('has no busy day')).toBeHidden();
+});
+
 test('one press undoes several starters', async ({ page }) => {
   await page.goto(score);
   const card = cell(page, 'steps/score.ts');

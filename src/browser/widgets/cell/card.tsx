@@ -121,6 +121,8 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
   const [first, last] = linesInView(source, text.value);
   const folded = text.value.split('\n').length - (last - first + 1);
   if (folded === 0) return null;
+  // `rest` describes the book's last lines, which unfold once the reader has changed them.
+  const hasOwnEnd = folded === first - 1 && (source.lines?.[1] ?? 0) < source.original.split('\n').length;
   return (
     <button
       type="button"
@@ -129,7 +131,7 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
       onClick={() => (isUnfolded.value = !isUnfolded.value)}
     >
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
-      {source.rest && `: ${source.rest}`}
+      {source.rest && !hasOwnEnd && `: ${source.rest}`}
     </button>
   );
 }

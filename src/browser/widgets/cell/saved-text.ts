@@ -21,6 +21,12 @@ interface Saveable {
   readonly notices: Notices;
 }
 
+/** Work from an earlier release has no such setting, so the picture has no switch for it. */
+const NO_BUSY_DAY: Notice = {
+  tone: 'plain',
+  words: 'This version of the program has no busy day. Press Reset to get it. You can undo that.',
+};
+
 /** These put one text in the place of another, and one press takes them back. */
 const replacing: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
 
@@ -51,6 +57,10 @@ export class SavedText {
     });
     const isProgram = computed(() => cell.source.yaml && !yamlOf(cell.source, cell.text.value));
     isProgram.subscribe((is) => cell.notices.show('yaml', is ? this.#offerOfYaml() : undefined));
+    const lacksDay = computed(
+      () => cell.source.original.includes('busyDay') && !cell.text.value.includes('busyDay'),
+    );
+    lacksDay.subscribe((lacks) => cell.notices.show('day', lacks ? NO_BUSY_DAY : undefined));
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.#read());
   }
