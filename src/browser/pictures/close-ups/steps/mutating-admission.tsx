@@ -50,7 +50,7 @@ export const closeUp: CloseUp<Facts> = {
       hint: (facts) => (podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts)),
     },
     {
-      text: 'On the busy day, give every Pod one sidecar called log.',
+      text: 'On a busy day, give every Pod one sidecar called log.',
       isMet: ({ day }) => day?.rows.every(isDone) ?? false,
       finding: ({ day }) =>
         `Every Pod ${day?.rows.every(hasSidecar) ? '' : 'outside kube-system '}has exactly one log sidecar.`,

@@ -41,7 +41,7 @@ export const closeUp: CloseUp<Facts> = {
           : undefined),
     },
     {
-      text: 'On the busy day, reject privileged Pods, except in kube-system.',
+      text: 'On a busy day, reject privileged Pods, except in kube-system.',
       isMet: ({ day }) => day?.rows.every((row) => !mistakeIn(row)) ?? false,
       finding: 'No privileged Pod got in outside kube-system.',
       hint: ({ day }) => day?.rows.map(mistakeIn).find(Boolean),

@@ -66,7 +66,7 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
   const { status } = requests.at(-1) ?? {};
   const [first, second] = calls;
   if (call.unknownKind) return `There’s still no “${call.unknownKind},” so kubectl gives up.`;
-  if (name === 'Done' && first && !hasDiscovery(call)) return cachedCaption(first, call);
+  if (name === 'Done' && first && call.isCached && !hasDiscovery(call)) return cachedCaption(first, call);
   if (name === 'Done' && first && second)
     return `kubectl sent ${counted(first.requestCount, 'request')}, and then ${second.requestCount}.`;
   if (status === undefined) return 'No reply comes back.';
