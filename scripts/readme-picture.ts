@@ -1,7 +1,6 @@
-/** Takes the README's picture from the built book: `npm run generate:readme-picture`. In it, a reader's plugin makes node-3 win. */
+/** Takes the README's picture from the built book: `npm run generate:readme-picture`. In it, a reader's plugin packs a busy day's Pods tightly. */
 import { resolve } from 'node:path';
 import { chromium } from '@playwright/test';
-import type { CellElement } from '../src/browser/widgets/cell/cell-element.tsx';
 import { serve } from '../src/cli/workshop/site-server.ts';
 import { installedChromium } from './chromium.ts';
 
@@ -26,14 +25,9 @@ const page = await browser.newPage({
 });
 await page.goto(`${server.url}3-handoff/score/`);
 const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
-await card.evaluate(({ cell }: CellElement) =>
-  cell.write(
-    cell.source.original.replace("'none'", "'node-3'").replace('yourWeight = 1', 'yourWeight = 4'),
-    'typed',
-  ),
-);
-await card.getByRole('button', { name: 'Run', exact: true }).click();
-await card.getByText('Ran with your change').waitFor();
+await card.getByRole('button', { name: 'Pack tightly' }).click();
+await page.getByRole('switch', { name: 'Busy day' }).check();
+await page.getByText('nodes in use').waitFor();
 await card.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
 await page.mouse.move(0, 0);
 await page.waitForTimeout(2_000);
