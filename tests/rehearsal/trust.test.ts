@@ -163,7 +163,7 @@ test('it says that a NetworkPolicy wasn’t checked', async () => {
   expect(quietLine(await first(probed({}) + policy))).toContain('the NetworkPolicy `web`');
 });
 
-test('the namespace’s placeholder has one value everywhere, and a variable’s name is no placeholder', () => {
+test('the namespace’s placeholder has one value everywhere, and a variable’s name isn’t a placeholder', () => {
   const env = [{ name: 'APP__SERVER__HOST', value: 'a' }];
   const deployment = inShop(withoutService(app({ name: 'shop', container: { env } }))).replaceAll(
     'shop',
