@@ -1,6 +1,7 @@
 /** Takes the README's picture from the built book: `npm run generate:readme-picture`. In it, a reader's plugin packs a busy day's Pods tightly. */
 import { resolve } from 'node:path';
 import { chromium } from '@playwright/test';
+import sharp from 'sharp';
 import { serve } from '../src/cli/workshop/site-server.ts';
 import { installedChromium } from './chromium.ts';
 
@@ -31,6 +32,9 @@ await page.getByText('nodes in use').waitFor();
 await card.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
 await page.mouse.move(0, 0);
 await page.waitForTimeout(2_000);
-await page.screenshot({ path: resolve(root, 'docs/your-plugin.png') });
+// The package ships the picture, and a palette makes it much smaller.
+await sharp(await page.screenshot())
+  .png({ palette: true })
+  .toFile(resolve(root, 'docs/your-plugin.png'));
 await browser.close();
 await server.close();
