@@ -84,8 +84,8 @@ test('a program without the busy day says how to get it', async ({ page }) => {
   const card = cell(page, 'steps/score.ts');
   await rewrite(card, (text) => text.replaceAll('busyDay', 'other'));
   await expect(card.getByText('has no busy day')).toBeVisible();
-  await card.getByRole('button', { name: 'Reset' }).click();
-  await expect(card.getByText('has no busy day')).toBeHidden();
+  await card.getByRole('button', { name: 'Switch to the book’s' }).click();
+  await expect.poll(() => codeOf(card)).toContain('busyDay');
 });
 
 test('one press undoes several starters', async ({ page }) => {

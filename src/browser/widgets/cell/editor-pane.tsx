@@ -75,5 +75,5 @@ function pasteWholeProgram(event: ClipboardEvent, cell: Cell): void {
   if (!isFolded || !/^\s?import [^;]*\bCluster\b/m.test(text) || !text.includes('new Cluster(')) return;
   event.preventDefault();
   event.stopPropagation();
-  void cell.write(text.replace(/\r\n?/g, '\n').trim(), 'solution');
+  cell.type(text.replace(/\r\n?/g, '\n').trim());
 }
