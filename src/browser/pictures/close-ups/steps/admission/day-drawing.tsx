@@ -128,7 +128,7 @@ function Row({ row, columns: [first, second], width, shareOf }: RowProps): Compo
       <Text x={10} y={8} anchor="start" tone="bad">
         {indent ? 'privileged' : ''}
       </Text>
-      <Text x={10 + indent} y={8} anchor="start" width={first.left - 12 - indent}>
+      <Text x={10 + indent} y={8} anchor="start" width={first.left - 12 - indent} isCode>
         {containers[0].map(({ image }) => image).join(', ')}
       </Text>
       <CheckCell check={checks[0]} column={first} lines={note ? 1 : 2} shown={shareOf(1)} />
