@@ -67,7 +67,7 @@ export function withoutPlaceholders(
   const home = namespace ?? likelyNamespace(written);
   // A placeholder that stands for the namespace has the same value in names and labels.
   const nameFor = (placeholder: string): string =>
-    home && written.some(({ metadata }) => metadata.namespace === placeholder)
+    home && home !== 'default' && written.some(({ metadata }) => metadata.namespace === placeholder)
       ? (defaultOf(placeholder) ?? home)
       : madeUpName(placeholder);
 
