@@ -75,5 +75,7 @@ function pasteWholeProgram(event: ClipboardEvent, cell: Cell): void {
   if (!isFolded || !/^\s?import [^;]*\bCluster\b/m.test(text) || !text.includes('new Cluster(')) return;
   event.preventDefault();
   event.stopPropagation();
+  // This ends the selection, which the next key would replace.
+  cell.editor.peek()?.reveal(first, 1);
   cell.type(text.replace(/\r\n?/g, '\n').trim());
 }

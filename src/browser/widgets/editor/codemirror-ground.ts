@@ -8,6 +8,10 @@ export const editorGround: Extension = EditorView.theme({
   '.cm-scroller': { fontFamily: 'inherit', lineHeight: 'inherit' },
   '.cm-content': { padding: '7px 0', caretColor: 'var(--ink)' },
   '.cm-cursor': { borderLeftColor: 'var(--ink)' },
+  // CodeMirror's own pale selection hides the text in dark mode, and only a selector this long overrides it.
+  '&.cm-editor > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': {
+    background: 'color-mix(in oklab, var(--accent) 25%, transparent)',
+  },
   '.cm-gutters': { color: 'var(--code-comment)', backgroundColor: 'transparent', border: 'none' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'transparent' },
   '.cm-panels': { backgroundColor: 'var(--paper-sunken)', color: 'var(--ink)' },
