@@ -138,7 +138,7 @@ function doubtAbout(played: Played): string | undefined {
     const hook = lifecycle?.preStop;
     return hook && !/\bsleep\b/.test(JSON.stringify(hook));
   });
-  // A hook such as `nginx -s quit` can close the port sooner than our stand-in did.
+  // A preStop hook such as `nginx -s quit` can close the port sooner than our stand-in did.
   const stopsServer =
     played.event === 'rollout' || (played.event === 'drain' && played.subject.kind !== 'DaemonSet');
   const hasRequests = played.takes[0]?.fleet.pods.some(({ requests }) => requests);

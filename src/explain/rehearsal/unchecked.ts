@@ -20,7 +20,7 @@ export function uncheckedRequests({ spec }: Template, services: readonly Service
   return spec.hostNetwork ? because("the Pods use their node's network") : undefined;
 }
 
-/** We don't know where a workload's clients run, or which labels they have. */
+/** A NetworkPolicy depends on the clients' namespaces and labels, which we don't know. */
 export function uncheckedPolicy(
   { namespace, labels }: Template,
   objects: readonly KubeObject[],

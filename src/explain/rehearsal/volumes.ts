@@ -62,7 +62,7 @@ export function nodeDataOf(template: Template, objects: readonly KubeObject[]): 
   )[0];
 }
 
-/** A claim whose disk exists outside the manifest. The engine only attaches the disks that it has created. */
+/** A PersistentVolumeClaim whose disk exists outside the manifest. The engine only attaches the disks that it has created. */
 export function outsideClaimOf(template: Template, objects: readonly KubeObject[]): string | undefined {
   const claims = wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
   const disks = wellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>

@@ -22,7 +22,7 @@ interface Saveable {
   readonly notices: Notices;
 }
 
-/** Work from an earlier release has the step's other settings, but not this one. */
+/** A program saved in an earlier release has settings such as `taintWeight`, but no `busyDay`. */
 const lacksBusyDay = (text: string, original: string): boolean =>
   original.includes('busyDay') &&
   !text.includes('busyDay') &&

@@ -70,7 +70,7 @@ export const closeUp: CloseUp<Facts> = {
   ],
 };
 
-/** The kubelet rounds preStop's time down, and leaves a handler at least two seconds. */
+/** The kubelet rounds preStop's time down, and leaves a SIGTERM handler at least two seconds. */
 const endsLate = ({ exit, graceSeconds }: Facts): boolean =>
   Math.round((exit?.at ?? 0) / 1000) > graceSeconds;
 
