@@ -15,7 +15,7 @@ import type { Autoscaler } from './plan.ts';
 import { impatientProbe, readyTooEarly } from './probe-faults.ts';
 import * as remedies from './remedies.ts';
 import { field, strategyOf } from './remedies.ts';
-import { sharesFolder } from './volumes.ts';
+import { hasLastingVolume, sharesFolder } from './volumes.ts';
 
 const replicasOf = ({ subject }: Played): Place =>
   subject.autoscaler
@@ -266,7 +266,7 @@ function lost(played: Played): Fault {
   const { subject, stage } = played;
   const isDown = hasOutage(stage.fleetOf(subject));
   if (subject.kind === 'StatefulSet') {
-    const hasDisk = Boolean(subject.workload.spec?.volumeClaimTemplates?.length) || sharesFolder(subject);
+    const hasDisk = hasLastingVolume(subject);
     return {
       id: 'stateful',
       rank: isDown ? 'outage' : 'quiet',

@@ -5,7 +5,8 @@ import type { Fault } from './fault.ts';
 import { impatientProbe } from './probe-faults.ts';
 import { deviceOf, field, strategyOf } from './remedies.ts';
 import { isFatal } from './report.ts';
-import { outsideClaimOf, sharesFolder } from './volumes.ts';
+import { readyPods } from './stage.ts';
+import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
 
 /** Unlike Redis, these are rarely used as a cache. */
 const DURABLE_DATABASES = /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mongo(?:db)?)(?:[:@]|$)/;
@@ -41,8 +42,7 @@ function dataLost({ subject }: Played): Fault | undefined {
   const database = subject.containers.find(
     ({ container: { image = '', command }, isInit }) => !isInit && !command && DURABLE_DATABASES.test(image),
   );
-  if (!database || sharesFolder(subject) || subject.workload.spec?.volumeClaimTemplates?.length)
-    return undefined;
+  if (!database || hasLastingVolume(subject)) return undefined;
   return {
     id: 'no volume',
     rank: 'depends',
@@ -56,9 +56,7 @@ function dataLost({ subject }: Played): Fault | undefined {
 
 /** Whether the rollout kept all its old Pods until a new one was ready. */
 const waitsForNewPod = ({ takes, stage, subject }: Played): boolean =>
-  takes.every(
-    ({ fleet }) => fleet.pods.filter(({ state }) => state === 'ready').length >= stage.wanted(subject),
-  );
+  takes.every(({ fleet }) => readyPods(fleet).length >= stage.wanted(subject));
 
 /** A team that runs several replicas on one claim already knows that they can share it. */
 function heldDisk({ stage, subject }: Played): Fault | undefined {

@@ -27,6 +27,10 @@ export const sharesFolder = (template: Template): boolean =>
       (isWritten(template, volume.name) && !PRIVATE_VOLUMES.some((type) => type in volume)),
   );
 
+/** Whether one of a Pod's volumes is still there after the Pod is deleted. */
+export const hasLastingVolume = (template: Template): boolean =>
+  sharesFolder(template) || Boolean(template.workload.spec?.volumeClaimTemplates?.length);
+
 export interface NodeData {
   /** Such as `/srv/ledger`. */
   readonly path: string;
