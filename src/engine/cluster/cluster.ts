@@ -197,6 +197,9 @@ export class Cluster implements Displayable {
    * If that takes longer than `deadline` on the cluster's clock, it rejects with a DeadlineError that says what the Pod
    * is waiting for. With `{ time: '12s' }`, it waits until the cluster's clock shows 12 seconds, and rejects if that
    * time has already passed.
+   *
+   * `{ pod, settled: true }` waits until the Pod runs or fails, and doesn't reject. It also ends if there's no such Pod,
+   * if no node fits, or if the Pod is still stuck at the deadline.
    */
   until(
     state: PodState | { readonly time: Duration },
@@ -213,7 +216,8 @@ export class Cluster implements Displayable {
     const span = parseDuration(deadline);
     return this.#call(`cluster.until(${shown(state)})`, async () => {
       if (!isPodState(state)) throw (await this.#untilErrors()).stateError(state);
-      if (!(await this.#reached(state, span))) throw await this.#explain(state, span);
+      if (!(await this.#reached(state, span)) && !('settled' in state))
+        throw await this.#explain(state, span);
     });
   }
 
