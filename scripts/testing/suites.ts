@@ -12,6 +12,7 @@ export const smallBookPages: readonly string[] = [
   '3-handoff/bind/',
   'embed/bind/',
   'embed/bind/v2/',
+  'embed/bind/v3/',
   'glossary/',
   'lab/',
   'mysteries/',

@@ -2,12 +2,14 @@
  * Runs a program from the book in Node, in any folder. As in the book, it's an ES module whatever the nearest
  * package.json says, and `#engine` is the engine that runs the command. So is `one-pod`.
  */
+
 import { once } from 'node:events';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Cluster, type ClusterOptions, host } from '#engine';
+import { filesNextTo } from '../engine/cluster/program-files.ts';
 import { plainText } from '../runtime/bridge/decoded-text.ts';
 import { cellErrorFrom } from '../runtime/errors/errors.ts';
 import { readSource } from '../runtime/link/link.ts';
@@ -38,6 +40,7 @@ const modules = new Map<string, LinkedModule>();
 export async function runProgram(file: string): Promise<ProgramRun> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new UserError(`There's no file ${file}.`);
   loadAsInTheBook();
+  host.files = filesNextTo(realpathSync(file));
   const clusters: Cluster[] = [];
   const options: ClusterOptions[] = [];
   host.clusterCreated = (cluster, given = {}) => {

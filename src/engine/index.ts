@@ -30,6 +30,7 @@ export type { Host } from './cluster/host.ts';
 export { host } from './cluster/host.ts';
 export type { NodeOptions } from './cluster/node-options.ts';
 export type { ClusterOptions } from './cluster/options.ts';
+export { FileError, readFile } from './cluster/program-files.ts';
 export type { PromptAnswer, PromptRequest } from './cluster/prompt.ts';
 export type { LoggedRequest, RequestFilter, RequestLog } from './cluster/request-log.ts';
 export type { Actor, EventData, EventKind, TraceEvent } from './cluster/trace-events.ts';

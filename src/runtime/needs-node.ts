@@ -1,4 +1,5 @@
 /** Whether a program needs Node.js: it imports a `node:` module or an npm package. Small, because a first run has it. */
+import { isYaml } from './card-text.ts';
 
 /**
  * `import … from 'x'`, `export … from 'x'` and `import 'x'` at the beginning of a line, and `import('x')`. Imports of
@@ -10,7 +11,9 @@ const imports =
 /** What the files import that's neither `#engine` nor another file, each once: `['node:http', 'yaml']`. */
 export const outsideImports = (files: Readonly<Record<string, string>>): string[] => [
   ...new Set(
-    Object.values(files).flatMap((text) => [...text.matchAll(imports)].map(([, name = '']) => name)),
+    Object.entries(files).flatMap(([file, text]) =>
+      isYaml(file) ? [] : [...text.matchAll(imports)].map(([, name = '']) => name),
+    ),
   ),
 ];
 

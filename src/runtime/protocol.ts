@@ -114,7 +114,7 @@ export const BOOK_RUN_TIMEOUT_MS = 30_000;
 export const NODE_RUN_TIMEOUT_MS = 30_000;
 
 export interface Program {
-  /** Source text by file name, TypeScript as the reader wrote it; names are relative, without '..'. */
+  /** The TypeScript and YAML as the reader wrote them, by file name. Names are relative, and a YAML file's has no folder. */
   files: Record<string, string>;
   /** The file that is run. */
   entry: string;

@@ -6,7 +6,7 @@ import { Runtimes } from '../../src/browser/state/run/runtimes.ts';
 import { TraceSender } from '../../src/runtime/host/trace-sender.ts';
 import type { CellRuntime, RunOptions } from '../../src/runtime/protocol.ts';
 import { createRunState } from '../../src/runtime/run/run-state.ts';
-import { type CellRun, runText } from '../content/run-cell.ts';
+import { type CellRun, runText, textOf } from '../content/run-cell.ts';
 
 /** @returns the store, and the options of each run that it has started */
 export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: RunOptions[] } {
@@ -20,7 +20,7 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
     dispose() {},
     run(program, options) {
       started.push(options);
-      const ran = (turn = turn.then(() => runText(program.files[program.entry] ?? ''))) as Promise<CellRun>;
+      const ran = (turn = turn.then(() => runText(textOf(program)))) as Promise<CellRun>;
       const trace = new TraceSender(
         (message) => state.message(JSON.parse(JSON.stringify(message))),
         () => 0,

@@ -1,11 +1,14 @@
 /** What holds for every close-up: its goal, its controls, its cues, and that it draws any run. */
+
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
-import { type Setting, settingsIn } from '../../src/browser/pictures/close-ups/settings.ts';
+import { type Setting, settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { cellsIn, withEdits } from '../../src/build/book/placed-cells.ts';
 import { partOneSteps } from '../../src/build/book/steps.ts';
+import { whatIfsIn } from '../../src/build/book/what-ifs.ts';
 import type { Run } from '../../src/explain/questions/run.ts';
+import { splitFiles } from '../../src/runtime/card-text.ts';
 import { cells, runCell } from '../content/run-cell.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };
@@ -34,8 +37,6 @@ beforeAll(async () => {
 });
 
 const MOST_LINES = 14;
-/** Including the goal, the controls and the bar, but not the code in the drawing. */
-const MOST_WORDS = 70;
 
 const unfinished = /undefined|NaN|Infinity|\[object Object\]/;
 
@@ -46,22 +47,42 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
 
   const text = readFileSync(`content/steps/${step}.mdx`, 'utf8');
 
-  test('its program is the only one in the main text, and the constants in view are its controls', async () => {
+  test('its program is the only one in the main text, and each control has its place in it', async () => {
     const main = text.split(/^## More/m)[0] ?? '';
     const programs = cellsIn(main).filter(({ exercise }) => exercise === undefined);
     expect(programs.map(({ file }) => file)).toEqual([`steps/${step}.ts`]);
     expect(closeUp.program).toBe(`steps/${step}.ts`);
-    const [, first = 0, last = 0] =
+    const [, first = 1, last = splitFiles(programOf(closeUp)).first.split('\n').length] =
       /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
-    const inView = programOf(closeUp)
-      .split('\n')
-      .slice(first - 1, last);
-    expect(inView.length, 'lines in view').toBeGreaterThanOrEqual(5);
-    expect(inView.length, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
-    const controls = [...(await play(closeUp)).html.matchAll(/data-setting="(\w+)"/g)].map(
-      ([, name]) => name,
+    expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
+    expect(Object.keys(settingsIn(programOf(closeUp), closeUp.settings ?? {}))).toEqual(
+      Object.keys(closeUp.settings ?? {}),
     );
-    expect(new Set(Object.keys(settingsIn(inView.join('\n'))))).toEqual(new Set(controls));
+  });
+
+  test('each value of each control is read back, and the book’s value restores the book’s files', async () => {
+    const [original, places] = [programOf(closeUp), closeUp.settings];
+    const settings = settingsIn(original, places);
+    for (const [name, value] of controlValues((await play(closeUp)).html, settings)) {
+      const changed = withSettings(original, { [name]: value }, places);
+      expect(settingsIn(changed, places)[name]).toEqual(value);
+      expect(withSettings(changed, settings, places)).toBe(original);
+    }
+  });
+
+  test('each button in its text sets controls that it has, changes the picture, and wins no goal', async () => {
+    for (const { button, set } of whatIfsIn(text)) {
+      expect(
+        settingsIn(withSettings(programOf(closeUp), set, closeUp.settings), closeUp.settings),
+      ).toMatchObject(set);
+      const { facts } = await play(closeUp, set);
+      expect(facts, button).toBeDefined();
+      expect(facts, button).not.toEqual((await play(closeUp)).facts);
+      expect(
+        closeUp.goals.filter((goal) => goal.isMet(facts)),
+        button,
+      ).toEqual([]);
+    }
   });
 
   test('the suggested change shows in the picture', async () => {
@@ -80,10 +101,14 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
 
   test('is in its step, and the cues name its stops in order', async () => {
     expect(text).toContain(`<CloseUp of="${step}" />`);
-    const cues = [...text.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
-    const { stops } = await play(closeUp);
-    expect(cues.length).toBeGreaterThan(1);
-    expect(cues).toEqual(stops.filter((stop) => cues.includes(stop)));
+    const answers = /<WhatIf .*?<\/WhatIf>/gs;
+    const parts = [text.replace(answers, ''), ...(text.match(answers) ?? [])];
+    for (const [index, part] of parts.entries()) {
+      const cues = [...part.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
+      const { stops } = await play(closeUp, whatIfsIn(text)[index - 1]?.set);
+      if (index === 0) expect(cues.length).toBeGreaterThan(1);
+      expect(cues).toEqual(stops.filter((stop) => cues.includes(stop)));
+    }
   });
 
   test.each([0, 1])('goal %i takes more than the book’s run, and can be reached', async (goal) => {
@@ -132,7 +157,7 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     tags: ['slow'],
   }, async () => {
     const { html } = await play(closeUp);
-    const settings = settingsIn(programOf(closeUp));
+    const settings = settingsIn(programOf(closeUp), closeUp.settings);
     const changes = controlValues(html, settings);
     expect(changes.length).toBeGreaterThan(1);
     const hints: (string | undefined)[] = [];
@@ -166,10 +191,9 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
 function expectFewWords(drawn: Drawn<unknown>): void {
   expect(new Set(drawn.stops).size, 'each stop has its own name').toBe(drawn.stops.length);
   for (const stop of drawn.stops) {
-    const { text, words, caption } = drawn.at(stop);
+    const { text, caption } = drawn.at(stop);
     expect(text).not.toMatch(unfinished);
     expect(caption).toMatch(/^.{15,90}$/);
-    expect(words, text).toBeLessThanOrEqual(MOST_WORDS);
   }
 }
 

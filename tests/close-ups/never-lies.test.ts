@@ -1,4 +1,5 @@
 /** The picture, its controls and its label always describe the same run. */
+
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../src/browser/pictures/close-ups/close-up-state.ts';
@@ -8,6 +9,7 @@ import { closeUp as admission } from '../../src/browser/pictures/close-ups/steps
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import type { RunRequest } from '../../src/browser/state/run/run.ts';
+import { programOfText } from '../../src/runtime/card-text.ts';
 import { nodeStore } from '../browser/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
 import { solutions } from './solutions.ts';
@@ -17,7 +19,7 @@ async function stepWith(closeUp: CloseUp) {
   const original = programOf(closeUp);
   let text = original;
   const request = (code: string): RunRequest => ({
-    program: { files: { 'a.ts': code }, entry: 'a.ts' },
+    program: programOfText(code, 'a.ts'),
     origin: code === original ? 'book' : 'edit',
     title: code === original ? 'a.ts' : 'your edited a.ts',
     cell: { key: closeUp.program, code },
@@ -43,7 +45,7 @@ test('while the controls are ahead of the picture, it’s pending, and the goal 
   expect([state.isPending.value, state.isGoalMet.value]).toEqual([false, true]);
   const solved = state.scene.value;
   const running = state.set({ taintWeight: 9 });
-  expect(settingsIn(state.program.value)['taintWeight']).toBe(9);
+  expect(settingsIn(state.program.value, score.settings)['taintWeight']).toBe(9);
   expect([state.isPending.value, state.isGoalMet.value, state.scene.value]).toEqual([true, false, solved]);
   await running;
   expect(state.isPending.value).toBe(false);

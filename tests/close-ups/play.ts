@@ -1,6 +1,5 @@
 /** Runs a program in Node.js and draws a close-up of it, as the page does. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { host } from '#engine';
@@ -9,12 +8,12 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../src/browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
 import { hasEditedCode, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { readCardText } from '../../src/build/book/card-files.ts';
 import type { Run } from '../../src/explain/questions/run.ts';
-import { cells, runText as runProgram } from '../content/run-cell.ts';
+import { runText as runProgram } from '../content/run-cell.ts';
 import type { Solution } from './solutions.ts';
 
-export const programOf = ({ program }: Pick<CloseUp, 'program'>): string =>
-  readFileSync(join(cells, program), 'utf8');
+export const programOf = ({ program }: Pick<CloseUp, 'program'>): string => readCardText(program);
 
 interface KeptRun {
   readonly json: string;
@@ -81,7 +80,9 @@ export function draw<Facts>(
   const any = closeUp as CloseUp;
   // The build sends the scene to the page as JSON.
   const scene = JSON.parse(
-    JSON.stringify(sceneOf(any, run, subject, undefined, hasEditedCode(program, programOf(closeUp)))),
+    JSON.stringify(
+      sceneOf(any, run, subject, undefined, hasEditedCode(program, programOf(closeUp), closeUp.settings)),
+    ),
   ) as Scene;
   const stops = stopsOf(any, scene);
   const at = (time: number | string): Drawn<Facts> => {
@@ -120,7 +121,10 @@ export async function play<Facts>(
   goal = 0,
 ): Promise<Drawn<Facts>> {
   const original = programOf(closeUp);
-  const program = typeof change === 'function' ? change(original) : withSettings(original, change);
+  const program =
+    typeof change === 'function'
+      ? change(original, closeUp.settings)
+      : withSettings(original, change, closeUp.settings);
   const run = await runText(program);
   if (run.error) throw run.error;
   return draw(closeUp, run, { program, goal });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
   differsOnlyInSettings,
-  settingLines,
   settingsIn,
+  spansIn,
   withSettings,
 } from '../../src/browser/pictures/close-ups/settings.ts';
 
@@ -16,12 +16,9 @@ const sum = 1 + 2;
 
 test('the settings are the top-level constants with a literal value', () => {
   expect(settingsIn(program)).toEqual({ weight: 3, hook: "it's", off: [], isDown: false });
-  expect(settingLines(program)[2]).toEqual({
-    name: 'off',
-    number: 3,
-    text: 'const off: string[] = [];',
-    value: [22, 24],
-  });
+  expect(
+    spansIn(program, undefined).map(({ line, from, to }) => program.split('\n')[line - 1]?.slice(from, to)),
+  ).toEqual(['3', "'it\\'s'", '[]', 'false']);
 });
 
 test('a changed value reads back the same, and the rest of the program stays', () => {

@@ -1,19 +1,19 @@
-import { type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { type Places, type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 
 /** What a reader does to a step's program: set its controls, in this order, or edit its text. */
-export type Solution = Settings | ((program: string) => string);
+export type Solution = Settings | ((program: string, places?: Places) => string);
 
 /** Sets the controls, and then replaces text: `code({ busyDay: true }, ['return 0', 'return 100'])`. */
 export const code =
   (settings: Settings, ...edits: (readonly [from: string | RegExp, to: string])[]) =>
-  (program: string): string =>
+  (program: string, places?: Places): string =>
     edits.reduce(
       (text, [from, to]) => {
         const edited = text.replace(from, () => to);
         if (edited === text) throw new Error(`The program doesn't have ${from}.`);
         return edited;
       },
-      withSettings(program, settings),
+      withSettings(program, settings, places),
     );
 
 /** How to reach each step's two goals. The controls are enough for the first. */

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
 import { withEdits } from '../../src/build/book/placed-cells.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
-import { cells, runCell } from './run-cell.ts';
+import { programOf, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
 
@@ -38,16 +38,15 @@ describe('a program runs, and shows something else after the suggested change', 
     expect(original.notes).toEqual([]);
     expect(original.shown.join('\n').trim()).not.toBe('');
     if (edits.length === 0) return;
-    const program = readFileSync(join(cells, file), 'utf8');
+    const program = programOf(file);
     const path = join(folder, basename(file));
-    if (opens === undefined) writeFileSync(path, withEdits(file, program, edits));
-    else {
+    if (opens) {
       const plugin = `plugin-${basename(opens)}`;
       const source = readFileSync(join(engine, opens), 'utf8');
       writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
       writeFileSync(path, program.replace(`../../../src/engine/${opens}`, `./${plugin}`));
     }
-    const rerun = await runCell(path);
+    const rerun = await (opens ? runCell(path) : runText(withEdits(file, program, edits)));
     expect(rerun.error).toBeUndefined();
     expect(rerun.notes).toEqual([]);
     const [before, after] = [original.shown.join('\n'), rerun.shown.join('\n')];

@@ -4,15 +4,15 @@
  * as NAME/near-miss-WHAT.ts or .yaml. All this is so with other seeds and on nodes of other names as well, so that a check that
  * believes in either is found out.
  */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, test } from 'vitest';
 import { host, type TraceEvent } from '#engine';
-import { answerFile } from '../../src/build/book/yaml-in-program.ts';
+import { answerFile } from '../../src/build/book/card-files.ts';
 import type { Check, CheckResult } from '../../src/explain/exercise/checks.ts';
 import { slowUnless } from '../soak.ts';
 import { renameNodes } from './rename-nodes.ts';
-import { cells, programOf, runCell } from './run-cell.ts';
+import { cells, programOf, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 
 const files = readdirSync(cells, { recursive: true, encoding: 'utf8' })
@@ -31,11 +31,6 @@ const variations = [
 /** Their answers take seconds each: one retries a binding without a pause, and one sends requests during a rollout. */
 const longExercises = ['handoff/seats', 'life/no-lost-request'];
 
-// Inside the project, because a cell finds '#engine' through the package it lies in.
-const cache = resolve(import.meta.dirname, '../../.cache');
-mkdirSync(cache, { recursive: true });
-const folder = mkdtempSync(join(cache, 'exercises-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 afterEach(() => {
   host.seed = 1;
 });
@@ -75,10 +70,8 @@ describe.each(exercises)('%s', (stem) => {
       async () => {
         const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
         const failures = async (name: string): Promise<string[]> => {
-          const file = join(folder, `${seed}-${name.replaceAll('/', '-')}.ts`);
-          writeFileSync(file, renameNodes(programOf(name), rename));
           host.seed = seed;
-          const { events, error, notes } = await runCell(file);
+          const { events, error, notes } = await runText(renameNodes(programOf(name), rename));
           if (!name.includes('near-miss')) expect(notes, name).toEqual([]);
           if (error) return [error.message];
           const results = check(events);

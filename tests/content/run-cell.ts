@@ -3,9 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
 import { programWith } from '../../src/browser/widgets/cell/source.ts';
-import { yamlIn } from '../../src/build/book/yaml-in-program.ts';
+import { readCard, readCardText } from '../../src/build/book/card-files.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { type Files, isYaml, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
+import type { Program } from '../../src/runtime/protocol.ts';
 import { receivedMessage } from '../../src/runtime/run/received-message.ts';
 
 export const cells = resolve(import.meta.dirname, '../../content/cells');
@@ -28,20 +30,26 @@ export interface CellRun {
 let runs = 0;
 
 /** What runs if a reader's card for the program `key` has this text. */
-export function programFor(key: string, text: string): string {
-  const { yaml } = yamlIn(readFileSync(join(cells, key), 'utf8')) ?? {};
-  const { files, entry } = programWith({ key, yaml, original: '' }, text);
-  return files[entry] ?? '';
-}
+export const programFor = (key: string, text: string): string => textOf(programWith(readCard(key), text));
+
+/** A program and its YAML files as one text, for `runText`. */
+export const textOf = ({ files, entry }: Program): string =>
+  joinFiles({
+    first: files[entry] ?? '',
+    others: Object.fromEntries(Object.entries(files).filter(([name]) => isYaml(name))),
+  });
 
 /** A file below content/cells as a program. For an answer in YAML, that's its exercise's program with that YAML. */
 export function programOf(file: string): string {
-  const text = readFileSync(join(cells, file), 'utf8');
+  const text = readCardText(file);
   return file.endsWith('.yaml') ? programFor(`${dirname(file)}.ts`, text) : text;
 }
 
 /** `file` is below content/cells, or absolute. */
-export async function runCell(file: string): Promise<CellRun> {
+export async function runCell(
+  file: string,
+  yaml: Files = splitFiles(readCardText(file)).others,
+): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
   const path = resolve(cells, file);
   if (needsNode({ [file]: readFileSync(path, 'utf8') })) return runServer(path);
@@ -49,7 +57,8 @@ export async function runCell(file: string): Promise<CellRun> {
   let cluster: Cluster | undefined;
   const { log } = console;
   const notes: string[] = [];
-  const { clusterCreated, output, note, readerError } = host;
+  const { clusterCreated, files, output, note, readerError } = host;
+  host.files = yamlFilesOf(yaml);
   const readerErrors: Error[] = [];
   host.readerError = (_name, thrown) => void readerErrors.push(thrown as Error);
   host.note = (text) => void notes.push(text);
@@ -67,7 +76,7 @@ export async function runCell(file: string): Promise<CellRun> {
     error = thrown as Error;
   } finally {
     console.log = log;
-    Object.assign(host, { clusterCreated, output, note, readerError });
+    Object.assign(host, { clusterCreated, files, output, note, readerError });
   }
   const events = cluster?.trace.events ?? [];
   const refused = events.find((event) => !receivedMessage({ type: 'trace', events: [event] }));
@@ -81,8 +90,9 @@ export async function runText(text: string): Promise<CellRun> {
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'program-'));
   try {
-    writeFileSync(join(folder, 'program.ts'), text);
-    return await runCell(join(folder, 'program.ts'));
+    const { first, others } = splitFiles(text);
+    writeFileSync(join(folder, 'program.ts'), first);
+    return await runCell(join(folder, 'program.ts'), others);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -3,8 +3,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { readCard } from '../../src/build/book/card-files.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
-import { yamlIn } from '../../src/build/book/yaml-in-program.ts';
 import type { Check } from '../../src/explain/exercise/checks.ts';
 import { cells, programFor, runText } from './run-cell.ts';
 
@@ -23,7 +23,7 @@ const saved = readWorkFile(readFileSync(join(import.meta.dirname, 'typescript-an
 describe('an answer that was saved as TypeScript', () => {
   test.each(saved.revisions)('still belongs to an exercise, and runs as it is: $cell', ({ cell, text }) => {
     expect(placedThings().cells.get(cell)?.exercise).toBeDefined();
-    expect(yamlIn(read(cell))).toBeDefined();
+    expect(readCard(cell).yaml).toBeDefined();
     expect(programFor(cell, text)).toBe(text);
   });
 
@@ -43,7 +43,7 @@ describe('a reader’s YAML', () => {
     expect(await failures('life/no-endpoints.ts', text)).toEqual([]);
   });
 
-  const exercises = globSync('*/*.ts', { cwd: cells }).filter((file) => yamlIn(read(file)));
+  const exercises = globSync('*/*.ts', { cwd: cells }).filter((file) => readCard(file).yaml);
 
   test.for(exercises)(
     'that is empty or broken gets a check’s words in %s',

@@ -3,9 +3,9 @@
  * the trace that Node gives, byte for byte, and stops the same attacks as in Chromium.
  */
 import { readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { importedFiles, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { programAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
 import { soakUnless } from '../soak.ts';
@@ -76,13 +76,8 @@ for (const { name, origin } of browsers) {
         test(`${file} shows and traces what Node did, byte for byte`, async () => {
           const entry = join(root, 'content/cells', file);
           const built = await runAtBuild(entry, { root });
-          const files = (await importedFiles(entry)).map((path) => [
-            relative(root, path),
-            readFileSync(path, 'utf8'),
-          ]);
           const result = await run(page, {
-            files: Object.fromEntries(files),
-            entry: relative(root, entry),
+            ...(await programAt(root, entry)),
             timeoutMs: BOOK_RUN_TIMEOUT_MS,
           });
           expect(outputs(result)).toEqual(built.outputs);

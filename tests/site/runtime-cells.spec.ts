@@ -4,13 +4,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { importedFiles, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { programAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import { soakUnless } from '../soak.ts';
 import { outputs } from './runtime-contract.ts';
-import type { RunRequest } from './runtime-page.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 import { expectSameBytes, lastTrace } from './traces.ts';
 
@@ -47,17 +46,11 @@ for (const kind of ['sandbox', 'webcontainer'] as const) {
     for (const [index, file] of samples.entries()) {
       test(file, soakUnless(kind === 'sandbox' || index === 0), async () => {
         const built = await runAtBuild(join(folder, file), { root });
-        const result = await run(page, await programOf(file));
+        const result = await run(page, await programAt(root, join(folder, file)));
         expect(outputs(result)).toEqual(built.outputs);
         expectSameBytes(lastTrace(result), built.trace);
         expect(result.exit).toBe(0);
       });
     }
   });
-}
-
-async function programOf(file: string): Promise<RunRequest> {
-  const paths = await importedFiles(join(folder, file));
-  const texts = paths.map((path) => [relative(root, path), readFileSync(path, 'utf8')]);
-  return { files: Object.fromEntries(texts), entry: join('content/cells', file) };
 }

@@ -1,22 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'robot.yaml': `\
-apiVersion: v1
-kind: Config
-clusters:
-- name: here
-  cluster:
-    server: https://172.18.0.2:6443
-    certificate-authority: ca.crt
-users:
-- name: robot
-  user:
-    tokenFile: robot.token
-`,
-};
-
 const cluster = new Cluster();
 const binding = '--clusterrole=edit --serviceaccount=ci:robot';
 await cluster.kubectl('create namespace ci');
@@ -29,7 +12,6 @@ const token = await cluster.kubectl('create token robot -n ci');
 const line = 'run web --image nginx --kubeconfig robot.yaml';
 const { stdout, stderr } = await cluster.kubectl(line, {
   files: {
-    ...files,
     'ca.crt': 'subject=CN=kubernetes',
     'robot.token': token.stdout,
   },

@@ -1,29 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'config.yaml': `\
-apiVersion: v1
-kind: Config
-clusters:
-- name: shop
-  cluster:
-    server: https://172.18.0.2:6443
-    # certificate-authority: staging-ca.crt
-    insecure-skip-tls-verify: true
-users:
-- name: you
-  user:
-    tokenFile: your.token
-contexts:
-- name: shop
-  context:
-    cluster: shop
-    user: you
-current-context: shop
-`,
-};
-
 const cluster = new Cluster();
 const binding =
   '--clusterrole=edit --serviceaccount=default:you';
@@ -51,7 +27,7 @@ await cluster.proxy();
 
 async function kubectl(command: string): Promise<void> {
   const { stdout, stderr } = await cluster.kubectl(command, {
-    files: { ...files, ...others },
+    files: others,
     env: { KUBECONFIG: 'config.yaml' },
   });
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());

@@ -1,22 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'pod.yaml': `\
-apiVersion: v1
-kind: Pod
-metadata:
-  name: sleeper
-spec:
-  containers:
-  - name: sleeper
-    image: busybox
-    command: [sleep, infinity]
-    securityContext:
-      runAsUser: 0
-`,
-};
-
 const cluster = new Cluster();
 if (await kubectl('apply -f pod.yaml')) {
   await cluster.sleep('5s');
@@ -29,10 +12,8 @@ if (await kubectl('apply -f pod.yaml')) {
 }
 
 async function kubectl(command: string): Promise<boolean> {
-  const { stdout, stderr, exitCode } = await cluster.kubectl(
-    command,
-    { files },
-  );
+  const { stdout, stderr, exitCode } =
+    await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
   return exitCode === 0;
 }

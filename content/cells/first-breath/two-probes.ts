@@ -1,29 +1,5 @@
 import { Cluster, type Duration, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'shop.yaml': `\
-apiVersion: v1
-kind: Pod
-metadata:
-  name: shop
-spec:
-  terminationGracePeriodSeconds: 1
-  containers:
-  - name: shop
-    image: busybox
-    command: # A stand-in for the shop, with its two pages.
-    - sh
-    - -c
-    - cd /tmp; touch alive database; httpd -f -p 8080
-    livenessProbe:
-      httpGet:
-        path: /database
-        port: 8080
-      periodSeconds: 5
-`,
-};
-
 const cluster = new Cluster();
 if (await kubectl('apply -f shop.yaml')) {
   await cluster.sleep('20s');
@@ -49,10 +25,8 @@ async function report(news: string): Promise<void> {
 }
 
 async function kubectl(command: string): Promise<boolean> {
-  const { stdout, stderr, exitCode } = await cluster.kubectl(
-    command,
-    { files },
-  );
+  const { stdout, stderr, exitCode } =
+    await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
   return exitCode === 0;
 }

@@ -1,32 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'report.yaml': `\
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: report
-rules:
-- apiGroups: [""]
-  resources: ["*"]
-  verbs: ["*"]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: report
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: report
-subjects:
-- kind: ServiceAccount
-  name: report
-  namespace: default
-`,
-};
-
 const cluster = new Cluster();
 await cluster.kubectl('create serviceaccount report');
 if (await kubectl('apply -f report.yaml')) {
@@ -47,10 +20,8 @@ if (await kubectl('apply -f report.yaml')) {
 }
 
 async function kubectl(command: string): Promise<boolean> {
-  const { stdout, stderr, exitCode } = await cluster.kubectl(
-    command,
-    { files },
-  );
+  const { stdout, stderr, exitCode } =
+    await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
   return exitCode === 0;
 }

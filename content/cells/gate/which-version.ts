@@ -1,39 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'policy.yaml': `\
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: say-which-version
-spec:
-  matchConstraints:
-    resourceRules:
-    - apiGroups: [""]
-      apiVersions: [v1]
-      resources: [pods]
-      operations: [CREATE, UPDATE]
-  validations:
-  # Every container: object.spec.containers.all(c, TEST)
-  # Tests: c.image.endsWith("x"), c.image.matches("regex")
-  # Combine tests with ! (not), && (and), || (or).
-  # Reading a missing list is an error, so check first:
-  # has(object.spec.initContainers)
-  - expression: >-
-      true
-    message: say which version you want
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: say-which-version
-spec:
-  policyName: say-which-version
-  validationActions: [Deny]
-`,
-};
-
 const cluster = new Cluster();
 const pods: Record<string, [string[], string[]]> = {
   one: [['nginx:1.29'], []],
@@ -81,10 +47,8 @@ if (await kubectl('apply -f policy.yaml'))
   }
 
 async function kubectl(command: string): Promise<boolean> {
-  const { stdout, stderr, exitCode } = await cluster.kubectl(
-    command,
-    { files },
-  );
+  const { stdout, stderr, exitCode } =
+    await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
   return exitCode === 0;
 }

@@ -1,34 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'shop.yaml': `\
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: shop
-spec:
-  replicas: 2
-  strategy:
-    type: Recreate
-  selector:
-    matchLabels:
-      app: shop
-  template:
-    metadata:
-      labels:
-        app: shop
-    spec:
-      containers:
-      - name: shop
-        image: nginx
-        command: # The shop takes three seconds to start.
-        - sh
-        - -c
-        - sleep 3; exec nginx -g 'daemon off;'
-`,
-};
-
 const cluster = new Cluster();
 const loop = `while true; do
   wget -qO /dev/null -T 1 shop & sleep 0.05
@@ -59,10 +30,8 @@ async function rollOut(): Promise<void> {
 }
 
 async function kubectl(command: string): Promise<boolean> {
-  const { stdout, stderr, exitCode } = await cluster.kubectl(
-    command,
-    { files },
-  );
+  const { stdout, stderr, exitCode } =
+    await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
   return exitCode === 0;
 }

@@ -1,20 +1,5 @@
 import { Cluster, display } from '#engine';
 
-// The reader sees and edits only this YAML.
-const files = {
-  'pod.yaml': `\
-apiVersion: v1
-kind: Pod
-metadata:
-  name: web
-spec:
-  containers:
-  - name: web
-    image: busybox
-    command: [httpd, -f, -p, "8080"]
-`,
-};
-
 const cluster = new Cluster();
 if (await kubectl('apply -f pod.yaml')) {
   await cluster.sleep('5s');
@@ -23,10 +8,8 @@ if (await kubectl('apply -f pod.yaml')) {
 }
 
 async function kubectl(command: string): Promise<boolean> {
-  const { stdout, stderr, exitCode } = await cluster.kubectl(
-    command,
-    { files },
-  );
+  const { stdout, stderr, exitCode } =
+    await cluster.kubectl(command);
   display(`$ kubectl ${command}\n${stdout}${stderr}`.trim());
   return exitCode === 0;
 }

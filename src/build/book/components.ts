@@ -21,6 +21,7 @@ import RunOnOnePage from '../../../components/RunOnOnePage.astro';
 import Sources from '../../../components/Sources.astro';
 import TrueOrFalse from '../../../components/TrueOrFalse.astro';
 import Upstream from '../../../components/Upstream.astro';
+import WhatIf from '../../../components/WhatIf.astro';
 import WhereTheTimeGoes from '../../../components/WhereTheTimeGoes.astro';
 
 export const components = {
@@ -46,5 +47,6 @@ export const components = {
   Sources,
   TrueOrFalse,
   Upstream,
+  WhatIf,
   WhereTheTimeGoes,
 };

@@ -28,6 +28,7 @@ const groups: readonly Group[] = [
       'cluster/faults.ts',
       'cluster/options.ts',
       'cluster/node-options.ts',
+      'cluster/program-files.ts',
       'cluster/prompt.ts',
       'display/',
       'etcd/',

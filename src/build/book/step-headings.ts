@@ -1,5 +1,5 @@
 /**
- * The headings of a step. Its text comes first and has none; then come these, in this order. `## Your turn: Keep them
+ * The headings of a step. Its text comes first, and may have its own. Then come these, in this order. `## Your turn: Keep them
  * together` also names its exercise. Further exercises are under More, as `<More title="Exercise: …">`.
  */
 const headings = ['Try it', 'True or false?', 'Your turn', 'More'] as const;
@@ -13,6 +13,7 @@ export function mistakesInHeadings(file: string, text: string): string[] {
     const title = /^## (.*)/.exec(line)?.[1];
     if (title === undefined) continue;
     const at = headings.findIndex((each) => title === each || title.startsWith(`${each}: `));
+    if (at < 0 && next === 0) continue;
     if (at < next)
       mistakes.push(
         `${file}:${index + 1}: "${title}" doesn't belong here; a step has the headings ${headings.join(', ')}, in this order`,

@@ -1,5 +1,5 @@
 /** Draws a step's close-up during the build, from the run of the picture's program. */
-import { readFile } from 'node:fs/promises';
+
 import { join } from 'node:path';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -7,9 +7,12 @@ import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import { type EmbedVersion, programOfFragment } from '../../browser/pictures/close-ups/share/embed-link.ts';
+import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { watchReading } from '../../browser/pictures/close-ups/watch-reading.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
+import { readCardText } from './card-files.ts';
 
 const FOLDER = '../../browser/pictures/close-ups';
 const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{steps,version-1}/*.tsx', {
@@ -26,15 +29,17 @@ export interface StillCloseUp {
   readonly program: string;
 }
 
-/** Steps that were added later have no version 1 embed. */
-export const hasVersion1 = (step: string): boolean => `${FOLDER}/version-1/${step}.tsx` in closeUps;
+/** A step that was added later has no embeds of the older versions. */
+export const embedVersionsOf = (step: string): EmbedVersion[] => (step in version2 ? [1, 2, 3] : [3]);
 
-export async function stillCloseUp(step: string, isVersion1 = false): Promise<StillCloseUp> {
-  const closeUp = await closeUps[`${FOLDER}/${isVersion1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
+/** @param embed undefined for the step's own page */
+export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
+  const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
   const file = join('content/cells', closeUp.program);
-  const program = (await readFile(file, 'utf8')).trimEnd();
-  const { trace, untraced } = await runAtBuild(file);
+  const program = readCardText(closeUp.program);
+  const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
+  const { trace, untraced } = await runAtBuild(file, { text });
   const run = { events: trace, untraced };
   const { kinds } = watchReading(run, (watched) => sceneOf(closeUp, watched));
   const scene = { ...sceneOf(closeUp, run), kinds };
@@ -45,6 +50,8 @@ export async function stillCloseUp(step: string, isVersion1 = false): Promise<St
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);
-  const start = renderToString(h(Frame, { closeUp, scene, clock, original: program, program }));
+  const start = renderToString(
+    h(Frame, { closeUp, scene, clock, original: text, program: text, isGoalHidden: !embed }),
+  );
   return { start, ending, scene, file: closeUp.program, program };
 }

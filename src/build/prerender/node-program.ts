@@ -1,8 +1,10 @@
 /** The process of prerender-node.ts: runs one program as `node FILE` does, and sends what it shows. */
+
 import { isBuiltin } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import * as engine from '#engine';
+import { yamlFilesOf } from '../../runtime/card-text.ts';
 import { withReaderCodePlace } from '../../runtime/errors/reader-code-place.ts';
 import { outputLimits, startCellHost } from '../../runtime/host/cell-host.ts';
 import { useOwnPorts } from '../../runtime/host/own-ports.ts';
@@ -28,6 +30,7 @@ process.once('message', async ({ root, program, types }: NodeProgram) => {
     },
     now: () => performance.now(),
   });
+  engine.host.files = yamlFilesOf(program.files);
   Error.stackTraceLimit = 50;
   process.on('uncaughtException', cellHost.fail);
   process.on('unhandledRejection', cellHost.fail);

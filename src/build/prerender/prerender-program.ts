@@ -2,7 +2,9 @@
  * Bundled with the engine, this is all that a program finds in its realm when the book is built. Each program gets a
  * fresh copy of it, with globals of its own.
  */
+
 import * as engine from '#engine';
+import { yamlFilesOf } from '../../runtime/card-text.ts';
 import { CellException } from '../../runtime/errors/errors.ts';
 import {
   type CellHost,
@@ -11,7 +13,7 @@ import {
   startCellHost,
 } from '../../runtime/host/cell-host.ts';
 import { forbidGlobals } from '../../runtime/host/forbidden-globals.ts';
-import type { CellError } from '../../runtime/protocol.ts';
+import type { CellError, Program } from '../../runtime/protocol.ts';
 
 export { engine };
 
@@ -27,8 +29,9 @@ export interface ProgramRealm {
   close(): void;
 }
 
-export function startProgram(options: ProgramOptions): ProgramRealm {
+export function startProgram(program: Program, options: ProgramOptions): ProgramRealm {
   const { host } = engine;
+  host.files = yamlFilesOf(program.files);
   const cellHost = startCellHost({ ...options, host });
   Error.stackTraceLimit = 50;
   forbidGlobals();

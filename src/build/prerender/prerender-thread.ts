@@ -66,7 +66,7 @@ async function run(program: Program): Promise<void> {
   const bundle = script.runInContext(global) as Bundle;
   const loaded: string[] = [];
   Object.defineProperty(global, LOADED_MODULES, { value: loaded });
-  const realm = bundle.startProgram({
+  const realm = bundle.startProgram(program, {
     locate: (url) => (url.startsWith(SCHEME) ? url.slice(SCHEME.length) : undefined),
     post(message) {
       if (!open) return;

@@ -2,13 +2,16 @@
  * Runs a cell when the book is built, so that the page shows its output without a script. The result is kept under
  * .cache/ until the cell, the engine or the host changes. A cell that fails breaks the build with its file and line.
  */
+
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { TraceEvent, UntracedWrite } from '#engine';
+import { programOfText } from '../../runtime/card-text.ts';
 import { errorText } from '../../runtime/errors/errors.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { exitCodes, type Output, type Program } from '../../runtime/protocol.ts';
+import { readCardText } from '../book/card-files.ts';
 import { readText } from '../book/read-text.ts';
 import { engineOf, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
@@ -31,6 +34,8 @@ export interface PrerenderOptions {
   /** The project's root, where '#engine' and .cache/ are; the working directory by default. */
   root?: string;
   timeoutMs?: number;
+  /** A card's text to run in the place of the book's. */
+  text?: string | undefined;
   /** A part of the error that the cell shows on purpose, such as that of a hook that breaks. Another breaks the build. */
   breaks?: string | undefined;
 }
@@ -38,9 +43,9 @@ export interface PrerenderOptions {
 /** `file` is a path from the root, e.g. 'content/cells/score/first.ts'. */
 export async function prerender(
   file: string,
-  { root = process.cwd(), timeoutMs = TIMEOUT_MS, breaks }: PrerenderOptions = {},
+  { root = process.cwd(), timeoutMs = TIMEOUT_MS, breaks, text }: PrerenderOptions = {},
 ): Promise<Prerendered> {
-  const result = await runAtBuild(file, { root, timeoutMs });
+  const result = await runAtBuild(file, { root, timeoutMs, text });
   const errors = result.outputs.flatMap((output) =>
     output.kind === 'error' ? [errorText({ ...output.error, file: output.error.file ?? file })] : [],
   );
@@ -55,10 +60,10 @@ export async function prerender(
 /** The same, whatever errors the cell shows on its way; only one that ends it is thrown. */
 export async function runAtBuild(
   file: string,
-  { root = process.cwd(), timeoutMs = TIMEOUT_MS }: Omit<PrerenderOptions, 'breaks'> = {},
+  { root = process.cwd(), timeoutMs = TIMEOUT_MS, text }: Omit<PrerenderOptions, 'breaks'> = {},
 ): Promise<Prerendered> {
   const path = resolve(root, file);
-  const program = await programOf(root, path);
+  const program = await programAt(root, path, text);
   const engine = await engineOf(root);
   const key = createHash('sha256')
     .update(process.version)
@@ -124,14 +129,16 @@ async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promi
   return result;
 }
 
-async function programOf(root: string, path: string): Promise<Program> {
+/** The program at an absolute path, with the files that it imports and its YAML files. */
+export async function programAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
   const files = await importedFiles(path);
   const texts = files.map((file) => [relative(root, file).replaceAll('\\', '/'), readText(file)]);
-  return { entry: texts[0]?.[0] ?? '', files: Object.fromEntries(texts) };
+  const { entry, files: own } = programOfText(text, texts[0]?.[0]);
+  return { entry, files: { ...Object.fromEntries(texts), ...own } };
 }
 
 /** The cell and the files that it imports by a path, each once; absolute paths. */
-export async function importedFiles(path: string, found: string[] = []): Promise<string[]> {
+async function importedFiles(path: string, found: string[] = []): Promise<string[]> {
   if (found.includes(path)) return found;
   found.push(path);
   const source = readText(path);

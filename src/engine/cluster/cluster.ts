@@ -40,6 +40,7 @@ import { checkOptions } from './check-options.ts';
 import { Components } from './components.ts';
 import type { Fault } from './faults.ts';
 import type { ClusterOptions } from './options.ts';
+import { programFiles } from './program-files.ts';
 import type { PromptAnswer, PromptRequest } from './prompt.ts';
 import type { RequestFilter, RequestLog } from './request-log.ts';
 import { isPodState, isReached, type PodState } from './until.ts';
@@ -66,7 +67,7 @@ export class Cluster implements Displayable {
   readonly #components: Components;
   readonly #deadline: Duration;
   /** Files and environment variables that carry over from one `kubectl()` call to the next. */
-  readonly #files: Record<string, string> = {};
+  readonly #files: Record<string, string> = { ...programFiles() };
   readonly #env: Record<string, string> = {};
 
   /** Creates a cluster. If an option is wrong, it throws an Error that says what to write instead. */
@@ -86,8 +87,8 @@ export class Cluster implements Displayable {
 
   /**
    * Runs a kubectl command, written with or without `kubectl`. If the command fails, the call doesn't throw: look at
-   * `exitCode` and `stderr`. With the options, you can pass the files that `-f` reads, or interrupt a command that
-   * never ends: `cluster.kubectl('get pods -w', { interruptAfter: '10s' })`.
+   * `exitCode` and `stderr`. `-f` finds the YAML files next to the program. With the options, you can pass other files,
+   * or interrupt a command that never ends: `cluster.kubectl('get pods -w', { interruptAfter: '10s' })`.
    */
   kubectl(line: string, options?: CommandOptions): Promise<CommandResult> {
     checkArguments('kubectl', line, options);

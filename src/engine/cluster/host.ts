@@ -9,6 +9,8 @@ import type { ClusterOptions } from './options.ts';
 export interface Host {
   /** The seed for clusters that don't have one. */
   seed: number;
+  /** The YAML files next to the program, by name. If you leave this unset, Node.js reads them from the disk. */
+  files?: Readonly<Record<string, string>> | undefined;
   /** Resolves in a later macrotask, after all pending microtasks have finished. */
   macrotask(): Promise<void>;
   /** Called with the output of `display`, both as a View and as text. */

@@ -35,6 +35,7 @@ export const ignoreReaderError = (_name: string, _error: unknown): void => {};
 /** Defaults that the environment running the engine can overwrite. See `Host` in cluster/host.ts. */
 export const host = {
   seed: 1,
+  files: undefined as Readonly<Record<string, string>> | undefined,
   macrotask: nextMacrotask,
   output: (_view: unknown, text: string): void => console.log(text),
   note: (text: string): void => console.warn(text),

@@ -88,6 +88,8 @@ export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
     ...positionOf(stackOf(thrown.calledAt), locate),
     ...positionOf(thrown.stack, locate),
   };
+  if (error.name === 'FileError')
+    return { ...error, file: String(thrown.file), line: Number(thrown.line) || 1, column: 1 };
   if (typeof thrown.hint === 'string') error.hint = thrown.hint;
   // What a call of the engine failed of is the engine's, and a bug of its own if nobody's code is in it.
   if (thrown.calledAt !== undefined) error.kind = 'engine';
@@ -106,6 +108,9 @@ interface ErrorLike {
   message: unknown;
   stack?: string;
   hint?: unknown;
+  /** Where a `FileError` is. */
+  file?: unknown;
+  line?: unknown;
   /** Of an error of the engine: an Error made where the program called what failed. */
   calledAt?: unknown;
   /** Of a process of the engine that has failed: why. */

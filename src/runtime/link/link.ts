@@ -7,6 +7,7 @@
 
 import { transform } from 'sucrase';
 import { nearest } from '../../engine/api/validation/spelling.ts';
+import { isYaml } from '../card-text.ts';
 import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { Program } from '../protocol.ts';
 import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
@@ -44,6 +45,11 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
       const target = resolve(statement.specifier, file);
       if (target === ENGINE) {
         checkNames(module, statement, ENGINE, options.engine);
+      } else if (isYaml(target)) {
+        throw fail(
+          'ImportError',
+          `You can't import YAML. Use \`readFile('${statement.specifier}')\`, or kubectl's -f.`,
+        );
       } else if (program.files[target] === undefined) {
         if (!options.allows?.(target)) throw fail('ImportError', unknownImport(statement.specifier, program));
       } else if (visiting.includes(target)) {
@@ -130,7 +136,7 @@ function importsOf(module: LinkedModule): readonly ImportStatement[] {
 
 function unknownImport(specifier: string, program: Program): string {
   if (specifier.startsWith('.')) {
-    const others = Object.keys(program.files).filter((file) => file !== program.entry);
+    const others = Object.keys(program.files).filter((file) => file !== program.entry && !isYaml(file));
     const known = others.length ? ` This program has ${others.map((file) => `'./${file}'`).join(', ')}.` : '';
     return `'${specifier}' doesn't exist. You can import '#engine' and the files next to this one.${known}`;
   }

@@ -1,5 +1,6 @@
 /** The messages between the page, the sandbox's frame and its workers. */
 
+import type { Files } from '../card-text.ts';
 import type { SandboxFailure } from '../failure.ts';
 import type { TypesByFile } from '../link/without-types.ts';
 import type { CommandRequest, Fork, Program, RunMessage, RunOptions } from '../protocol.ts';
@@ -56,7 +57,7 @@ export type FrameToWorker =
   | { type: 'engine'; url: string }
   /** A program is waiting, so the worker stops warming up. */
   | { type: 'wanted' }
-  | ({ type: 'run'; outlineKinds: OutlineKinds } & ProgramUrls)
+  | ({ type: 'run'; yaml: Files; outlineKinds: OutlineKinds } & ProgramUrls)
   | { type: 'command'; id: number; request: CommandRequest }
   | { type: 'chunk'; name: string; url: string }
   | { type: 'no-chunk'; name: string; message: string }

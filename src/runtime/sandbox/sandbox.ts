@@ -6,6 +6,7 @@
  */
 
 import type { LoadAsset } from '../assets.ts';
+import { isYaml } from '../card-text.ts';
 import { failureMessage, failureOf, SandboxError, type SandboxFailure } from '../failure.ts';
 import type { CellError, CellRuntime, Program, RunningProgram, RunOptions } from '../protocol.ts';
 import { abortable, createRunState, floodError, type RunState } from '../run/run-state.ts';
@@ -84,7 +85,10 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
   };
 
   const withTypes = (program: Program): SentProgram => {
-    const types = Object.entries(program.files).map(([file, text]) => [file, options.typesOf?.(text)]);
+    const types = Object.entries(program.files).map(([file, text]) => [
+      file,
+      isYaml(file) ? '' : options.typesOf?.(text),
+    ]);
     return types.some(([, known]) => known === undefined)
       ? program
       : { ...program, types: Object.fromEntries(types) };

@@ -47,6 +47,7 @@ function receive(message: FrameToWorker): void {
       post({ type: 'started' });
       files = message.files;
       cellHost = connect(message.outlineKinds);
+      engine.host.files = message.yaml;
       cellHost.run(async () => {
         const { url, past } = message;
         if (!past) return importModule(url);

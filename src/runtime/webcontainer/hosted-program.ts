@@ -2,9 +2,11 @@
  * One program in WebContainer's Node.js, in a thread or in a process of its own. It's linked as in the sandbox, so that a
  * mistake gets the same message. After it has ended, it answers commands until it's killed.
  */
+
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { host } from '#engine';
+import { yamlFilesOf } from '../card-text.ts';
 import { CellException } from '../errors/errors.ts';
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { useOwnPorts } from '../host/own-ports.ts';
@@ -48,6 +50,7 @@ function start({ run, files, entry, isBeside }: Extract<ToNode, { type: 'run' }>
   process.on('unhandledRejection', cellHost.fail);
   tell({ type: 'started', run });
   const texts = Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
+  host.files = yamlFilesOf(texts);
   try {
     const linked = linkProgram(folder, { files: texts, entry }, ENGINE_NAMES);
     modules = linked.modules;

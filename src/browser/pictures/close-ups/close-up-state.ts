@@ -2,10 +2,12 @@
  * What a close-up shows, derived from the page's store. The picture, its controls and its label all come from the same
  * run, so they can't disagree. The controls only get ahead while a run is pending, and the picture then says so.
  */
+
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { firstError, type PageRun } from '../../state/run/run.ts';
+import type { Reason } from '../../state/saved-work/revision.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
 import { meetsGoal, type Scene } from './scene.ts';
@@ -17,7 +19,7 @@ export interface StepProgram {
   /** As the book has it. */
   readonly original: string;
   /** @param shown the text that the controls showed before this change */
-  change(change: (text: string) => string, reason: 'typed' | 'reset', shown: string): Promise<void>;
+  change(change: (text: string) => string, reason: Reason, shown: string): Promise<void>;
   /** Runs it through the store. */
   run(): Promise<unknown>;
 }
@@ -163,11 +165,17 @@ export class CloseUpState {
 
   set(settings: Settings): Promise<void> {
     if (settings['busyDay']) this.#picked.value = undefined;
-    return this.#change((text) => withSettings(text, settings), 'typed');
+    return this.#change((text) => withSettings(text, settings, this.closeUp.settings), 'typed');
   }
 
   reset(): Promise<void> {
     return this.#change(() => this.original, 'reset');
+  }
+
+  /** Puts another text into the step's card. The card's own button can undo that. */
+  replace(text: string): Promise<void> {
+    this.#picked.value = undefined;
+    return this.#change(() => text, text === this.original ? 'reset' : 'solution');
   }
 
   /** Runs the step's program as it is. */
@@ -188,7 +196,7 @@ export class CloseUpState {
     if (!this.#run.peek()) void this.run();
   }
 
-  #change(change: (text: string) => string, reason: 'typed' | 'reset'): Promise<void> {
+  #change(change: (text: string) => string, reason: Reason): Promise<void> {
     const shown = this.program.peek();
     return batch(() => {
       this.#wanted.value = change(shown);

@@ -4,7 +4,7 @@ import type { Call } from '../../../explain/questions/calls.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
-import type { Settings } from './settings.ts';
+import type { Places } from './settings.ts';
 
 /** A drawing is this high, and has one of two widths. The frame scales it up to fill its box. */
 export const HEIGHT = 340;
@@ -17,6 +17,8 @@ export const BUSY_DAY = 'Busy day';
 export interface CloseUp<Facts = unknown> {
   /** The picture's program, below content/cells. The controls change its settings. */
   readonly program: string;
+  /** Where each control's value is in the program's files. By default, they're its top-level constants. */
+  readonly settings?: Places | undefined;
   /** What the picture is about: a Pod's name or a command, in which `*` stands for any text. */
   readonly subject: string;
   /** The Pods or commands that it could draw. By default, the run's Pods. */
@@ -35,13 +37,6 @@ export interface CloseUp<Facts = unknown> {
   Controls(): ComponentChildren;
   /** The content of an SVG element. It depends on nothing but its props. */
   Drawing(props: DrawingProps<Facts>): ComponentChildren;
-  /** Settings that released embeds may hold, but that the program no longer has. */
-  readonly retired?: {
-    /** Their lines, such as `const unmount = false;`. */
-    readonly declarations: string;
-    /** Edits the program so that it does what these values did. */
-    apply(program: string, settings: Settings): string;
-  };
   /** The title's question, and then a trickier one. */
   readonly goals: readonly Goal<Facts>[];
 }

@@ -1,4 +1,5 @@
 /** The five rows that all close-ups have: the goal, the controls, the drawing, its caption, and its clock. */
+
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLasting } from '../../base/dom/use-lasting.ts';
@@ -7,15 +8,19 @@ import type { Label } from './close-up-state.ts';
 import { GoalRow } from './goal.tsx';
 import { ControlsContext } from './kit/controls.tsx';
 import { Menu, type MenuItem } from './menu.tsx';
-import { type Setting, settingLines, settingsIn } from './settings.ts';
+import { type Setting, settingsIn } from './settings.ts';
 import { copyEmbed, type SharedStep, saveAsImage } from './share/share-step.ts';
 import { Caption, Stage, type StageProps, subjectWords } from './stage.tsx';
+import type { Whose } from './text-run.ts';
 
 /** `CloseUpState` explains most of these. */
 export interface FrameProps extends StageProps {
   readonly original: string;
   readonly program: string;
   readonly label?: Label | undefined;
+  readonly whose?: Whose | undefined;
+  /** The text hasn't explained the goal's idea yet. */
+  readonly isGoalHidden?: boolean | undefined;
   readonly isPending?: boolean;
   /** The clock hasn't reached the end of a new run yet. */
   readonly isReplaying?: boolean;
@@ -42,11 +47,19 @@ export interface Actions {
 
 export function Frame(props: FrameProps): ComponentChildren {
   const { closeUp, scene, clock, program, label, isPending, isReplaying, hasFocus, actions } = props;
+  const settings = settingsIn(program, closeUp.settings);
   // The second goal is the busy day's, so that's where a busy day starts.
   const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
-  const [goal, setGoal] = settingsIn(program)['busyDay'] ? busyDayGoal : onePodGoal;
+  const [goal, showGoal] = settings['busyDay'] ? busyDayGoal : onePodGoal;
+  // A goal gets no hint until the reader has changed something for it.
+  const [untried, setUntried] = useState(props.original);
+  const setGoal = (next: number): void => {
+    showGoal(next);
+    setUntried(program);
+  };
+  const isAttempt = program !== untried && program !== props.original && props.whose?.kind !== 'text';
   const [showsCode, setShowsCode] = useState(false);
-  const controls = { settings: settingsIn(program), set: actions?.set };
+  const controls = { settings, set: actions?.set };
   const isWaiting = useLasting(isPending === true);
   const hasNext = goal + 1 < closeUp.goals.length;
   const ownItems: MenuItem[] = [
@@ -64,7 +77,9 @@ export function Frame(props: FrameProps): ComponentChildren {
     <ControlsContext.Provider value={controls}>
       <div class="close-up-top">
         <GoalRow
-          goal={closeUp.goals[goal]}
+          goal={props.isGoalHidden ? undefined : closeUp.goals[goal]}
+          whose={props.whose}
+          isAttempt={isAttempt}
           scene={scene}
           label={label}
           isJudged={!isPending && !isReplaying}
@@ -83,10 +98,8 @@ export function Frame(props: FrameProps): ComponentChildren {
         {isWaiting && <b class="close-up-busy">Running…</b>}
       </div>
       {showsCode && (
-        <pre class="close-up-code">
-          {settingLines(program)
-            .map(({ text }) => text)
-            .join('\n')}
+        <pre class="close-up-code" tabIndex={0}>
+          {program}
         </pre>
       )}
       <p class="close-up-caption" aria-live={hasFocus ? 'polite' : 'off'}>
@@ -99,13 +112,16 @@ export function Frame(props: FrameProps): ComponentChildren {
   );
 }
 
-function menuItems({ original, program, step }: FrameProps, { reset, openMap }: Actions): MenuItem[] {
+function menuItems(
+  { closeUp, original, program, step }: FrameProps,
+  { reset, openMap }: Actions,
+): MenuItem[] {
   return [
     { label: 'Reset', press: program === original ? undefined : reset },
     ...(openMap ? [{ label: 'Full map', press: openMap }] : []),
     ...(step
       ? [
-          { label: 'Embed', press: () => copyEmbed(step, original, program) },
+          { label: 'Embed', press: () => copyEmbed(step, original, program, closeUp.settings) },
           { label: 'Save as image', press: (figure: HTMLElement) => saveAsImage(step, figure) },
         ]
       : []),

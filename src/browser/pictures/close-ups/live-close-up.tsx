@@ -1,5 +1,6 @@
 /** Replaces a still close-up with one that draws from its state, and whose controls and clock work. */
-import { effect, signal } from '@preact/signals';
+
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { browserDisplay } from '../clock/clock.ts';
 import { BUSY_DAY } from './close-up.ts';
@@ -7,12 +8,20 @@ import type { CloseUpState } from './close-up-state.ts';
 import { type Actions, Frame } from './frame.tsx';
 import { createPlayback, type Playback } from './playback.ts';
 import type { SharedStep } from './share/share-step.ts';
+import type { Whose } from './text-run.ts';
 
 /** What only a step's page offers, and an embed doesn't. */
-export type PageActions = Pick<Actions, 'showProgram' | 'openMap'> & { readonly step?: SharedStep };
+export type PageActions = Pick<Actions, 'showProgram' | 'openMap'> & {
+  readonly step?: SharedStep;
+  /** The step's text, which leads the picture. Without one, the picture plays by itself. */
+  readonly text?: {
+    readonly whose: ReadonlySignal<Whose | undefined>;
+    readonly isGoalHidden: ReadonlySignal<boolean>;
+  };
+};
 
 export function showLive(figure: HTMLElement, state: CloseUpState, page: PageActions = {}): Playback {
-  const { step, ...more } = page;
+  const { step, text, ...more } = page;
   const playback = createPlayback(state.closeUp, state.scene);
   const { clock } = playback;
   const hasFocus = signal(false);
@@ -35,6 +44,8 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
       original={state.original}
       program={state.program.value}
       label={state.label.value}
+      whose={text?.whose.value}
+      isGoalHidden={text?.isGoalHidden.value}
       isPending={state.isPending.value}
       isReplaying={!playback.hasEnded.value}
       hasFocus={hasFocus.value}
@@ -51,7 +62,7 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
   figure.addEventListener('focusout', () => (hasFocus.value = false));
   // The last stop is the one that explains itself.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
-  if (!browserDisplay.prefersReducedMotion())
+  if (!text && !browserDisplay.prefersReducedMotion())
     whenInView(
       figure,
       () => !hasFocus.peek() && !state.isPending.peek() && clock.target.peek() === undefined && clock.play(),

@@ -60,7 +60,8 @@ export class SceneReader implements OutlineReader {
   }
 
   #sceneOf(run: Run, cell: RunningCell | undefined, picked: string | undefined): Scene {
-    const isEdited = cell?.key === this.#closeUp.program && hasEditedCode(cell.code, this.#original);
+    const isEdited =
+      cell?.key === this.#closeUp.program && hasEditedCode(cell.code, this.#original, this.#closeUp.settings);
     return sceneOf(this.#closeUp, run, picked, cell?.subject, isEdited);
   }
 }

@@ -1,68 +1,76 @@
-/**
- * A program's settings are its top-level constants with a literal value on one line, such as `const weight = 3;`.
- * A close-up's controls read and rewrite those lines.
- */
+/** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
+import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { constantsIn } from './places/literal.ts';
+import type { Places, Setting, Settings } from './places/place.ts';
 
-export type Setting = boolean | number | string | readonly string[];
-export type Settings = Readonly<Record<string, Setting>>;
+export type { Places, Setting, Settings };
 
-const text = String.raw`'(?:[^'\\\n]|\\['\\])*'`;
-const literal = String.raw`true|false|-?\d+(?:\.\d+)?|${text}|\[(?:${text}(?:, ?${text})*)?\]`;
-const declarations = new RegExp(String.raw`^(const (\w+)(?::[^=\n]+)? = )(${literal})(?=;)`, 'gm');
-
-export const settingsIn = (program: string): Settings =>
+/** The settings that a card's text has. One whose place the reader has edited away is left out. */
+export const settingsIn = (text: string, places: Places = constantsIn(text)): Settings =>
   Object.fromEntries(
-    [...program.matchAll(declarations)].map(([, , name = '', value = '']) => [name, parseLiteral(value)]),
+    Object.entries(places).flatMap(([name, place]) => {
+      const found = place.find(fileIn(text, place.file) ?? '');
+      return found ? [[name, found.value]] : [];
+    }),
   );
 
-/** The program with these values. A setting that it doesn't have is ignored. */
-export const withSettings = (program: string, settings: Settings): string =>
-  program.replace(declarations, (declaration, start: string, name: string) =>
-    Object.hasOwn(settings, name) ? start + formatLiteral(settings[name] as Setting) : declaration,
-  );
+/** The card's text with these values, written in the order of `places`. A setting that it doesn't have is ignored. */
+export const withSettings = (text: string, settings: Settings, places: Places = constantsIn(text)): string =>
+  Object.entries(places).reduce((changed, [name, place]) => {
+    const value = settings[name];
+    if (value === undefined) return changed;
+    const found = place.find(fileIn(changed, place.file) ?? '');
+    return !found || isSameSetting(found.value, value)
+      ? changed
+      : withFile(changed, place.file, found.write(value));
+  }, text);
 
-export const differsOnlyInSettings = (program: string, original: string): boolean =>
-  withSettings(program, settingsIn(original)) === original;
+export function differsOnlyInSettings(
+  text: string,
+  original: string,
+  places: Places = constantsIn(original),
+): boolean {
+  if (text === original) return true;
+  const rebuilt = withSettings(original, settingsIn(text, places), places);
+  if (rebuilt === text) return true;
+  // Fields and flags are in the order in which the controls added them.
+  const sorted = (each: string): string =>
+    each
+      .split(/[\s'"`]+/)
+      .sort()
+      .join();
+  const undone = (each: string): string => withSettings(each, settingsIn(original, places), places);
+  return sorted(rebuilt) === sorted(text) && undone(rebuilt) === undone(text);
+}
 
-/** Comments and settings don't count. Neither does a program that lacks `busyDay`, such as older saved work. */
-export function hasEditedCode(program: string, original: string): boolean {
-  const bare = (code: string): string => code.replace(declarations, '').replace(/\/\/.*|\s/g, '');
-  return 'busyDay' in settingsIn(program) && bare(program) !== bare(original);
+/** Comments and settings don't count. Neither does a program that lacks a setting, such as older saved work. */
+export function hasEditedCode(
+  text: string,
+  original: string,
+  places: Places = constantsIn(original),
+): boolean {
+  const bare = (each: string): string | undefined => fileIn(each)?.replace(/\/\/.*|\s/g, '');
+  const settings = settingsIn(text, places);
+  return 'busyDay' in settings && bare(text) !== bare(withSettings(original, settings, places));
 }
 
 export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-export interface SettingLine {
-  readonly name: string;
-  /** Counted from 1. */
-  readonly number: number;
-  readonly text: string;
-  /** Where its value starts and ends in the line. */
-  readonly value: readonly [from: number, to: number];
+/** The parts of a file's lines that hold settings. Lines count from 1, and offsets from 0. */
+export function spansIn(
+  text: string,
+  file: string | undefined,
+  places: Places = constantsIn(text),
+): { line: number; from: number; to: number }[] {
+  const content = fileIn(text, file) ?? '';
+  const spans = Object.values(places).flatMap((place) => {
+    const [start, end] = (place.file === file && place.find(content)?.range) || [0, 0];
+    return [...content.slice(start, end).matchAll(/\S.*/g)].map(({ 0: part, index }) => {
+      const before = content.slice(0, start + index).split('\n');
+      const from = before.at(-1)?.length ?? 0;
+      return { line: before.length, from, to: from + part.length };
+    });
+  });
+  return spans.sort((a, b) => a.line - b.line || a.from - b.from);
 }
-
-export const settingLines = (program: string): SettingLine[] =>
-  program.split('\n').flatMap((text, index) =>
-    (text.startsWith('const ') ? [...text.matchAll(declarations)] : []).map(
-      ([whole, start = '', name = '']): SettingLine => ({
-        name,
-        number: index + 1,
-        text,
-        value: [start.length, whole.length],
-      }),
-    ),
-  );
-
-function parseLiteral(source: string): Setting {
-  if (source.startsWith("'")) return unquote(source);
-  if (source.startsWith('[')) return (source.match(new RegExp(text, 'g')) ?? []).map(unquote);
-  return JSON.parse(source.replace(/^(-?)0+(?=\d)/, '$1')) as boolean | number;
-}
-
-function formatLiteral(value: Setting): string {
-  if (typeof value === 'object') return `[${value.map(formatLiteral).join(', ')}]`;
-  return typeof value === 'string' ? `'${value.replace(/['\\]/g, '\\$&')}'` : String(value);
-}
-
-const unquote = (source: string): string => source.slice(1, -1).replace(/\\(.)/g, '$1');

@@ -1,12 +1,14 @@
 /** An error in a program's output: whose it is, its line, what's wrong, and what to try. */
+
 import type { VNode } from 'preact';
+import { isYaml } from '../../../runtime/card-text.ts';
 import { errorKind, errorWords } from '../../../runtime/errors/error-kind.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { TraceList } from './trace-list.tsx';
 
 export interface ErrorActions {
   /** Called when the reader clicks the error's line number. */
-  readonly onLine?: ((line: number, column: number) => void) | undefined;
+  readonly onLine?: ((line: number, column: number, file?: string) => void) | undefined;
   /** Called when the reader asks to rerun a program with a longer time limit. */
   readonly onLonger?: ((limitMs: number) => void) | undefined;
 }
@@ -16,7 +18,7 @@ export function ProgramError({
   onLine,
   onLonger,
 }: ErrorActions & { readonly error: CellError }): VNode {
-  const { name, message, line, column = 1, hint, longerMs, chain } = error;
+  const { name, message, file, line, column = 1, hint, longerMs, chain } = error;
   const kind = errorKind(error);
   return (
     <div class={`error ${kind}`} role="alert">
@@ -24,8 +26,8 @@ export function ProgramError({
         <span class="whose">{errorWords[kind]}</span>{' '}
         {line !== undefined && (
           <>
-            <button type="button" class="place" onClick={() => onLine?.(line, column)}>
-              Line {line}
+            <button type="button" class="place" onClick={() => onLine?.(line, column, file)}>
+              {file && isYaml(file) ? `${file}, line` : 'Line'} {line}
             </button>{' '}
           </>
         )}

@@ -56,6 +56,9 @@ export class PageStore {
   /** The step's picture, once it has loaded. */
   outlineReader: OutlineReader | undefined;
 
+  /** The YAML files of the card that ran last, or of the step's card. The terminal offers them. */
+  readonly cardFiles = signal<Readonly<Record<string, string>>>({});
+
   /** The run that `open` starts. A step sets it to the program that its picture shows. */
   firstRun: () => RunRequest | Promise<RunRequest> = () => ({
     program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },

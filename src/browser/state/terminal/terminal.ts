@@ -58,6 +58,9 @@ export class Terminal {
     this.store = store;
     this.files = new PageFiles(browserStorage(), filesPrefix);
     this.#hasOwnFiles = filesPrefix !== undefined;
+    store.cardFiles.subscribe((files) => {
+      for (const [name, text] of Object.entries(files)) this.files.addExample(name, text);
+    });
   }
 
   get line(): Line {

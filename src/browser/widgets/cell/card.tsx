@@ -1,15 +1,18 @@
 /** A program's card: its code or editor, the buttons, and the result. */
+
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { splitFiles } from '../../../runtime/card-text.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import type { Cell } from './cell.ts';
 import type { Colors } from './code-lines.tsx';
 import { EditorPane } from './editor-pane.tsx';
+import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
-import { fileNameOf, isStepProgram, linesInView, type Starter } from './source.ts';
+import { isStepProgram, linesInView, type Starter } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -39,7 +42,7 @@ export function Card({ cell, colors }: Props): VNode {
         </div>
       )}
       <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`}>
-        {!isVeiled && <div class="file">{fileNameOf(cell.file)}</div>}
+        {!isVeiled && <FileTabs cell={cell} />}
         {createEditor ? (
           <EditorPane cell={cell} createEditor={createEditor} onLeave={() => runButton.current?.focus()} />
         ) : isVeiled ? (
@@ -119,10 +122,11 @@ function usePart<Part>(
 function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
   const { source, text, isUnfolded } = cell;
   const [first, last] = linesInView(source, text.value);
-  const folded = text.value.split('\n').length - (last - first + 1);
-  if (folded === 0) return null;
+  const folded = cell.openText.value.split('\n').length - (last - first + 1);
+  if (folded === 0 || cell.tab.value) return null;
   // `rest` describes the book's last lines, which unfold once the reader has changed them.
-  const hasOwnEnd = folded === first - 1 && (source.lines?.[1] ?? 0) < source.original.split('\n').length;
+  const hasOwnEnd =
+    folded === first - 1 && (source.lines?.[1] ?? 0) < splitFiles(source.original).first.split('\n').length;
   return (
     <button
       type="button"
@@ -143,7 +147,11 @@ function Starters({ cell }: Pick<Props, 'cell'>): VNode | null {
       cell.load('the starter', () => import('./with-starter.ts')),
       cell.keep(),
     ]);
-    if (module) await cell.write(module.withStarter(cell.text.peek(), original, starter), 'solution');
+    if (module)
+      await cell.change(
+        module.withStarter(cell.text.peek(), original, starter, cell.places.peek()),
+        'solution',
+      );
   };
   if (!starters?.length) return null;
   return (

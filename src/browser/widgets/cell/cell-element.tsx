@@ -4,9 +4,9 @@
  */
 import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
+import { joinFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { reveal } from '../../base/dom/reveal.ts';
-import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -14,26 +14,30 @@ import { Card, loadResultView } from './card.tsx';
 import { Cell } from './cell.ts';
 import { type Colors, colorsIn } from './code-lines.tsx';
 import { runCell, warmCell } from './run-cell.ts';
-import { type CellSource, hasSuggestedChange, suggestedText } from './source.ts';
+import { type CellSource, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
 
 export class CellElement extends HTMLElement {
   /** Set when the element is connected, unless `start` was called before. */
   declare cell: Cell;
 
   connectedCallback(): void {
-    const code = this.querySelector('.card code');
+    const [code, ...rest] = this.querySelectorAll<HTMLElement>('.card [data-name]');
     if (this.cell || !code) return;
     // The texts are in the HTML already, so the attribute leaves them out.
-    const solution = this.querySelector('.solution code')?.textContent;
+    const textOf = (file: Element): string => file.querySelector('code')?.textContent ?? '';
+    const others = Object.fromEntries(rest.map((file) => [file.dataset['name'], textOf(file)]));
+    const answer = this.querySelector('.solution code')?.textContent;
+    const [original, solution] = [textOf(code), answer].map((first) => first && joinFiles({ first, others }));
     this.start(
-      { ...JSON.parse(this.dataset['source'] ?? ''), original: code.textContent, solution },
-      colorsIn(code),
+      { ...JSON.parse(this.dataset['source'] ?? ''), original, solution },
+      colorsIn(code.parentElement as Element),
     );
   }
 
   start(source: CellSource, colors: Colors): void {
     const step = Number(this.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
     const cell = (this.cell = new Cell(source, storeOf(this), runCell, step));
+    if (isStepProgram(source)) cell.store.cardFiles.value = yamlFilesOf(cell.program.files);
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
     render(<Card cell={cell} colors={colors} />, card);
@@ -88,13 +92,14 @@ export class CellElement extends HTMLElement {
 }
 
 /** In a card with starters, the suggestion is only a warm-up for the reader's own function. */
-const hasOwnFunction = ({ source, callsOf }: Cell): boolean =>
-  Boolean(source.starters?.length && callsOf.value) && !differsOnlyInSettings(callsOf.value, source.original);
+const hasOwnFunction = (cell: Cell): boolean =>
+  Boolean(cell.source.starters?.length && cell.callsOf.value) &&
+  !cell.hasOnlyOtherSettings(cell.callsOf.value);
 
 /** It starts from the book's text, so the reader's own can be brought back. */
 async function makeSuggestedChange(cell: Cell): Promise<void> {
   const { source, text } = cell;
-  await cell.write(suggestedText(source), text.peek() === source.original ? 'typed' : 'solution');
+  await cell.change(suggestedText(source), text.peek() === source.original ? 'typed' : 'solution');
   await cell.run();
 }
 

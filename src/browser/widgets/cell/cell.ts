@@ -2,24 +2,30 @@
  * The state of one program on the page: its text, its status and its last result. `card.tsx` draws it. It runs again
  * when the reader stops typing. Saving and the editor load when they're first needed.
  */
+
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { Call } from '../../../explain/questions/calls.ts';
+import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
-import type { CellError, Output, Program } from '../../../runtime/protocol.ts';
-import { settingLines } from '../../pictures/close-ups/settings.ts';
+import type { Output, Program } from '../../../runtime/protocol.ts';
+import { differsOnlyInSettings, type Places, spansIn } from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
 import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
 import { Notices } from './notices.tsx';
 import type { SavedText } from './saved-text.ts';
-import { type CellSource, fileNameOf, isStepProgram, linesInView, programWith, yamlOf } from './source.ts';
+import { type CellSource, fileNameOf, firstFileOf, linesInView, programWith } from './source.ts';
 
 export interface Status {
   readonly words: string;
   readonly tone: 'running' | 'done' | 'solved' | 'failed';
+}
+
+export interface FileProblem extends Problem {
+  readonly file: string;
 }
 
 export interface Result {
@@ -35,6 +41,8 @@ export interface Result {
   readonly sentenceWithout?: readonly Part[] | undefined;
   /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
   readonly advice?: string | undefined;
+  /** Mistakes in the YAML files that didn't stop the program. */
+  readonly problems?: readonly FileProblem[] | undefined;
   /** What else the reader should know, below the output. */
   readonly note?: string | undefined;
 }
@@ -61,7 +69,12 @@ export class Cell {
   readonly store: PageStore;
   /** The step that the program belongs to, or 0. */
   readonly step: number;
+  /** All of the card's files (card-text.ts). */
   readonly text = signal('');
+  /** The name of the tab that was picked last. */
+  readonly pickedTab = signal<string | undefined>(undefined);
+  /** Where the picture's controls write their values. A step's close-up sets this when it has loaded. */
+  readonly places = signal<Places | undefined>({});
   /** The text came from a link, and the reader hasn't changed it yet. It isn't saved. */
   readonly isForeign = signal(false);
   /** The text began as a link's, and the reader hasn't pressed Run since. Until then, it doesn't run by itself. */
@@ -104,23 +117,23 @@ export class Cell {
   #lastRunMs = Number.POSITIVE_INFINITY;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
+  /** The name of the open file, unless that's the first one. Older saved work may lack the picked file. */
+  readonly tab: ReadonlySignal<string | undefined> = computed(() =>
+    fileIn(this.text.value, this.pickedTab.value) === undefined ? undefined : this.pickedTab.value,
+  );
+
+  readonly openText: ReadonlySignal<string> = computed(() => fileIn(this.text.value, this.tab.value) ?? '');
+
   readonly inView: ReadonlySignal<LineRange> = computed(() =>
-    this.isUnfolded.value
-      ? [1, this.text.value.split('\n').length]
+    this.isUnfolded.value || this.tab.value
+      ? [1, this.openText.value.split('\n').length]
       : linesInView(this.source, this.text.value),
   );
 
-  /** The values that are controls in the step's picture. */
-  readonly settings: ReadonlySignal<readonly Span[]> = computed(() => {
-    if (!isStepProgram(this.source)) return [];
-    const [first, last] = linesInView(this.source, this.source.original);
-    const controls = settingLines(this.source.original).filter(
-      ({ number }) => number >= first && number <= last,
-    );
-    return settingLines(this.text.value)
-      .filter(({ name }) => controls.some((control) => control.name === name))
-      .map(({ number, value: [from, to] }) => ({ line: number, from, to }));
-  });
+  /** The values in the open file that are controls in the step's picture. */
+  readonly settings: ReadonlySignal<readonly Span[]> = computed(() =>
+    spansIn(this.text.value, this.tab.value, this.places.value),
+  );
 
   constructor(source: CellSource, store: PageStore, runner: Runner, step = 0) {
     this.#runner = runner;
@@ -128,13 +141,26 @@ export class Cell {
     this.store = store;
     this.step = step;
     this.text.value = source.original;
+    this.pickedTab.value = source.tab;
+    // Each file gets an editor of its own, because YAML and TypeScript may need different ones.
+    this.tab.subscribe(() => (this.createEditor.value = this.editor.value = undefined));
     for (const [path, text] of Object.entries(programWith(source, source.original).files))
       store.runtimes.rememberTypes(text, source.types?.[path]);
   }
 
   /** The file that the reader sees and edits. */
   get file(): string {
-    return yamlOf(this.source, this.text.value)?.name ?? this.source.opens ?? this.source.key;
+    return this.tab.value ?? firstFileOf(this.source, this.text.value);
+  }
+
+  /** What decides which editor the open file gets. */
+  get edited(): { readonly yaml: boolean } {
+    return { yaml: Boolean(this.source.yaml ?? this.tab.value) };
+  }
+
+  /** Whether the picture's controls could have made this text from the book's. */
+  hasOnlyOtherSettings(text = this.text.peek()): boolean {
+    return differsOnlyInSettings(text, this.source.original, this.places.value);
   }
 
   get program(): Program {
@@ -142,16 +168,17 @@ export class Cell {
   }
 
   /** The last run's errors in this file. An error goes away when the reader changes its line. */
-  get errors(): readonly (CellError & { readonly line: number })[] {
-    const { outputs = [], code = '', run } = this.result.value ?? {};
+  get errors(): readonly Problem[] {
+    const { outputs = [], problems = [], code = '', run } = this.result.value ?? {};
     if (run === undefined) return [];
-    const [before, now] = [code.split('\n'), this.text.value.split('\n')];
-    return outputs.flatMap((output) => {
-      if (output.kind !== 'error') return [];
-      const { line, file = this.file } = output.error;
-      const isHere = line !== undefined && fileNameOf(file) === fileNameOf(this.file);
-      return isHere && before[line - 1] === now[line - 1] ? [{ ...output.error, line }] : [];
-    });
+    const [before, now] = [fileIn(code, this.tab.value)?.split('\n'), this.openText.value.split('\n')];
+    const errors = outputs.flatMap((output) => (output.kind === 'error' ? [output.error] : []));
+    return [...errors, ...problems].flatMap(
+      ({ file = firstFileOf(this.source, code), line, column = 1, message }) => {
+        const isHere = line !== undefined && fileNameOf(file) === fileNameOf(this.file);
+        return isHere && before?.[line - 1] === now[line - 1] ? [{ line, column, message }] : [];
+      },
+    );
   }
 
   async run(options: RunOptions = {}): Promise<void> {
@@ -203,8 +230,9 @@ export class Cell {
     return this.saved.value;
   }
 
-  /** Takes the text of a field at once, even if saving hasn't loaded yet. */
-  type(text: string): void {
+  /** Takes the open file's new text at once, even if saving hasn't loaded yet. */
+  type(content: string): void {
+    const text = withFile(this.text.peek(), this.tab.peek(), content);
     if (!this.saved.peek()) this.text.value = text;
     void this.write(text, 'typed');
   }
@@ -215,6 +243,14 @@ export class Cell {
     if (saved) saved.write(text, reason);
     else this.text.value = text;
     this.#rerunAfterPause();
+  }
+
+  /** Like `write`, for a change that the reader didn't type. If it leaves the open file alone, a changed file opens. */
+  async change(text: string, reason: Reason): Promise<void> {
+    const tabs = [this.tab.peek(), ...Object.keys(splitFiles(text).others), undefined];
+    const changed = tabs.filter((tab) => fileIn(text, tab) !== fileIn(this.text.peek(), tab));
+    if (changed.length > 0) this.pickedTab.value = changed[0];
+    await this.write(text, reason);
   }
 
   /** Brings back the book's text, or undoes the last replacement. */
@@ -230,7 +266,8 @@ export class Cell {
   }
 
   /** Opens the editor, at a line if there is one. Undefined if it couldn't be loaded. */
-  async edit(line?: number, column = 1): Promise<Editor | undefined> {
+  async edit(line?: number, column = 1, file = this.file): Promise<Editor | undefined> {
+    this.pickedTab.value = fileNameOf(file);
     const [first, last] = this.inView.peek();
     if (line !== undefined && (line < first || line > last)) this.isUnfolded.value = true;
     if (!this.editor.peek()) await this.loadEditor();
@@ -247,17 +284,17 @@ export class Cell {
 
   async #editorModule(): Promise<EditorModule> {
     const { editorKind, loadEditor } = await import('../editor/load-editor.ts');
-    return loadEditor(editorKind(this.source));
+    return loadEditor(editorKind(this.edited));
   }
 
   /** Loads the editor that the reader has chosen, and waits until the card has drawn it. */
   async loadEditor(): Promise<void> {
     this.say('Loading the editor…', 'running');
-    const keeping = this.keep();
+    const [keeping, tab] = [this.keep(), this.tab.peek()];
     // Without a network both fail. The editor fails last, so the card names what the reader asked for.
     const module = await this.load('the editor', () => this.#editorModule().finally(() => keeping));
     if (!module) return;
-    this.createEditor.value = module.createEditor;
+    if (tab === this.tab.peek()) this.createEditor.value = module.createEditor;
     this.status.value = undefined;
     // Preact draws in a microtask, so one task later the editor is there.
     await new Promise((resolve) => setTimeout(resolve));

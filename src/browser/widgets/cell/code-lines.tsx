@@ -23,6 +23,7 @@ export function colorsIn(code: Element): Colors {
 interface Props {
   readonly lines: readonly string[];
   readonly original: string;
+  readonly language: 'ts' | 'yaml';
   readonly colors: Colors;
   /** The numbers of the lines that have errors, counted from 1. */
   readonly wrong: readonly number[];
@@ -31,7 +32,15 @@ interface Props {
   readonly inView: LineRange;
 }
 
-export function CodeLines({ lines, original, colors, wrong, settings, inView: [first, last] }: Props): VNode {
+export function CodeLines({
+  lines,
+  original,
+  language,
+  colors,
+  wrong,
+  settings,
+  inView: [first, last],
+}: Props): VNode {
   const bookLines = original.split('\n');
   const drawn = lines.map((text, index) => (
     <Fragment key={index}>
@@ -40,7 +49,7 @@ export function CodeLines({ lines, original, colors, wrong, settings, inView: [f
         text={text}
         colors={colors}
         was={bookLines[index] ?? ''}
-        setting={settings.find(({ line }) => line === index + 1)}
+        settings={settings.filter(({ line }) => line === index + 1)}
         isWrong={wrong.includes(index + 1)}
       />
       {index < first - 1 && '\n'}
@@ -49,7 +58,7 @@ export function CodeLines({ lines, original, colors, wrong, settings, inView: [f
   return (
     <pre
       class="astro-code"
-      data-language="ts"
+      data-language={language}
       translate={false}
       style={{ counterReset: `line ${first - 1}` }}
     >
@@ -67,12 +76,12 @@ interface LineProps {
   readonly colors: Colors;
   /** The book's line in this place. */
   readonly was: string;
-  readonly setting: Span | undefined;
+  readonly settings: readonly Span[];
   readonly isWrong: boolean;
 }
 
 /** A slider changes one line many times a second, so the others aren't drawn again. */
-function Line({ text, colors, was, setting, isWrong }: LineProps): VNode {
+function Line({ text, colors, was, settings, isWrong }: LineProps): VNode {
   return useMemo(() => {
     let tokens = colors.get(text);
     const classes = [lineClasses(text), !tokens && 'own', isWrong && 'wrong'];
@@ -80,8 +89,7 @@ function Line({ text, colors, was, setting, isWrong }: LineProps): VNode {
       const { from, to, insert } = smallestEdit(was, text);
       tokens = spliced(colors.get(was) ?? [{ text: was }], from, to, { text: insert });
     }
-    if (setting) {
-      const { from, to } = setting;
+    for (const { from, to } of settings) {
       tokens = spliced(tokens, from, to, { text: text.slice(from, to), class: 'setting' });
     }
     return (
@@ -89,7 +97,7 @@ function Line({ text, colors, was, setting, isWrong }: LineProps): VNode {
         <CodeText line={tokens} />
       </span>
     );
-  }, [text, was, setting?.to, isWrong]);
+  }, [text, was, JSON.stringify(settings), isWrong]);
 }
 
 /** A line's tokens, with one token in the place of the text between two offsets. */

@@ -1,22 +1,41 @@
 /** Two texts and what differs, drawn by the reader's editor. */
-import type { VNode } from 'preact';
+
+import { Fragment, type VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { fileIn, isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import type { DiffOptions } from '../editor/editor.ts';
 import { editorKind, loadDiff } from '../editor/load-editor.ts';
 import type { Cell } from './cell.ts';
+import { fileNameOf, firstFileOf } from './source.ts';
 
-export function Diff({
-  cell,
-  ...texts
-}: { readonly cell: Cell } & Omit<DiffOptions, 'parent' | 'file'>): VNode {
+interface Props extends Omit<DiffOptions, 'parent' | 'file'> {
+  readonly cell: Cell;
+}
+
+/** `original` and `modified` are a card's texts. Each file that differs gets its own view. */
+export function Diff({ cell, original, modified, label }: Props): VNode {
+  const names = Object.keys({ ...splitFiles(original).others, ...splitFiles(modified).others });
+  const views = [undefined, ...names].map((name) => {
+    const file = name ?? firstFileOf(cell.source, modified);
+    const texts = { original: fileIn(original, name) ?? '', modified: fileIn(modified, name) ?? '' };
+    return (
+      texts.original !== texts.modified && (
+        <Fragment key={file}>
+          {names.length > 0 && <code>{fileNameOf(file)}</code>}
+          <FileDiff cell={cell} file={file} label={label} {...texts} />
+        </Fragment>
+      )
+    );
+  });
+  return <>{views}</>;
+}
+
+function FileDiff({ cell, ...options }: Props & { readonly file: string }): VNode {
   const parent = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const view = cell
-      .load('the comparison', () => loadDiff(editorKind(cell.source)))
-      .then(
-        (module) =>
-          parent.current && module?.createDiff({ parent: parent.current, file: cell.file, ...texts }),
-      );
+      .load('the comparison', () => loadDiff(editorKind({ yaml: isYaml(options.file) })))
+      .then((module) => parent.current && module?.createDiff({ parent: parent.current, ...options }));
     return () => void view.then((drawn) => drawn?.dispose());
   }, []);
   return <div ref={parent} class="diff" />;

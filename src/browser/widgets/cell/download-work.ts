@@ -1,7 +1,9 @@
 /** Hands the reader what they wrote in a step's card, as a file for a real cluster. */
+
 import type { KubeObject } from '#engine';
 import { toYaml } from '../../../engine/api/encoding/yaml.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { withSettings } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from './cell.ts';
@@ -13,7 +15,7 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   // A busy day can add a second webhook, which doesn't belong on a real cluster.
   const text = fileName.endsWith('.yaml')
     ? await policyOf(cell)
-    : `${withSettings(cell.text.peek(), { busyDay: false })}\n`;
+    : `${fileIn(withSettings(cell.text.peek(), { busyDay: false }, cell.places.peek()))}\n`;
   if (!text) return 'Your program has an error, or creates no policy. Fix that first.';
   downloadAs(new Blob([text], { type: 'application/octet-stream' }), fileName);
   return '';

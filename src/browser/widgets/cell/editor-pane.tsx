@@ -20,7 +20,7 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
     const editor = createEditor({
       parent: parent.current as HTMLElement,
       file: cell.file,
-      value: cell.text.peek(),
+      value: cell.openText.peek(),
       label: `Editor for ${cell.file}`,
       // An editor can't be changed while it reports a change, and a new text may fold or color it.
       onChange: () => isShowing || queueMicrotask(() => cell.type(editor.value)),
@@ -30,7 +30,7 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
     });
     cell.editor.value = editor;
     const stops = [
-      cell.text.subscribe((text) => {
+      cell.openText.subscribe((text) => {
         isShowing = true;
         if (editor.value !== text) editor.setValue(text);
         isShowing = false;
@@ -38,12 +38,10 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
       // After the text, because these count its lines.
       effect(() => editor.showOnly(cell.inView.value)),
       effect(() => editor.highlight(cell.settings.value)),
-      effect(() =>
-        editor.mark(cell.errors.map(({ line, column = 1, message }) => ({ line, column, message }))),
-      ),
+      effect(() => editor.mark(cell.errors)),
     ];
     // At once, so that no key gets lost.
-    const before = cell.text
+    const before = cell.openText
       .peek()
       .slice(0, cell.cursor ?? 0)
       .split('\n');
@@ -71,7 +69,7 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
 function pasteWholeProgram(event: ClipboardEvent, cell: Cell): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
   const [first, last] = cell.inView.peek();
-  const isFolded = last - first + 1 < cell.text.peek().split('\n').length;
+  const isFolded = last - first + 1 < cell.openText.peek().split('\n').length;
   if (!isFolded || !/^\s?import [^;]*\bCluster\b/m.test(text) || !text.includes('new Cluster(')) return;
   event.preventDefault();
   event.stopPropagation();

@@ -1,7 +1,10 @@
 /** What a card says about a run: its bold sentence, an exercise's checks, and the comparison with the book's run. */
+
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
+import { ofKind } from '../../../explain/questions/run.ts';
+import { isYaml } from '../../../runtime/card-text.ts';
 import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
@@ -9,7 +12,7 @@ import { changeSentence, exerciseSentence } from '../../state/change/written-sen
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell, Result } from './cell.ts';
 import { explainMistakes } from './mistakes.ts';
-import { suggestedText } from './source.ts';
+import { suggestedText, tabsOf } from './source.ts';
 
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
 const SAVED_OUTPUT_MAX = 100_000;
@@ -23,16 +26,16 @@ export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).checksOf(file);
 
 /** The book's run has one Pod, so a comparison with a busy day would only say that there are more. */
-const isComparable = ({ cell }: PageRun): boolean =>
-  cell?.original !== undefined && !settingsIn(cell.code)['busyDay'];
+const isComparable = ({ cell }: PageRun, { places }: Cell): boolean =>
+  cell?.original !== undefined && !settingsIn(cell.code, places.peek())['busyDay'];
 
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
-  const { outputs, advice } = explainMistakes(cell.source, code, run);
+  const { outputs, advice } = explainMistakes(cell.source, code, run, cell.places.peek());
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
-  const isCompared = wasAskedFor && hasCluster && isComparable(run);
+  const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const before = shown ? 'your last run that worked' : 'the book’s program';
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasCluster || !hasError) [cell.calls.value, cell.callsOf.value] = [callsOf(run), code];
@@ -78,6 +81,20 @@ function revise(cell: Cell, run: number | undefined, change: (result: Result) =>
   if (result && result.run === run) cell.result.value = { ...result, ...change(result) };
 }
 
+/** If kubectl refused one of the card's YAML files, this finds the line. */
+export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> {
+  const files = Object.entries(tabsOf(cell.source, run.cell?.code ?? '')).filter(([file]) => isYaml(file));
+  const commands = files.length > 0 ? ofKind(run.events, 'command.finished') : [];
+  const refused = files.flatMap(([file, text]) => {
+    const command = commands.find(({ data }) => data.exitCode !== 0 && data.line?.includes(file));
+    return command ? [{ file, text, stderr: command.data.stderr }] : [];
+  });
+  if (refused.length === 0) return;
+  const { problemsIn } = await import('./refused-file.ts');
+  const found = (await Promise.all(refused.map(problemsIn))).flat();
+  revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...found] }));
+}
+
 /** An exercise's checks look at what happened, never at the text. */
 export async function checkExercise(cell: Cell, run: PageRun, isAfterCommand = false): Promise<void> {
   const { check: file, original } = cell.source;
@@ -108,7 +125,7 @@ async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<re
 
 /** Runs the book's program too, and says what the reader's change did. */
 export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
-  if (!isComparable(run) || cell.store.run.peek()?.id !== run.id) return;
+  if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
   const instead = (sentence: readonly Part[]) => (result: Result) =>
     result.sentence === COMPARING ? { sentence } : {};
   try {

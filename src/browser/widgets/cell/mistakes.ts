@@ -1,8 +1,10 @@
 /** Explains a mistake in a card's program: the reader's line, a hint, and what Kubernetes did about it. */
+
 import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
+import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
-import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import { type CellSource, changedLines, isStepProgram, linesInView } from './source.ts';
 
 interface Explained {
@@ -18,6 +20,7 @@ export function explainMistakes(
   source: CellSource,
   code: string,
   { outputs, events }: { readonly outputs: readonly Output[]; readonly events: readonly TraceEvent[] },
+  settings?: Places,
 ): Explained {
   if (!outputs.some(({ kind }) => kind === 'error')) return { outputs, advice: admissionHint(events) };
   const frozenHint =
@@ -27,7 +30,7 @@ export function explainMistakes(
   const explain = (error: CellError): CellError => ({
     ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
     ...error,
-    ...placeInView(source, code, error),
+    ...placeInView(source, code, error, settings),
   });
   // A function that's called for each node can fail with another number each time.
   const places = outputs.map(
@@ -47,19 +50,26 @@ export function explainMistakes(
 }
 
 /** A step's folded lines are as the book has them, so an error there comes from a line that the reader changed. */
-function placeInView(source: CellSource, code: string, { line, message }: CellError): Partial<CellError> {
-  const [first, last] = linesInView(source, code);
-  if (!isStepProgram(source) || line === undefined || (line >= first && line <= last)) return {};
+function placeInView(
+  source: CellSource,
+  text: string,
+  { file = '', line, message }: CellError,
+  places?: Places,
+): Partial<CellError> {
+  const [first, last] = linesInView(source, text);
+  if (!isStepProgram(source) || isYaml(file) || line === undefined || (line >= first && line <= last))
+    return {};
+  const code = splitFiles(text).first;
   const lines = code.split('\n');
   const textOf = (number: number): string => lines[number - 1]?.trim() ?? '';
-  const edited = changedLines(withSettings(source.original, settingsIn(code)), code);
+  const edited = changedLines(withSettings(source.original, settingsIn(text, places), places), code);
   const suspects = [...edited, ...changedLines(source.original, code)].filter(
     (number) => !textOf(number).startsWith('//'),
   );
   // CEL quotes the line that it can't compile.
   const quoted = /^ \| +(\S.*)/m.exec(message)?.[1];
   const suspect = suspects.find((number) => quoted && textOf(number).includes(quoted)) ?? suspects[0];
-  return { line: suspect ?? first, column: 1 };
+  return suspect ? { line: suspect, column: 1 } : {};
 }
 
 function consequenceIn(events: readonly TraceEvent[]): string | undefined {

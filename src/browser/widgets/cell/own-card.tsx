@@ -1,5 +1,7 @@
 /** Adds a program that isn't in the book to the end of the text, such as the reader's commands or a built-in plugin. */
+
 import { render } from 'preact';
+import { isYaml, joinFiles } from '../../../runtime/card-text.ts';
 import type { TypesByFile } from '../../../runtime/link/without-types.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { reveal } from '../../base/dom/reveal.ts';
@@ -9,6 +11,7 @@ import { CellElement } from './cell-element.tsx';
 import type { Colors } from './code-lines.tsx';
 import '../../pictures/output/output.css';
 import './cell.css';
+import './file-tabs.css';
 import './result.css';
 
 export interface OwnCard {
@@ -23,12 +26,14 @@ export interface OwnCard {
 
 /** Shows the card, and moves there. */
 export function openCard({ program: { files, entry }, types, note, opens }: OwnCard): void {
-  const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...beside } = files;
-  const original = text.trimEnd();
+  const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...rest } = files;
+  const beside = Object.fromEntries(Object.entries(rest).filter(([name]) => !isYaml(name)));
+  const others = Object.fromEntries(Object.entries(rest).filter(([name]) => isYaml(name)));
+  const original = joinFiles({ first: text.trimEnd(), others });
   // A single file is saved apart from the book's programs, even if it has the name of one.
   const key = entry.includes('/')
     ? entry.replace(/^content\/cells\//, '')
-    : `own/${shortHash(text)}/${entry}`;
+    : `own/${shortHash(joinFiles({ first: text, others }))}/${entry}`;
   if (!customElements.get('one-pod-cell')) customElements.define('one-pod-cell', CellElement);
 
   const section = document.createElement('section');

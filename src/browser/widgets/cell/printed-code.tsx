@@ -2,8 +2,10 @@
  * A program's code until its editor has loaded. A click or a key loads the editor, and what the reader types in the
  * meantime goes into an unseen text field. That field also opens a phone's keyboard, which only a tap can do.
  */
+
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
+import { fileIn, isYaml } from '../../../runtime/card-text.ts';
 import type { Cell } from './cell.ts';
 import { offsetAt } from './click-offset.ts';
 import { CodeLines, type Colors } from './code-lines.tsx';
@@ -13,13 +15,15 @@ interface Props {
   readonly colors: Colors;
 }
 
+/** Drawing a whole export of a cluster would take seconds. The editor has all of its lines. */
+const YAML_LINES_MAX = 1_000;
 const MODIFIERS = /^(?:Tab|Shift|Control|Alt|Meta|Escape|CapsLock)$/;
 
 export function PrintedCode({ cell, colors }: Props): VNode {
   const field = useRef<HTMLTextAreaElement>(null);
   const isOpening = useRef(false);
-  const text = cell.text.value;
-  const lines = text.split('\n');
+  const text = cell.openText.value;
+  const lines = text.split('\n', cell.tab.value ? YAML_LINES_MAX : undefined);
   const inView = cell.inView.value;
   const [wrong, settings] = [cell.errors.map(({ line }) => line), cell.settings.value];
   // A run's result usually leaves the code as it is.
@@ -27,14 +31,15 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     () => (
       <CodeLines
         lines={lines}
-        original={cell.source.original}
+        original={fileIn(cell.source.original, cell.tab.value) ?? ''}
+        language={isYaml(cell.file) ? 'yaml' : 'ts'}
         colors={colors}
         wrong={wrong}
         settings={settings}
         inView={inView}
       />
     ),
-    [text, inView, colors, wrong.join()],
+    [text, settings, inView, colors, wrong.join()],
   );
 
   const noteCursor = (): void => {

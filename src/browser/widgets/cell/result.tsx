@@ -6,7 +6,7 @@ import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
-import { changedLines, fileNameOf, hasSuggestedChange, suggestedText } from './source.ts';
+import { changedLines, fileNameOf, firstFileOf, hasSuggestedChange, suggestedText } from './source.ts';
 
 const sides: readonly (readonly [Side, string])[] = [
   ['yours', 'With your change'],
@@ -44,7 +44,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     () => (
       <Output
         outputs={outputs}
-        onLine={(line, column) => void cell.edit(line, column)}
+        onLine={(line, column, file = cell.source.key) => void cell.edit(line, column, file)}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
     ),
@@ -56,7 +56,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       ref={element}
       class={`result ${isOld || cell.running.value ? 'old' : ''}`}
       data-lasting={isLasting || undefined}
-      aria-label={`Output of ${fileNameOf(cell.file)}`}
+      aria-label={`Output of ${fileNameOf(firstFileOf(cell.source, result.code))}`}
     >
       <p class="stale" role="status">
         {isOld && waits && !cell.running.value && 'From before your last change. Run it again.'}
@@ -82,6 +82,15 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
           ))}
         </fieldset>
       )}
+      {!isWithout &&
+        result.problems?.map(({ file, line, column, message }) => (
+          <p key={`${file} ${line} ${message}`} class="type-problem">
+            <button type="button" onClick={() => void cell.edit(line, column, file)}>
+              {file}, line {line}
+            </button>{' '}
+            {message}
+          </p>
+        ))}
       <div class="output" data-part="output">
         {!hasError && advice}
         {outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}

@@ -1,10 +1,10 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
+import { splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
 import type { Origin, PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
@@ -32,6 +32,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
       cell.say(...statusOf(run, running.signal.aborted));
       explain.showResult(cell, run, wasAskedFor);
     });
+    void explain.markFileProblems(cell, run).catch(console.warn);
     await explain.checkExercise(cell, run);
     if (wasAskedFor) void explain.compareWithBook(cell, run);
   }
@@ -51,6 +52,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   if (!place) return undefined;
   // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
+  store.cardFiles.value = yamlFilesOf(request.program.files);
   void store.runtimes.warmParts(cell.source.key);
   const ended = store.start({ ...request, ...place });
   const { id } = store.latest.peek() ?? {};
@@ -75,6 +77,7 @@ function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunReq
   const isBooks =
     hasOnlyOtherSettings(cell) ||
     yamlOf(source, code) ||
+    splitFiles(code).first === splitFiles(source.original).first ||
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
     program,
@@ -85,7 +88,7 @@ function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunReq
       code,
       subject: source.subject,
       original: isEdited ? seeded(source.original) : undefined,
-      runFrom: needsNode(program.files) ? undefined : (position) => void runCell(cell, { from: position }),
+      runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
     timeoutMs: timeoutMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
@@ -96,8 +99,14 @@ function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunReq
   };
 }
 
-const hasOnlyOtherSettings = ({ source, text }: Cell): boolean =>
-  isStepProgram(source) && differsOnlyInSettings(text.peek(), source.original);
+const hasOnlyOtherSettings = (cell: Cell): boolean =>
+  isStepProgram(cell.source) && cell.hasOnlyOtherSettings();
+
+/** A fork only swaps hooks and plugins, so both of its runs need the same YAML. */
+const canFork = ({ source, program, text }: Cell): boolean =>
+  !needsNode(program.files) &&
+  !source.yaml &&
+  JSON.stringify(splitFiles(text.peek()).others) === JSON.stringify(splitFiles(source.original).others);
 
 /** A program that imports more could change a built-in plugin, and the next run in its worker would see that. */
 const importsOf = (code: string): string => code.match(/\bimport\b[^;]*/g)?.join() ?? '';

@@ -1,5 +1,8 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
+
+import { type Files, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import type { Settings } from '../../pictures/close-ups/settings.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import type { LineRange } from '../editor/editor.ts';
 
@@ -8,9 +11,11 @@ export interface CellSource {
   readonly key: string;
   /** A file of the engine, below src/engine, that the reader edits instead. The program imports it. */
   readonly opens?: string | undefined;
-  /** The reader edits only a YAML file that's written in the program. */
-  readonly yaml?: YamlInProgram | undefined;
-  /** The text that the reader sees and edits. */
+  /** The card's first file is YAML, and its program is hidden. */
+  readonly yaml?: YamlExercise | undefined;
+  /** The YAML file that the card opens on. By default, it opens on its first file. */
+  readonly tab?: string | undefined;
+  /** The files that the reader sees and edits, as one text (card-text.ts). */
   readonly original: string;
   /** The program's other files, by their paths. */
   readonly beside?: Readonly<Record<string, string>> | undefined;
@@ -20,7 +25,7 @@ export interface CellSource {
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
   readonly outcome?: ExpectedEffect | undefined;
   readonly starters?: readonly Starter[] | undefined;
-  /** The lines that are in view at first, and what the others do. */
+  /** The program's lines that are in view at first, and what the others do. */
   readonly lines?: LineRange | undefined;
   readonly rest?: string | undefined;
   /** What the step's picture draws of this program's run. Without one, the program only prints. */
@@ -32,22 +37,22 @@ export interface CellSource {
   readonly isVeiled?: boolean | undefined;
 }
 
-/** Code to start from, such as "Pack tightly". Each declaration replaces the program's function or constant of that name. */
+/** Code to start from, such as "Pack tightly". Each declaration replaces the program's function, constant or YAML file of that name. */
 export interface Starter {
   readonly title: string;
   readonly declarations: readonly { readonly name: string; readonly code: string }[];
+  /** The picture's controls that it needs, such as `busyDay`. */
+  readonly settings?: Settings | undefined;
 }
 
-export interface YamlInProgram {
+export interface YamlExercise {
   /** Such as `pod.yaml`. */
   readonly name: string;
-  /** The program's text on each side of the string that has the YAML. */
-  readonly before: string;
-  readonly after: string;
+  readonly program: string;
 }
 
 /** Saved work and links can have a whole program for an exercise in YAML. Such a text is TypeScript, and runs as it is. */
-export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlInProgram | undefined =>
+export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlExercise | undefined =>
   /^(?:import|const|await) /m.test(text) ? undefined : yaml;
 
 export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -63,16 +68,24 @@ export function programWith(source: CellSource, text: string): Program {
   const path = editedPath(source);
   const entry = source.opens === undefined ? path : `content/cells/${source.key}`;
   const yaml = yamlOf(source, text);
-  const code = yaml ? yaml.before + JSON.stringify(`${text}\n`) + yaml.after : text;
-  return { files: { ...source.beside, [path]: code }, entry };
+  const { files } = programOfText(text, yaml?.name ?? path);
+  return { files: { ...source.beside, ...(yaml && { [entry]: yaml.program }), ...files }, entry };
 }
+
+export const firstFileOf = (source: CellSource, text: string): string =>
+  yamlOf(source, text)?.name ?? source.opens ?? source.key;
+
+/** The card's tabs: each file's text by its name. */
+export const tabsOf = (source: CellSource, text: string): Files =>
+  programOfText(text, fileNameOf(firstFileOf(source, text))).files;
 
 /** Each step has one such program. Its picture draws the run, and has a control for each of its settings. */
 export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean => key.startsWith('steps/');
 
-/** The lines of a text that stay in view. Lines that the reader has changed are never folded away. */
-export function linesInView({ original, lines }: CellSource, text: string): LineRange {
-  const [book, count] = [original.split('\n'), text.split('\n').length];
+/** The lines of the first file that stay in view. Lines that the reader has changed are never folded away. */
+export function linesInView({ original, lines }: CellSource, cardText: string): LineRange {
+  const text = splitFiles(cardText).first;
+  const [book, count] = [splitFiles(original).first.split('\n'), text.split('\n').length];
   const [first, last] = lines ?? [1, book.length];
   const head = text.startsWith(`${book.slice(0, first - 1).join('\n')}\n`) ? first - 1 : 0;
   const tail = text.endsWith(`\n${book.slice(last).join('\n')}`) ? book.length - last : 0;

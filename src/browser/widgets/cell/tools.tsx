@@ -21,6 +21,7 @@ export function Tools({ cell }: Props): VNode {
     ...(cell.source.solution && { 'Compare with solution': SolutionChanges }),
     History,
     'Copy link': CopyLink,
+    ...(!cell.source.beside && { Download }),
   };
   const Panel = panels[open ?? ''];
   return (
@@ -39,7 +40,7 @@ export function Tools({ cell }: Props): VNode {
         <button type="button" onClick={async () => (await cell.edit())?.find()}>
           Find
         </button>
-        {!cell.source.yaml && (
+        {!cell.edited.yaml && (
           <button type="button" onClick={async () => (await cell.edit())?.format()}>
             Format
           </button>
@@ -57,7 +58,7 @@ export function Tools({ cell }: Props): VNode {
             }}
           />
         </label>
-        {hasChoice(cell.source) && <EditorChoice cell={cell} />}
+        {hasChoice(cell.edited) && <EditorChoice cell={cell} />}
       </div>
       {Panel && (
         <div class="panel" data-part="panel">
@@ -65,6 +66,20 @@ export function Tools({ cell }: Props): VNode {
         </div>
       )}
     </>
+  );
+}
+
+function Download({ cell }: Props): VNode {
+  const load = () => import('./download-program.ts');
+  useEffect(
+    () => void cell.load('the download', load).then((module) => module?.downloadProgram(cell.program)),
+    [],
+  );
+  return (
+    <p>
+      Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}
+      <code>node {cell.program.entry}</code>.
+    </p>
   );
 }
 
@@ -82,7 +97,7 @@ function SolutionChanges({ cell }: Props): VNode {
 }
 
 function EditorChoice({ cell }: Props): VNode {
-  const [kind, setKind] = useState(() => editorKind(cell.source));
+  const [kind, setKind] = useState(() => editorKind(cell.edited));
   const other: EditorKind = kind === 'monaco' ? 'codemirror' : 'monaco';
   const choose = async (): Promise<void> => {
     chooseEditor(other);

@@ -1,12 +1,19 @@
 /** Puts a starter into the reader's program, and keeps the rest of their text. */
-import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { isYaml, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import type { Starter } from './source.ts';
 
-/** If the reader's text has no place for it, as when a brace is missing, it goes into the book's text with their settings. */
-export function withStarter(text: string, original: string, starter: Starter): string {
+/** If the reader's text has no place for it, as when a brace is missing, it goes into the book's program, with their settings and YAML. */
+export function withStarter(before: string, original: string, starter: Starter, places?: Places): string {
+  const text = withSettings(before, starter.settings ?? {}, places);
   const hasImports = importedNames(original).every((name) => importedNames(text).includes(name));
   const own = hasImports ? replaceDeclarations(text, starter) : undefined;
-  return own ?? replaceDeclarations(withSettings(original, settingsIn(text)), starter) ?? text;
+  if (own) return own;
+  const { first, others } = splitFiles(withSettings(original, settingsIn(text, places), places));
+  return (
+    replaceDeclarations(joinFiles({ first, others: { ...others, ...splitFiles(text).others } }), starter) ??
+    text
+  );
 }
 
 const importedNames = (text: string): string[] =>
@@ -16,8 +23,13 @@ const importedNames = (text: string): string[] =>
     .match(/\w+/g) ?? [];
 
 function replaceDeclarations(program: string, { declarations }: Starter): string | undefined {
-  let text = program;
+  let { first: text, others } = splitFiles(program);
   for (const { name, code } of declarations) {
+    if (isYaml(name)) {
+      if (!(name in others)) return undefined;
+      others = { ...others, [name]: code };
+      continue;
+    }
     const comments = code.startsWith('//') ? String.raw`(?://.*\n)*` : '';
     const start = new RegExp(String.raw`^${comments}(?:async )?(?:function|const|let) ${name}\b`, 'm').exec(
       text,
@@ -26,7 +38,7 @@ function replaceDeclarations(program: string, { declarations }: Starter): string
     if (!end) return undefined;
     text = text.slice(0, start.index) + code + text.slice(end);
   }
-  return text;
+  return joinFiles({ first: text, others });
 }
 
 /** Comments, strings, escapes, brackets, and line breaks before a line that isn't indented. A parser would refuse half-typed code. */

@@ -2,27 +2,17 @@
  * `<one-pod-close-up>`: a step's picture. The build draws the book's run into it. Once someone is reading, this element
  * loads the code that brings the picture to life.
  */
-import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
-import { fileNameOf, programWith } from '../cell/source.ts';
+import { bookRequest } from './book-request.ts';
 
 export class CloseUpElement extends HTMLElement {
   connectedCallback(): void {
     const figure = this.querySelector('figure') as HTMLElement;
     // The terminal and the map start with the run that the picture shows.
-    storeOf(this).firstRun = async () => {
-      const { source, file } = await this.#cell();
-      return {
-        program: programWith(source, source.original),
-        origin: 'book',
-        title: fileNameOf(file),
-        cell: { key: source.key, code: source.original },
-        timeoutMs: BOOK_RUN_TIMEOUT_MS,
-      };
-    };
+    storeOf(this).firstRun = async () => bookRequest((await this.#cell()).source);
     // If it doesn't load, the still picture stays.
     this.#start(figure).catch(console.warn);
   }

@@ -1,17 +1,22 @@
 /** Connects a close-up to its step's page: to its program's card, to the text that it follows, and to the header. */
+import { computed, signal } from '@preact/signals';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { CloseUpState, type StepProgram } from '../../pictures/close-ups/close-up-state.ts';
 import { showLive } from '../../pictures/close-ups/live-close-up.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
+import { differsOnlyInSettings, settingsIn } from '../../pictures/close-ups/settings.ts';
 import type { SharedStep } from '../../pictures/close-ups/share/share-step.ts';
+import { TextRun } from '../../pictures/close-ups/text-run.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../cell/cell.ts';
+import type { Notice } from '../cell/notices.tsx';
+import { bookRequest } from './book-request.ts';
 import { followText } from './follow-text.ts';
 import { shareWithCards } from './share-with-cards.tsx';
 import { skipCardWhileMoving } from './skip-card.ts';
 import { warmProgram } from './warm-program.ts';
+import { connectWhatIfs } from './what-if.ts';
 
 export async function connectCloseUp(
   figure: HTMLElement,
@@ -22,8 +27,18 @@ export async function connectCloseUp(
   const closeUp = await loadCloseUp(figure.dataset['closeUp']);
   if (!closeUp) return;
   const { store } = cell;
+  cell.places.value = closeUp.settings;
   const state = new CloseUpState(closeUp, scene, store, programOf(cell, warmProgram(cell)));
+  const textRun = new TextRun(state, {
+    text: cell.text,
+    preview: (text) => store.start(bookRequest(cell.source, text)),
+  });
+  const isGoalHidden = signal(true);
+  const showGoal = (): void => void (isGoalHidden.value = false);
+  textRun.whose.subscribe((whose) => whose?.kind === 'reader' && showGoal());
+  cell.editor.subscribe((editor) => editor && showGoal());
   const playback = showLive(figure, state, {
+    text: { whose: textRun.whose, isGoalHidden },
     step,
     showProgram: () => document.getElementById(cell.source.key)?.scrollIntoView({ block: 'center' }),
     openMap: () => {
@@ -31,7 +46,9 @@ export async function connectCloseUp(
     },
   });
 
-  followText(playback.show);
+  followText(playback.show, showGoal);
+  connectWhatIfs(textRun, () => cell.keep());
+  offerNewerProgram(cell);
   shareWithCards(cell, state, playback);
   const card = document.getElementById(cell.source.key);
   if (card) skipCardWhileMoving(card, figure, state.isMoving);
@@ -42,6 +59,23 @@ export async function connectCloseUp(
 
   const prepareEdits = (): void => void Promise.allSettled([cell.keep(), store.runtimes.warmParser()]);
   for (const sign of ['pointerover', 'focusin']) figure.addEventListener(sign, prepareEdits, { once: true });
+}
+
+/** Older saved work and links have their settings in constants, where today's controls don't look. */
+function offerNewerProgram(cell: Cell): void {
+  const { original } = cell.source;
+  const hasMore = (one: object, other: object): boolean => Object.keys(one).some((name) => !(name in other));
+  const isOlder = computed(() => {
+    const [text, places] = [cell.text.value, cell.places.value];
+    return hasMore(settingsIn(text), settingsIn(original)) && hasMore(places ?? {}, settingsIn(text, places));
+  });
+  const offer: Notice = {
+    tone: 'plain',
+    words:
+      'Some of the picture’s controls don’t fit this version of the program. If you switch, yours stays in the history.',
+    actions: [{ label: 'Switch to the book’s', press: () => void cell.write(original, 'reset') }],
+  };
+  isOlder.subscribe((is) => cell.notices.show('older', is ? offer : undefined));
 }
 
 /** The picture shows what the card's text does, also if that text is from an earlier visit. */
@@ -67,10 +101,11 @@ function programOf(cell: Cell, warm: Promise<void>): StepProgram {
     async change(change, reason, shown) {
       await cell.keep();
       // Code from a link only runs when the reader presses Run, so until then a control starts from the picture's program.
-      const isUnseen = cell.waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown);
+      const isUnseen =
+        cell.waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
       const text = change(isUnseen ? shown : cell.text.peek());
       cell.waitsForRun = false;
-      if (text !== cell.text.peek()) await cell.write(text, reason);
+      if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.cancelRerun();
     },
     run: () => warm.then(() => cell.run({ trigger: 'control' })),

@@ -1,4 +1,5 @@
 /** Starts and ends runs, and relays their messages between worker and page, so that a flood never reaches the page. */
+import { yamlFilesOf } from '../../card-text.ts';
 import type { CellException } from '../../errors/errors.ts';
 import { failureOf, type SandboxFailure } from '../../failure.ts';
 import { type LinkedModule, withOriginalPosition } from '../../link/linked-module.ts';
@@ -52,7 +53,7 @@ export async function startRun(request: PageToFrame & { type: 'run' }): Promise<
     const run: WorkerRun = { id, worker, modules, messages: 0, loading: 0, isReusable: reusesWorker };
     runs.set(id, run);
     worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => receive(run, data);
-    tellWorker(worker, { type: 'run', ...urls, outlineKinds });
+    tellWorker(worker, { type: 'run', yaml: yamlFilesOf(program.files), ...urls, outlineKinds });
   } catch (thrown) {
     if (!starting.delete(id)) return;
     // Only the parser's bundle has the class.

@@ -1,6 +1,8 @@
 /** The controls of a close-up. Each one shows a setting of the picture's program, and changes it. */
+
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { CUSTOM } from '../places/place.ts';
 import { isSameSetting, type Setting, type Settings } from '../settings.ts';
 
 export interface Controls {
@@ -61,7 +63,7 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
   );
 }
 
-/** Switches `const busyDay = false;`. It shows both of its sides, and is one stop for the keyboard. */
+/** Switches the setting `busyDay`. It shows both of its sides, and is one stop for the keyboard. */
 export function BusyDaySwitch(): ComponentChildren {
   const { value, isGone, disabled, set } = useControl('busyDay');
   if (isGone) return null;
@@ -104,15 +106,30 @@ interface OptionsProps {
   readonly options: readonly Option[];
 }
 
+const OWN_LABEL_MAX = 12;
+
+/** A value that the reader typed gets an option of its own, so that it doesn't look like one of the others. */
+function withOwnValue(options: readonly Option[], value: Setting = ''): readonly Option[] {
+  if (options.some(([option]) => isSameSetting(option, value))) return options;
+  const words = [value].flat().join(' ') || 'none';
+  const next = options.findIndex(([option]) => typeof value === 'number' && Number(option) > value);
+  const at = next < 0 ? options.length : next;
+  return [
+    ...options.slice(0, at),
+    [value, words.length > OWN_LABEL_MAX ? CUSTOM : words],
+    ...options.slice(at),
+  ];
+}
+
 export function Choice({ setting, label, options }: OptionsProps): ComponentChildren {
   const { value, isGone, disabled, set } = useControl(setting);
   if (isGone) return null;
   return (
     <fieldset class="choice" aria-label={label} data-setting={setting}>
       <span aria-hidden="true">{label}</span>
-      {options.map(([option, words]) => (
+      {withOwnValue(options, value).map(([option, words]) => (
         <button
-          key={words}
+          key={JSON.stringify(option)}
           type="button"
           data-value={JSON.stringify(option)}
           aria-pressed={isSameSetting(option, value)}
@@ -126,11 +143,12 @@ export function Choice({ setting, label, options }: OptionsProps): ComponentChil
   );
 }
 
-export function Slider({ setting, label, options }: OptionsProps): ComponentChildren {
+export function Slider({ setting, label, options: usual }: OptionsProps): ComponentChildren {
   const { value, isGone, disabled, set } = useControl(setting);
   if (isGone) return null;
+  const options = withOwnValue(usual, value);
   const index = options.findIndex(([option]) => isSameSetting(option, value));
-  const words = options[index]?.[1] ?? String(value ?? '');
+  const words = options[index]?.[1];
   const widest = Math.max(...options.map(([, each]) => each.length));
   return (
     <div class="slider" data-setting={setting}>
@@ -139,7 +157,7 @@ export function Slider({ setting, label, options }: OptionsProps): ComponentChil
         type="range"
         min={0}
         max={options.length - 1}
-        value={Math.max(index, 0)}
+        value={index}
         aria-label={label}
         aria-valuetext={words}
         data-values={JSON.stringify(options.map(([option]) => option))}

@@ -1,20 +1,27 @@
 /**
  * The address of an embedded close-up. Its fragment has the settings that differ from the book's:
- * `embed/score/v2/#v=2&settings={"weight":3}`. Other people's pages hold these addresses, so version 1, at
- * `embed/score/`, has to keep working.
+ * `embed/score/v3/#v=3&settings={"weight":3}`. Other people's pages hold these addresses, so `embed/score/` (version 1)
+ * and `embed/score/v2/` have to keep working.
  */
 
-import type { CloseUp } from '../close-up.ts';
-import { isSameSetting, type Setting, type Settings, settingsIn, withSettings } from '../settings.ts';
+import {
+  isSameSetting,
+  type Places,
+  type Setting,
+  type Settings,
+  settingsIn,
+  withSettings,
+} from '../settings.ts';
+import type { ReleasedEmbed } from './version-2.ts';
 
-export type EmbedVersion = 1 | 2;
+export type EmbedVersion = 1 | 2 | 3;
 
-const VERSION: EmbedVersion = 2;
+const VERSION: EmbedVersion = 3;
 const SETTING_LENGTH_MAX = 500;
 
-export function embedAddress(page: string, original: string, program: string): string {
-  const before = settingsIn(original);
-  const changed = Object.entries(settingsIn(program)).filter(
+export function embedAddress(page: string, original: string, program: string, places?: Places): string {
+  const before = settingsIn(original, places);
+  const changed = Object.entries(settingsIn(program, places)).filter(
     ([name, value]) => Object.hasOwn(before, name) && !isSameSetting(value, before[name]),
   );
   if (changed.length === 0) return page;
@@ -29,29 +36,32 @@ export const iframeFor = (address: string, title: string): string =>
   `<iframe src="${quoted(address)}" title="${quoted(title)}" width="720" height="740" loading="lazy" style="max-width:100%;border:0;border-radius:12px"></iframe>`;
 
 /** Anyone can write a fragment, so a value only counts if it's short and has the type of the book's value. */
-export function settingsOfFragment(fragment: string, original: string, version: EmbedVersion): Settings {
+export function settingsOfFragment(fragment: string, defaults: Settings, version: EmbedVersion): Settings {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   if (parameters.get('v') !== `${version}`) return {};
   const given = parseObject(parameters.get('settings') ?? '');
   return Object.fromEntries(
-    Object.entries(settingsIn(original)).flatMap(([name, usual]) => {
+    Object.entries(defaults).flatMap(([name, usual]) => {
       const value = given[name];
       return canReplace(value, usual) ? [[name, value]] : [];
     }),
   );
 }
 
-/** The program that an embed runs. */
+/**
+ * The card's text that an embed runs.
+ * @param released the step's entry in version-2.ts, for an embed of that version
+ */
 export function programOfFragment(
   fragment: string,
   original: string,
   version: EmbedVersion,
-  retired: CloseUp['retired'],
+  places: Places | undefined,
+  released: ReleasedEmbed = { defaults: settingsIn(original, places) },
 ): string {
-  const program = withSettings(original, settingsOfFragment(fragment, original, version));
-  const old =
-    retired && version === VERSION ? settingsOfFragment(fragment, retired.declarations, version) : {};
-  return retired && Object.keys(old).length > 0 ? retired.apply(program, old) : program;
+  const given = { ...released.defaults, ...settingsOfFragment(fragment, released.defaults, version) };
+  const program = withSettings(original, released.settings?.(given) ?? given, places);
+  return released.edit?.(program, given) ?? program;
 }
 
 function parseObject(json: string): Readonly<Record<string, unknown>> {

@@ -1,5 +1,6 @@
 /** A close-up alone in a frame of someone else's page. It runs the book's program in a sandbox, and stores nothing. */
 import { fetchAssets } from '../../../../runtime/assets.ts';
+import { programOfText } from '../../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { PageStore } from '../../../state/run/page-store.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
@@ -10,19 +11,18 @@ import { CloseUpState } from '../close-up-state.ts';
 import { showLive } from '../live-close-up.tsx';
 import type { Scene } from '../scene.ts';
 import { settingsIn } from '../settings.ts';
-import { type EmbedVersion, programOfFragment } from './embed-link.ts';
 
 export function startEmbed(
   figure: HTMLElement,
   closeUp: CloseUp,
   scene: Scene,
-  original: string,
-  version: EmbedVersion,
+  programOf: (fragment: string) => string,
 ): void {
+  const original = programOf('');
   const store = new PageStore(new Runtimes(fetchAssets(runtimeFolder)));
   let code = original;
   const request = (): RunRequest => ({
-    program: { files: { 'program.ts': code }, entry: 'program.ts' },
+    program: programOfText(code),
     origin: 'control',
     title: 'the book’s program',
     cell: { key: closeUp.program, code },
@@ -41,8 +41,8 @@ export function startEmbed(
   // If this fails, the first run says why.
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void => {
-    code = programOfFragment(location.hash, original, version, closeUp.retired);
-    void state.set(settingsIn(code));
+    code = programOf(location.hash);
+    void state.set(settingsIn(code, closeUp.settings));
   };
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();

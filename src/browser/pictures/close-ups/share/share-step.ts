@@ -1,6 +1,6 @@
 /** Takes a close-up somewhere else: into another page, or into an image file. */
 import { copyText } from '../../../base/dom/copy-text.ts';
-import { differsOnlyInSettings } from '../settings.ts';
+import { differsOnlyInSettings, type Places } from '../settings.ts';
 import { embedAddress, iframeFor } from './embed-link.ts';
 
 export interface SharedStep {
@@ -20,13 +20,18 @@ export interface Shared {
 const isPublic = ({ page }: SharedStep): boolean =>
   !/^file:|^http:\/\/(?:localhost|[\d.]+|\[.*\])[:/]/.test(page);
 
-export async function copyEmbed(step: SharedStep, original: string, program: string): Promise<Shared> {
-  const code = iframeFor(embedAddress(step.embed, original, program), step.title);
+export async function copyEmbed(
+  step: SharedStep,
+  original: string,
+  program: string,
+  places?: Places,
+): Promise<Shared> {
+  const code = iframeFor(embedAddress(step.embed, original, program, places), step.title);
   const words = [
     (await copyText(code)) ? 'Copied.' : 'Copy this code.',
     'It works in your own HTML pages and slides, unless they sandbox or isolate their frames.',
     'For Medium, dev.to and other sites without iframes, save an image.',
-    differsOnlyInSettings(program, original) ? '' : 'It has your settings, but not your other edits.',
+    differsOnlyInSettings(program, original, places) ? '' : 'It has your settings, but not your other edits.',
     isPublic(step) ? '' : 'It only works where this copy of the book can be opened.',
   ];
   return { words: words.join(' '), code };

@@ -1,7 +1,6 @@
 /** Step 26: a control loop. A change comes down the watch, the controller compares, and its write goes back up. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
-import { type Setting, withSettings } from '../settings.ts';
 import { Drawing } from './coming-back/drawing.tsx';
 import { type Facts, isDeleted, read, subjects } from './coming-back/facts.ts';
 import { stops } from './coming-back/stops.tsx';
@@ -13,8 +12,6 @@ const commands: readonly Option[] = [
   ['delete POD', 'delete'],
   ['label POD app=debug --overwrite', 'relabel'],
 ];
-
-const actionOf = (command: Setting): Setting => commands.find(([each]) => each === command)?.[1] ?? command;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/coming-back.ts',
@@ -36,11 +33,6 @@ export const closeUp: CloseUp<Facts> = {
     </>
   ),
   Drawing,
-  retired: {
-    declarations: "const left = '';\nconst right = '';",
-    apply: (program, { left = 'delete', right = 'keep' }) =>
-      withSettings(program, { firstPod: actionOf(left), secondPod: actionOf(right) }),
-  },
   goals: [
     {
       text: 'Get three Pods, with replicas at 2.',

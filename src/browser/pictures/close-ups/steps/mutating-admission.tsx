@@ -1,14 +1,11 @@
 /** Step 7: the Pod passes a row of plugins and webhooks, and each one writes lines into it. */
 import type { CloseUp } from '../close-up.ts';
 import { BusyDaySwitch, Switch, useSettings } from '../kit/controls.tsx';
-import { withSettings } from '../settings.ts';
 import { isInKubeSystem, type PodRow, titleOf } from './admission/day.ts';
 import { withBusyDay } from './admission/with-busy-day.tsx';
 import { Drawing } from './mutating-admission/drawing.tsx';
 import { type Facts, hasNoToken, read } from './mutating-admission/facts.ts';
 import { stops } from './mutating-admission/stops.tsx';
-
-const RETIRED = 'const unmount = false;\nconst optOut = false;\n';
 
 const optsOut = ({ text }: { text: string }): boolean => text.includes('automountServiceAccountToken: false');
 const podOptsOut = ({ lines }: Facts): boolean => lines.some((line) => line.added === 0 && optsOut(line));
@@ -30,17 +27,6 @@ export const closeUp: CloseUp<Facts> = {
       <Switch setting="optOut" label="webhook opts out" />
     </>
   ),
-  retired: {
-    declarations: RETIRED,
-    apply: (program, settings) =>
-      withSettings(RETIRED, settings) +
-      program.replace(
-        "team: 'web' };",
-        `$&
-    if (unmount) delete spec.containers[0]?.volumeMounts;
-    if (optOut) spec.automountServiceAccountToken = false;`,
-      ),
-  },
   goals: [
     {
       text: 'Lose the token, but leave automountServiceAccountToken on.',

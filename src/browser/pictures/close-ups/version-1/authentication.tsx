@@ -7,6 +7,7 @@ import { closeUp as current } from '../steps/authentication.tsx';
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/who-am-i.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice

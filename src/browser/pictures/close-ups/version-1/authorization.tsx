@@ -9,6 +9,7 @@ const kubelet = (node: string): Option => [`--as system:node:${node} --as-group 
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/who-may-read.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice

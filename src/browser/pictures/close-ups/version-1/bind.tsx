@@ -9,6 +9,7 @@ const delays = [0, 2, 4, 6, 8, 10].map((millis): Option => [`${millis}ms`, `${mi
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'handoff/last-spot.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Slider setting="redisAfter" label="Delay redis" options={delays} />

@@ -16,6 +16,7 @@ const images: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'node/cable.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

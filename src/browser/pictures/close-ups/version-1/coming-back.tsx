@@ -9,6 +9,7 @@ const actions: readonly Option[] = ['keep', 'delete', 'relabel'].map((action) =>
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'life/coming-back.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Switch setting="isPaused" label="pause controller" />

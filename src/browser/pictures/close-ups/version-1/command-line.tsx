@@ -10,6 +10,7 @@ const countNginx = ({ lines }: Facts): number => lines.filter(({ text }) => text
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'client/build-a-pod.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="name" label="Name" options={optionsOf('nginx', 'web')} />

@@ -17,6 +17,7 @@ const argsOptions: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'node/command-line.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -14,6 +14,7 @@ const requests: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/only-a-record.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="request" label="Pod" options={requests} />

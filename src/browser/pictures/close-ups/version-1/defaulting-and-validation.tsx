@@ -7,6 +7,7 @@ import { closeUp as current } from '../steps/defaulting-and-validation.tsx';
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/fill-and-check.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Switch setting="cpu" item="limit" label="CPU limit" />

@@ -19,6 +19,7 @@ const SAVE_MS = 10_000;
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'life/delete-a-pod.ts',
+  settings: undefined,
   subjects: deletedPods,
   Controls: () => (
     <>

@@ -13,6 +13,7 @@ const delays: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/majority.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Group label="Stop">

@@ -18,6 +18,7 @@ const requests: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'handoff/rule-out.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Switch setting="isCordoned" label="Cordon node-1" />

@@ -12,6 +12,7 @@ const ports: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'life/first-request.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Group label="nginx in">

@@ -14,6 +14,7 @@ const stocks: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'node/find-the-image.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -7,6 +7,7 @@ import { closeUp as current } from '../steps/kubeconfig.tsx';
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'client/which-cluster.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice

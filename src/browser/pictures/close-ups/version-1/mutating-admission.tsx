@@ -7,6 +7,7 @@ import { closeUp as current } from '../steps/mutating-admission.tsx';
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/plugins-and-hook.ts',
+  settings: undefined,
   Controls: () => (
     <Group label="Webhook">
       <Switch setting="also" item="sidecar" label="adds container" />

@@ -17,6 +17,7 @@ const outages: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'life/lose-a-node.ts',
+  settings: undefined,
   subjects: failedNodes,
   Controls: () => (
     <>

@@ -21,6 +21,7 @@ const hasCrashed = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit 
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'first-breath/who-knows.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="trouble" label="nginx" options={troubles} />

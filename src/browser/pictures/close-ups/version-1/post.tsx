@@ -7,6 +7,7 @@ import { closeUp as current } from '../steps/post.tsx';
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'client/two-commands.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Switch setting="emptyCache" label="empty cache" />

@@ -9,6 +9,7 @@ const seconds = (...values: readonly number[]): Option[] => values.map((value) =
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'life/rollout.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Switch setting="probe" label="readiness probe" />

@@ -13,6 +13,7 @@ const victims: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'node/sandbox.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />

@@ -18,6 +18,7 @@ const commands: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'first-breath/create-and-start.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -10,6 +10,7 @@ const weights = (...values: readonly number[]): Option[] =>
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'handoff/scores.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Slider setting="taintWeight" label="Taint" options={weights(1, 2, 3, 4)} />

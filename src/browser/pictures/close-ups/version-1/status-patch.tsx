@@ -9,6 +9,7 @@ const inSeconds = (...values: readonly number[]): Option[] => values.map((value)
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'first-breath/slow-start.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />

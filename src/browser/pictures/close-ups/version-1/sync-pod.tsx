@@ -17,6 +17,7 @@ const isFast = (facts: Facts): boolean =>
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'node/one-kubelet.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Switch setting="isCached" label="image cached" />

@@ -7,6 +7,7 @@ import { closeUp as current } from '../steps/tcp-and-tls.tsx';
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'client/who-answers.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice

@@ -13,6 +13,7 @@ const levels: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'gate/gates.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Group label="Policy reads">

@@ -20,6 +20,7 @@ const connections: readonly Option[] = [
 export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'handoff/your-watch.ts',
+  settings: undefined,
   Controls: () => (
     <>
       <Choice setting="fieldSelector" label="Your filter" options={selectors} />

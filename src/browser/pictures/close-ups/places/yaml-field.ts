@@ -1,0 +1,209 @@
+/**
+ * Changes one field of a YAML file. Printing the parsed file again would also change the reader's indentation and
+ * quotes, so this only replaces the characters of that field.
+ */
+import {
+  Document,
+  isCollection,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  isSeq,
+  Lexer,
+  type Node,
+  type Pair,
+  parseAllDocuments,
+  visit,
+  type YAMLMap,
+  type YAMLSeq,
+} from 'yaml';
+import { type Range, spliced } from './place.ts';
+
+/** Picks one of a file's objects. By default, it's the first. */
+export interface Wanted {
+  readonly kind?: string;
+  readonly name?: string;
+}
+
+/** One key of the path: the map or list that has it, and its entry there. */
+interface Level {
+  readonly parent: YAMLMap | YAMLSeq;
+  readonly entry: Pair | Node;
+  readonly node: unknown;
+}
+
+export class YamlField {
+  readonly #text: string;
+  readonly #document: Document;
+  readonly #path: readonly string[];
+  /** The part of the path that the file has. */
+  readonly #levels: Level[] = [];
+
+  /** Undefined if the file neither has the field nor a parent that could take it. */
+  static find(text: string, path: readonly string[], { kind, name }: Wanted): YamlField | undefined {
+    const document = documentsIn(text).find(
+      (each) =>
+        isMap(each.contents) &&
+        (!kind || each.get('kind') === kind) &&
+        (!name || each.getIn(['metadata', 'name']) === name),
+    );
+    const field = document && new YamlField(text, document, path);
+    return field && (field.#missing.length === 0 || isCollection(field.#deepest) || isEmpty(field.#deepest))
+      ? field
+      : undefined;
+  }
+
+  private constructor(text: string, document: Document, path: readonly string[]) {
+    this.#text = text;
+    this.#document = document;
+    this.#path = path;
+    for (const key of path) {
+      const parent = this.#deepest;
+      if (!isCollection(parent)) break;
+      const entry = isMap(parent)
+        ? parent.items.findLast((pair) => String(pair.key) === key)
+        : parent.items[Number(key)];
+      if (!isPair(entry) && !isNode(entry)) break;
+      this.#levels.push({ parent, entry, node: isPair(entry) ? entry.value : entry });
+    }
+  }
+
+  get #deepest(): unknown {
+    return this.#levels.length > 0 ? this.#levels.at(-1)?.node : this.#document.contents;
+  }
+
+  get #missing(): readonly string[] {
+    return this.#path.slice(this.#levels.length);
+  }
+
+  /** The field, or its highest parent that holds nothing else. */
+  get #outermost(): Level | undefined {
+    if (this.#missing.length > 0) return undefined;
+    return this.#levels.findLast(({ parent }, depth) => depth === 0 || parent.items.length > 1);
+  }
+
+  /** Undefined if the field is missing or empty. */
+  get value(): unknown {
+    return this.#missing.length === 0 && isNode(this.#deepest)
+      ? (this.#deepest.toJSON() ?? undefined)
+      : undefined;
+  }
+
+  /** Where the value is. */
+  get range(): Range {
+    return this.#rangeOf(this.#deepest);
+  }
+
+  /** What `remove` takes away. */
+  get lines(): Range | undefined {
+    return this.#outermost && this.#rangeOf(this.#outermost.entry);
+  }
+
+  /** Returns the file with this value, and with any parents that it lacks. */
+  set(value: unknown): string {
+    const [text, node, entry] = [this.#text, this.#deepest, this.#levels.at(-1)?.entry];
+    const added = this.#missing.reduceRight(
+      (inner, key) => (/^\d+$/.test(key) ? [inner] : { [key]: inner }),
+      value,
+    );
+    if (this.#missing.length > 0 && isCollection(node)) {
+      if (!node.flow) return this.#insertBelow(node, added, 0);
+      const last = node.items.at(-1);
+      const at = last ? this.#rangeOf(last)[1] : this.range[0] + 1;
+      return spliced(text, [at, at], (last ? ', ' : '') + print(added, true).slice(1, -1));
+    }
+    if (!isPair(entry)) return this.#replace(this.range, print(added, true));
+    const isBlank = this.range[0] === this.range[1] && !this.#levels.at(-1)?.parent.flow;
+    if (isBlank && typeof added === 'object') return this.#insertBelow(entry, added, 2);
+    const isInFlow = typeof added === 'object' || this.#levels.at(-1)?.parent.flow;
+    return this.#replace(
+      [this.#rangeOf(entry.key)[1], this.#rangeOf(entry)[1]],
+      `: ${print(added, isInFlow)}`,
+    );
+  }
+
+  /** Returns the file without the field, and without the parents that held nothing else. */
+  remove(): string {
+    if (!this.#outermost) return this.#text;
+    const { parent, entry } = this.#outermost;
+    const [from, to] = this.#rangeOf(entry);
+    const index = (parent.items as unknown[]).indexOf(entry);
+    const [previous, next] = [parent.items[index - 1], parent.items[index + 1]];
+    const lineBreak = this.#text.lastIndexOf('\n', from);
+    const followsDash = isMap(parent) && this.#text.slice(lineBreak + 1, from).trim() !== '';
+    if (next && (parent.flow || followsDash)) return this.#replace([from, this.#rangeOf(next)[0]], '');
+    if (parent.flow) return this.#replace([previous ? this.#rangeOf(previous)[1] : from, to], '');
+    return this.#replace([Math.max(0, lineBreak), this.#lineEnd(to)], '');
+  }
+
+  #insertBelow(node: unknown, value: unknown, deeper: number): string {
+    const [from, to] = this.#rangeOf(node);
+    const end = this.#lineEnd(to);
+    return spliced(
+      this.#text,
+      [end, end],
+      `\n${print(value).replace(/^/gm, ' '.repeat(this.#columnOf(from) + deeper))}`,
+    );
+  }
+
+  /** Comments in the replaced text move to lines of their own below it. */
+  #replace([from, to]: Range, insert: string): string {
+    const old = this.#text.slice(from, to);
+    const indentation = /\n */.exec(old)?.[0] ?? '\n';
+    const comments = [...new Lexer().lex(old)].filter((token) => token.startsWith('#'));
+    const end = this.#lineEnd(to);
+    const kept = comments.map((comment) => indentation + comment).join('');
+    return spliced(this.#text, [from, end], insert + this.#text.slice(to, end) + kept);
+  }
+
+  #lineEnd(offset: number): number {
+    return `${this.#text}\n`.indexOf('\n', offset);
+  }
+
+  #columnOf(offset: number): number {
+    return this.#text.slice(this.#text.lastIndexOf('\n', offset) + 1, offset).replace('\ufeff', '').length;
+  }
+
+  /** Without the comments and line breaks after it, which the parser counts as part of a block. */
+  #rangeOf(node: unknown): Range {
+    if (isPair(node)) {
+      const [key, value] = [this.#rangeOf(node.key), this.#rangeOf(node.value ?? node.key)];
+      return [key[0], this.#text.slice(0, value[1]).trimEnd().length];
+    }
+    const [from = 0, to = 0] = (isNode(node) && node.range) || [];
+    if (isCollection(node) && !node.flow) return [from, this.#rangeOf(node.items.at(-1))[1]];
+    return [from, from + this.#text.slice(from, to).trimEnd().length];
+  }
+}
+
+const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && node.value === null);
+
+/** Prints a value as manifests usually have it. kubectl reads YAML 1.1, in which `yes` needs quotes. */
+function print(value: unknown, isInFlow = false): string {
+  const document = new Document(isInFlow ? [value] : value, { version: '1.1', flow: isInFlow });
+  visit(document, (_, node) => void (isSeq(node) && node.items.every(isScalar) && (node.flow = true)));
+  const text = document
+    .toString({
+      directives: false,
+      indentSeq: false,
+      lineWidth: 0,
+      flowCollectionPadding: false,
+      blockQuote: false,
+      doubleQuotedAsJSON: true,
+    })
+    .trimEnd();
+  return isInFlow ? text.slice(1, -1) : text;
+}
+
+/** Each control reads its file whenever the picture is drawn, so the last few texts stay parsed. */
+const parsed = new Map<string, readonly Document[]>();
+const PARSED_MAX = 16;
+
+function documentsIn(text: string): readonly Document[] {
+  const documents =
+    parsed.get(text) ?? parseAllDocuments(text, { version: '1.1', uniqueKeys: false, logLevel: 'silent' });
+  if (parsed.size >= PARSED_MAX) parsed.clear();
+  parsed.set(text, documents);
+  return documents;
+}

@@ -1,0 +1,184 @@
+/**
+ * Version 2 embeds only hold the settings that differ from the defaults of their release. This table has those
+ * defaults, and says how to get the same situation from today's program.
+ */
+import type { Settings } from '../settings.ts';
+
+export interface ReleasedEmbed<Old = Settings> {
+  readonly defaults: Old;
+  /** Today's settings for the old ones. Without it, each setting has kept its name and its meaning. */
+  settings?(old: Old): Settings;
+  /** Changes the card's text after that, for what no control does today. Old values must not become code. */
+  edit?(text: string, old: Old): string;
+}
+
+const step = <Old>(embed: ReleasedEmbed<Old>): ReleasedEmbed => embed as ReleasedEmbed;
+
+export const version2: Readonly<Record<string, ReleasedEmbed>> = {
+  'command-line': step({
+    defaults: { name: 'nginx', image: 'nginx', flags: [] as string[] },
+  }),
+
+  kubeconfig: step({
+    defaults: { KUBECONFIG: '~/.kube/config:prod.conf', flag: '--context prod', uniqueNames: false },
+  }),
+
+  'tcp-and-tls': step({
+    defaults: { impostor: '', flags: [] as string[] },
+  }),
+
+  post: step({
+    defaults: { emptyCache: true, second: 'run web --image nginx' },
+  }),
+
+  authentication: step({
+    defaults: {
+      name: 'kubernetes-admin',
+      issuer: 'kubernetes',
+      sendCertificate: true,
+      sendToken: false,
+      apiVersion: 'authentication.k8s.io/v1',
+    },
+  }),
+
+  authorization: step({
+    defaults: { rule: '--verb create --resource pods', nodeName: 'node-1', asker: '--as jane' },
+  }),
+
+  'mutating-admission': step({
+    defaults: { busyDay: false, automount: true, disabled: [] as string[], unmount: false, optOut: false },
+    edit: (text, { unmount, optOut }) =>
+      text.replace(
+        "team: 'web' };",
+        [
+          '$&',
+          unmount && 'delete spec.containers[0]?.volumeMounts;',
+          optOut && 'spec.automountServiceAccountToken = false;',
+        ]
+          .filter(Boolean)
+          .join('\n    '),
+      ),
+  }),
+
+  'defaulting-and-validation': step({
+    defaults: { cpuLimit: '2', cpuRequest: '', memoryLimit: '' },
+  }),
+
+  'validating-admission': step({
+    defaults: {
+      busyDay: false,
+      lists: ['containers'],
+      level: 'privileged',
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      name: 'your-policy',
+    },
+  }),
+
+  'etcd-and-raft': step({
+    defaults: { stopped: ['etcd-3', 'etcd-2'], backAfter: 0 },
+  }),
+
+  created: step({
+    defaults: { image: 'nginx', nodeName: '', stopped: [] as string[] },
+  }),
+
+  'watch-fan-out': step({
+    defaults: { pods: '/api/v1/pods', fieldSelector: '', breaks: false, resumes: false },
+  }),
+
+  filter: step({
+    defaults: { isCordoned: true, disk: 'ssd', cpu: '1500m', busyDay: false },
+  }),
+
+  score: step({
+    defaults: { taintWeight: 3, yourWeight: 1, favorite: 'none', busyDay: false, roomWeight: 1 },
+  }),
+
+  bind: step({
+    defaults: {
+      cpu: '600m',
+      redisAfter: '0ms',
+      fails: false,
+      columns: 'POD:.metadata.name,NODE:.spec.nodeName',
+    },
+  }),
+
+  'sync-pod': step({
+    defaults: { cached: [] as string[], automount: true, dirs: [] as string[] },
+  }),
+
+  'run-pod-sandbox': step({
+    defaults: {
+      victim: 'nginx',
+      shareProcessNamespace: false,
+      hostNetwork: false,
+      inside: 'exec nginx -- cat /proc/1/comm',
+    },
+  }),
+
+  'cni-add': step({
+    defaults: { image: 'nginx', link: 'up', tool: 'curl -sSI' },
+  }),
+
+  'image-pull': step({
+    defaults: { image: 'nginx', onNode: [] as string[] },
+  }),
+
+  'create-container': step({
+    defaults: { image: 'nginx', command: [] as string[], args: ['nginx', '-v'] },
+  }),
+
+  runc: step({
+    defaults: { image: 'nginx', command: ['ngnix', '-v'] },
+  }),
+
+  pleg: step({
+    defaults: {
+      script: 'nginx; sleep 5; exit 1',
+      restartPolicy: 'Always',
+      probe: false,
+      path: '/api/v1/namespaces/default/pods/nginx/proxy/',
+    },
+  }),
+
+  'status-patch': step({
+    defaults: {
+      startSeconds: 3,
+      probe: false,
+      periodSeconds: 10,
+      path: '/api/v1/namespaces/default/pods/nginx/proxy/',
+    },
+  }),
+
+  'first-request': step({
+    defaults: { withoutNginx: [] as string[], hasProbe: true, port: 80 },
+  }),
+
+  deleting: step({
+    defaults: { handler: '', preStopSeconds: 0, graceSeconds: 30 },
+  }),
+
+  'coming-back': step({
+    defaults: { firstPod: 'delete', secondPod: 'keep', isPaused: false, isYours: true, left: '', right: '' },
+    settings({ left, right, ...old }) {
+      const actions: Settings = {
+        'get POD': 'keep',
+        'delete POD': 'delete',
+        'label POD app=debug --overwrite': 'relabel',
+      };
+      return {
+        ...old,
+        firstPod: actions[left] ?? (left || old.firstPod),
+        secondPod: actions[right] ?? (right || old.secondPod),
+      };
+    },
+  }),
+
+  rollout: step({
+    defaults: { preStopSeconds: 0, hasProbe: false, startSeconds: 0 },
+  }),
+
+  'node-dies': step({
+    defaults: { failure: 'power', downSeconds: 3600 },
+  }),
+};

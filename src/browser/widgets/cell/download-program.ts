@@ -1,0 +1,17 @@
+/** Saves a card's files as a zip. The program imports the installed package, so plain Node.js can run it. */
+import { strToU8, zipSync } from 'fflate';
+import type { Program } from '../../../runtime/protocol.ts';
+import { downloadAs } from '../../base/dom/download.ts';
+
+export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
+  zipSync(
+    Object.fromEntries(
+      Object.entries(files).map(([name, text]) => [
+        name,
+        strToU8(`${text.replace(/from (['"])#engine\1/g, "from 'one-pod'")}\n`),
+      ]),
+    ),
+  );
+
+export const downloadProgram = (program: Program): void =>
+  downloadAs(new Blob([zipOf(program)], { type: 'application/zip' }), program.entry.replace(/\.ts$/, '.zip'));

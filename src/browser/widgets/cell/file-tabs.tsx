@@ -1,0 +1,39 @@
+/** The names of a card's files. If there are several, they're tabs, which are one stop for the keyboard. */
+import type { VNode } from 'preact';
+import type { Cell } from './cell.ts';
+import { fileNameOf, tabsOf } from './source.ts';
+
+const moves: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
+  const [files, originals] = [
+    tabsOf(cell.source, cell.text.value),
+    tabsOf(cell.source, cell.source.original),
+  ];
+  const [names, open] = [Object.keys(files), fileNameOf(cell.file)];
+  if (names.length === 1) return <div class="file">{open}</div>;
+  const move = ({ key, currentTarget }: KeyboardEvent): void => {
+    if (!moves[key]) return;
+    const index = (names.indexOf(open) + moves[key] + names.length) % names.length;
+    cell.pickedTab.value = names[index];
+    (currentTarget as HTMLElement).querySelectorAll('button')[index]?.focus();
+  };
+  return (
+    <div class="file-tabs" role="tablist" aria-label="Files" onKeyDown={move}>
+      {names.map((name) => (
+        <button
+          key={name}
+          type="button"
+          role="tab"
+          translate={false}
+          aria-selected={name === open}
+          tabIndex={name === open ? 0 : -1}
+          title={files[name] === originals[name] ? undefined : 'Changed'}
+          onClick={() => (cell.pickedTab.value = name)}
+        >
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+/** Finds the line behind kubectl's complaint about a YAML file. kubectl names a field, or counts from the last `---`. */
+import { isNode } from 'yaml';
+import { manifestsIn } from '../editor/manifest/documents.ts';
+import { type Mistake, mistakesIn } from '../editor/manifest/mistakes.ts';
+import type { FileProblem } from './cell.ts';
+
+interface RefusedFile {
+  readonly file: string;
+  readonly text: string;
+  readonly stderr: string;
+}
+
+const PROBLEMS_MAX = 3;
+
+export async function problemsIn({ file, text, stderr }: RefusedFile): Promise<FileProblem[]> {
+  const mistakes = await mistakesIn(text);
+  return (mistakes.length > 0 ? mistakes : invalidFields(text, stderr))
+    .slice(0, PROBLEMS_MAX)
+    .map(({ from, message }) => {
+      const before = text.slice(0, from).split('\n');
+      return { file, line: before.length, column: (before.at(-1)?.length ?? 0) + 1, message };
+    });
+}
+
+/** The fields in a message such as `The Pod "nginx" is invalid: spec.containers[0].image: Required value`. */
+function invalidFields(text: string, stderr: string): Omit<Mistake, 'to'>[] {
+  const [, kind, name, causes = ''] =
+    /([A-Z]\w+)[\w.]* "([^"]*)" is invalid:(.*(?:\n\* .*)*)/.exec(stderr) ?? [];
+  const manifest = manifestsIn(text).find(
+    (each) => each.kind === kind && (each.document.getIn(['metadata', 'name']) ?? name) === name,
+  );
+  if (!manifest) return [];
+  return [...causes.matchAll(/^[* []+([a-z][^\s:]*): (.*)/gm)].map(([, field = '', reason]) => {
+    const path = field.match(/(?<=\[)[^\]]+|[^.[\]]+/g) ?? [];
+    // A missing field is marked at the nearest parent that's there.
+    const node = path
+      .map((_, depth) => manifest.document.getIn(path.slice(0, depth + 1), true))
+      .findLast(isNode);
+    const from = (node ?? manifest.document.contents)?.range?.[0] ?? 0;
+    return { from: manifest.offset + from, message: `${field}: ${reason}` };
+  });
+}

@@ -1,0 +1,47 @@
+/** Reads a card's files. The YAML files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { CellSource } from '../../browser/widgets/cell/source.ts';
+import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
+import { readText } from './read-text.ts';
+
+const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
+
+const folderOf = (file: string): string => resolve('content/cells', file.replace(/\.ts$/, ''));
+
+/** A program and its YAML files as one text. `file` is below content/cells, or absolute. */
+export function readCardText(file: string): string {
+  const folder = folderOf(file);
+  const names = file.endsWith('.ts') && existsSync(folder) ? readdirSync(folder).sort() : [];
+  const others = names
+    .filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name))
+    .map((name) => [name, readText(join(folder, name)).trimEnd()]);
+  return joinFiles({
+    first: readText(resolve('content/cells', file)).trimEnd(),
+    others: Object.fromEntries(others),
+  });
+}
+
+const hasYamlAnswers = (file: string): boolean => existsSync(join(folderOf(file), 'solution.yaml'));
+
+/**
+ * What the reader sees of a program. An exercise whose answers are YAML hides its TypeScript.
+ * @param opens a file below src/engine that the reader edits instead
+ */
+export function readCard(key: string, opens?: string): CellSource {
+  const text = readCardText(key);
+  if (opens) {
+    const original = readText(resolve('src/engine', opens)).trimEnd();
+    return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
+  }
+  if (!hasYamlAnswers(key)) return { key, original: text };
+  const { first: program, others } = splitFiles(text);
+  const [file, another] = Object.entries(others);
+  if (!file || another)
+    throw new Error(`${key} has answers in YAML, so its folder needs exactly one YAML file to start from.`);
+  return { key, original: file[1], yaml: { name: file[0], program } };
+}
+
+/** The file of one of an exercise's answers, such as `solution`. Both paths are below content/cells. */
+export const answerFile = (exercise: string, which: string): string =>
+  exercise.replace(/\.ts$/, `/${which}.${hasYamlAnswers(exercise) ? 'yaml' : 'ts'}`);

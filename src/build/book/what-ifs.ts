@@ -1,0 +1,30 @@
+/** The `<WhatIf>` buttons in a step's text, and the programs that they run. */
+import { createRequire } from 'node:module';
+import { basename, resolve } from 'node:path';
+import { type MdastNode, mdxToMdast } from 'satteri';
+import { parse } from 'yaml';
+import { type Places, withSettings } from '../../browser/pictures/close-ups/settings.ts';
+import type { WhatIf } from '../../browser/pictures/close-ups/text-run.ts';
+import { readCardText } from './card-files.ts';
+import { attribute, childrenOf, componentNameOf } from './mdx.ts';
+import { readText } from './read-text.ts';
+
+export function whatIfsIn(text: string): WhatIf[] {
+  const look = (node: MdastNode): WhatIf[] =>
+    componentNameOf(node) === 'WhatIf'
+      ? // An object of literals is also valid YAML.
+        [{ button: attribute(node, 'button') ?? '', set: parse(attribute(node, 'set') ?? '{}') }]
+      : childrenOf(node).flatMap(look);
+  return look(mdxToMdast(text));
+}
+
+/** The text of a step's card after a press of this button. `program` is `steps/NAME.ts`. */
+export function programOfWhatIf(program: string, button: string): string {
+  const step = basename(program, '.ts');
+  const whatIf = whatIfsIn(readText(`content/steps/${step}.mdx`)).find((each) => each.button === button);
+  if (!whatIf) throw new Error(`content/steps/${step}.mdx has no <WhatIf button="${button}">`);
+  // `npm run prose` runs without a bundler, so it can load a close-up's settings, but not its JSX.
+  const file = resolve(`src/browser/pictures/close-ups/steps/${step}/settings.ts`);
+  const { settings } = createRequire(file)(file) as { settings: Places };
+  return withSettings(readCardText(program), whatIf.set, settings);
+}

@@ -1,0 +1,63 @@
+/** The YAML files next to a program. A page hands them over in `host.files`, and Node.js reads them from the disk. */
+import { host } from '../sim/host.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+/** The part of Node's fs module that this file uses. */
+interface Disk {
+  readdirSync(folder: string): string[];
+  readFileSync(path: string): { readonly 0?: number; toString(encoding: string): string };
+}
+
+declare const process: { readonly argv: readonly string[]; getBuiltinModule(name: string): unknown };
+
+/** An error on a line of a YAML file. The page marks that line, which counts from 1. */
+export class FileError extends Error {
+  override readonly name = 'FileError';
+  readonly file: string;
+  readonly line: number;
+
+  constructor(file: string, line: number, message: string) {
+    super(message);
+    this.file = file;
+    this.line = line;
+  }
+}
+
+/**
+ * Returns the text of a YAML file next to the program: `readFile('pod.yaml')`. In the book, those are the card's other
+ * tabs. In Node.js, they're in the folder of `NAME.ts`, or in its subfolder `NAME`. kubectl's `-f` finds the same files.
+ */
+export function readFile(name: string): string {
+  const text = programFiles()[name.replace(/^\.\//, '')];
+  if (typeof text !== 'string') throw new Error(`There's no YAML file called ${name} next to this program.`);
+  return text;
+}
+
+export const programFiles = (): Files =>
+  (host.files ??= typeof process === 'undefined' ? {} : filesNextTo(process.argv[1] ?? ''));
+
+/** @param program its absolute path */
+export function filesNextTo(program: string): Files {
+  const disk = (): Disk => process.getBuiltinModule('node:fs') as Disk;
+  const read = (path: string): string => {
+    const bytes = disk().readFileSync(path);
+    // PowerShell's `>` writes UTF-16, which starts with this byte.
+    return bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8');
+  };
+  const files = [program.replace(/[^/\\]*$/, ''), program.replace(/\.\w+$/, '/')].flatMap((folder) =>
+    ifReadable(() => disk().readdirSync(folder))
+      .filter((name) => /\.ya?ml$/.test(name))
+      .flatMap((name) => ifReadable(() => [[name, read(folder + name)]])),
+  );
+  return Object.fromEntries(files);
+}
+
+function ifReadable<Item>(read: () => Item[]): Item[] {
+  try {
+    return read();
+  } catch {
+    // Most programs have no such files. If one needs a file that's missing, kubectl or `readFile` says so.
+    return [];
+  }
+}

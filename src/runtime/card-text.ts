@@ -1,0 +1,57 @@
+/**
+ * A card's files as one text, which is what saved work, links and the history hold. The first file has no name. Each
+ * other file follows a line such as `//# file=pod.yaml`, so a text without such lines is a card with one file.
+ */
+import type { Program } from './protocol.ts';
+
+export type Files = Readonly<Record<string, string>>;
+
+export interface CardFiles {
+  readonly first: string;
+  readonly others: Files;
+}
+
+const MARKER = /\n\/\/# file=([\w-][\w.-]*\.yaml)(?:\n|$)/;
+/** A line of the reader's that looks like a marker is stored with one more slash. */
+const escaped = (text: string): string => text.replace(/^\/{2,}# file=/gm, '/$&');
+const unescaped = (text = ''): string => text.replace(/^\/(\/{2,}# file=)/gm, '$1');
+
+export function splitFiles(text: string): CardFiles {
+  const [first, ...parts] = text.split(MARKER);
+  const others = parts.flatMap((name, at) => (at % 2 ? [] : [[name, unescaped(parts[at + 1])]]));
+  return { first: unescaped(first), others: Object.fromEntries(others) };
+}
+
+export const joinFiles = ({ first, others }: CardFiles): string =>
+  Object.entries(others).reduce(
+    (all, [name, text]) => `${all}\n//# file=${name}\n${escaped(text)}`,
+    escaped(first),
+  );
+
+/** The text of one file. Without a name, that's the first file. */
+export function fileIn(text: string, name?: string): string | undefined {
+  const { first, others } = splitFiles(text);
+  return name === undefined ? first : others[name];
+}
+
+/** The card's text with one file replaced or added. */
+export function withFile(text: string, name: string | undefined, content: string): string {
+  const { first, others } = splitFiles(text);
+  return joinFiles(
+    name === undefined ? { first: content, others } : { first, others: { ...others, [name]: content } },
+  );
+}
+
+export const isYaml = (file: string): boolean => file.endsWith('.yaml');
+
+/** What runs for a card whose first file is its program. */
+export function programOfText(text: string, entry = 'program.ts'): Program {
+  const { first, others } = splitFiles(text);
+  return { files: { [entry]: first, ...others }, entry };
+}
+
+/** The files for the engine's `host.files`. A card leaves out a file's last line break, so this adds it. */
+export const yamlFilesOf = (files: Files): Files =>
+  Object.fromEntries(
+    Object.entries(files).flatMap(([name, text]) => (isYaml(name) ? [[name, `${text}\n`]] : [])),
+  );
