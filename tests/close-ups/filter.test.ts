@@ -44,7 +44,7 @@ test('the event in the step’s text', async () => {
   expect(caption).toBe('Each node failed a different filter for nginx. Only its first failure counts.');
   expect(at('Taint').caption).toBe('control-plane has a taint, which keeps Pods away.');
   expect(at('Taint').text).not.toMatch(/available/);
-  expect(at('Labels').text).toContain('node-3 hdd');
+  expect(at('Labels').text).toContain('node-3 open soft taint hdd');
 });
 
 test('uncordoning node-1 shows its next reason', async () => {
@@ -87,7 +87,8 @@ test('a reader’s plugin comes last, and isn’t asked about a node that’s ou
   );
   expect(facts.plugins.at(-1)).toEqual({ name: 'Mine', isSkipped: false, isReaders: true });
   const answers = [...html.matchAll(/data-answer="(\w+)"/g)].map(([, answer]) => answer);
-  expect(answers.slice(-4)).toEqual(['unasked', 'no', 'yes', 'no']);
+  const lastRow = answers.filter((_, index) => (index + 1) % facts.plugins.length === 0);
+  expect(lastRow.slice(-4)).toEqual(['unasked', 'no', 'yes', 'no']);
   expect(at('Mine').caption).toBe('Mine stops 2 nodes: “<i>no</i>”');
   expect(caption).toBe('Your plugin ruled out node-1 and node-3. 1 node could run nginx.');
 });

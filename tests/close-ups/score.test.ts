@@ -9,7 +9,7 @@ test('the book’s run', async () => {
     ['node-2', 394, '1', false],
     ['node-3', 96, '2', true],
   ]);
-  expect(at('Taint').text).toMatch(/node-2 1 CPU (Taint 100 ){3}300 node-3 soft taint 0 /);
+  expect(at('Taint').text).toMatch(/node-2 1 CPU (No taint \+100 ){3}300 node-3 soft taint 0 /);
   expect(at('Room').text).toMatch(/2 CPUs, 95% free .* 1 CPU, 90% free/);
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });

@@ -4,14 +4,14 @@ import { Block, Fade, Shadow } from '../../shapes/block.tsx';
 import { Cordon } from '../../shapes/cordon.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { Badge } from '../../shapes/process.tsx';
-import { facing, onFront, type Point } from '../../shapes/projection.ts';
+import { facing, type Point } from '../../shapes/projection.ts';
+import { MACHINE_HEIGHT, SmallNode } from '../../shapes/small-node.tsx';
 import type { Area } from '../floor-plan.ts';
 import { FLOOR, scoreAt } from '../layout.ts';
 import type { ScoreStack } from '../state.ts';
 
 export const SCHEDULER_BASE: Area = { at: [16, -418, 0], width: 350, depth: 166 };
 export const CONTROLLERS_BASE: Area = { at: [470, -394, 0], width: 256, depth: 130 };
-const MACHINE_HEIGHT = 14;
 
 export const Base = memo<Area>(({ at, width, depth }) => (
   <g data-tone="scheduler">
@@ -29,12 +29,7 @@ export const Stack = memo<{ index: number; stack: ScoreStack }>(({ index, stack 
   let top = MACHINE_HEIGHT;
   return (
     <g data-tone="quiet" transform={facing(scoreAt(index))}>
-      <Shadow at={[0, 0, 0]} of={[38, 38, 6]} length={7} />
-      <Block material="base" at={[0, 0, 0]} size={[38, 38, MACHINE_HEIGHT - 1]} radius={3} />
-      <g transform={onFront([5, 38, 6.5])}>
-        <path d="M0 0h22" stroke="var(--base-left)" stroke-width="6" stroke-dasharray="6 2" />
-        <circle data-tone="good" cx="27" r="1.7" fill="var(--solid)" />
-      </g>
+      <SmallNode />
       {stack.bricks.map(({ height, tone, landed }, brick) => {
         const z = top;
         top += height;

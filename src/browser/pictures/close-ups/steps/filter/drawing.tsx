@@ -1,71 +1,67 @@
-/** Step 13's drawing: a shelf for each plugin, the nodes that fall through them, and the scheduler with the Pod. */
+/** Step 13's drawing is the scheduler's checklist. It has a column for each node, and a row for each plugin. */
 import type { ComponentChildren } from 'preact';
 import { arrival, between, eased, mix } from '../../../clock/motion.ts';
+import { Cordon } from '../../../shapes/cordon.tsx';
+import { facing } from '../../../shapes/projection.ts';
+import { SmallNode } from '../../../shapes/small-node.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { At, type Spot } from '../../kit/place.tsx';
+import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, CallPill, PassOrFail, Tower } from '../../kit/things.tsx';
-import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
+import { inCpus } from '../scheduling/cpu.ts';
+import { Machine, PodCopy } from '../scheduling/shapes.tsx';
+import { Answer } from './answer.tsx';
 import { FailedEvent } from './event.tsx';
-import { countNodes, depthOf, type Facts, type Lane } from './facts.ts';
-import { type Column, columnsOf, levelOf, STANDING } from './layout.ts';
-import { Shelf } from './shelf.tsx';
-import { askedIn } from './stops.tsx';
-import { labelOn, traitAt } from './trait.tsx';
-
-/** The parts of the move to a plugin's stop, each from 0 to 1. The floor has such a move, too. */
-interface Turn {
-  /** The trapdoors above this shelf open. */
-  readonly opened: number;
-  readonly fallen: number;
-  readonly checked: number;
-  readonly answered: number;
-}
-
-function turnAt(depth: number, facts: Facts, time: number, lane?: Lane): Turn {
-  const isReached = depth < askedIn(facts) || countNodes(facts, 'passes') > 0;
-  const share = isReached ? arrival(time, depth + 1) : 0;
-  // The nodes start on the first shelf, so its whole move is for the answers. A reader's plugin gives them one by one.
-  if (depth === 0) {
-    const own =
-      lane && facts.plugins[0]?.isReaders ? share * facts.lanes.length - facts.lanes.indexOf(lane) : share;
-    return { opened: 1, fallen: 1, checked: eased(share, 0, 0.3), answered: between(own, 0.1, 1) };
-  }
-  return {
-    opened: eased(share, 0, 0.25),
-    fallen: between(share, 0.1, 0.5) ** 2,
-    checked: eased(share, 0.5, 0.75),
-    answered: between(share, 0.72, 1),
-  };
-}
+import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
+import { type Column, columnsOf, levelOf, ROWS_END, rowHeightOf } from './layout.ts';
+import { askedIn, shortNameOf, toneOf } from './stops.tsx';
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
-  const { plugins, failure } = facts;
-  const [left, right] = [width === WIDE ? 112 : 74, width - 5];
+  const { plugins, lanes, failure } = facts;
+  const [left, right] = [width === WIDE ? 146 : 70, width - 4];
   const columns = columnsOf(facts, left, right);
   const broken = plugins.findIndex(({ name }) => name === failure?.plugin);
-  const caller = plugins.findIndex(({ name }) => name === call?.callee);
-  const asked = columns.find(({ lane }) => lane.name === call?.input);
+  const called = columns.find(({ lane }) => lane.name === call?.input);
   const sourceOf = (lane: Lane | undefined): Spot => [
     columns.find((column) => column.lane === lane)?.x ?? left,
-    levelOf(lane ? depthOf(lane, facts) : Math.max(0, broken), facts) - STANDING,
+    levelOf(lane ? depthOf(lane, facts) : Math.max(0, broken), facts),
   ];
+  /** A plugin answers for the nodes that are still in, one after the other. */
+  const answered = (row: number, lane: Lane): number => {
+    if (row >= askedIn(facts)) return failure ? 0 : progress('Result');
+    const asked = lanes.filter((each) => depthOf(each, facts) >= row);
+    const place = Math.max(0, asked.indexOf(lane));
+    return between(arrival(time, row + 1) * asked.length, place, place + 1);
+  };
   return (
     <>
-      {columns.map((column, index) => (
-        <Trail key={index} {...column} facts={facts} time={time} />
+      {plugins.map((plugin, row) => (
+        <At key={plugin.name} spot={[left / 2 + 1, levelOf(row, facts)]}>
+          <Question
+            {...{ plugin, facts }}
+            width={left - 6}
+            isBusy={row < askedIn(facts) && Math.ceil(time) === row + 1}
+            failed={row === broken ? progress('Error') : 0}
+          />
+        </At>
       ))}
-      {plugins.map((plugin, depth) => (
-        <Shelf
-          key={plugin.name}
-          {...{ facts, plugin, columns, left, right }}
-          isBusy={depth < askedIn(facts) && Math.ceil(time) === depth + 1}
-          answered={(lane) => turnAt(depth, facts, time, lane).answered}
-          opened={turnAt(depth + 1, facts, time).opened}
-          failed={depth === broken ? progress('Error') : 0}
-        />
+      {columns.map((column) => (
+        <At key={column.x} spot={[column.x, 0]}>
+          <g data-node={column.lane.name}>
+            <Candidate
+              {...column}
+              ruledOut={column.lane.result === 'out' ? answered(depthOf(column.lane, facts), column.lane) : 0}
+            />
+            {plugins.map((plugin, row) => (
+              <At key={plugin.name} spot={[0, levelOf(row, facts)]}>
+                <Answer {...column} {...{ facts, plugin }} shown={answered(row, column.lane)} />
+              </At>
+            ))}
+            {column.lane.result === 'passes' && <Survivor {...column} shown={progress('Result')} />}
+          </g>
+        </At>
       ))}
-      <At spot={[left / 2, HEIGHT - 32]} scale={0.56}>
+      <At spot={[left / 2, HEIGHT - 29]} scale={0.54}>
         <Tower tone="scheduler" awake={1} />
         <At spot={[0, -66]}>
           <PodCopy />
@@ -74,10 +70,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       <Text x={left / 2} y={HEIGHT - 10} tone="scheduler">
         scheduler
       </Text>
-      {columns.map((column, index) => (
-        <FallingNode key={index} {...column} facts={facts} time={time} />
-      ))}
-      <At spot={[Math.min(width - 90, Math.max(left + 104, asked?.x ?? left)), levelOf(caller, facts) + 32]}>
+      <At spot={[Math.min(width - 114, Math.max(left + 104, called?.x ?? left)), ROWS_END + 20]}>
         <CallPill call={call} />
       </At>
       {countNodes(facts, 'passes') === 0 && (
@@ -93,81 +86,88 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   );
 }
 
-interface NodeProps extends Column {
-  readonly facts: Facts;
-  readonly time: number;
-}
+const nameIn = ({ lane, width }: Column): string =>
+  width < 44 ? lane.name.replace(/^node-/, '') : lane.name;
 
-/** The last shelf that the node has landed on, how far it has fallen from there, and the height of its middle. */
-function placeOf({ lane, facts, time }: NodeProps): { shelf: number; fall: number; y: number } {
-  const falls = Array.from(
-    { length: depthOf(lane, facts) },
-    (_, depth) => turnAt(depth + 1, facts, time).fallen,
-  );
-  const shelf = falls.filter((fall) => fall === 1).length;
-  const fall = falls[shelf] ?? 0;
-  return { shelf, fall, y: mix(levelOf(shelf, facts), levelOf(shelf + 1, facts), fall) - STANDING };
-}
-
-/** The way that a node has come. It leaves an outline wherever a plugin saw something on it. */
-function Trail(props: NodeProps): ComponentChildren {
-  const { lane, x, width, facts } = props;
-  const { shelf, fall, y } = placeOf(props);
-  const top = levelOf(0, facts) - STANDING;
+/** The node at the top of a column. */
+function Candidate({ ruledOut, ...column }: Column & { ruledOut: number }): ComponentChildren {
   return (
     <>
-      <At spot={[x, (top + y) / 2]}>
-        <Box width={width} height={y - top + MACHINE_HEIGHT} radius={7} fill="var(--glint)" />
+      <Text y={12} tone={ruledOut > 0 ? 'bad' : 'quiet'} width={column.width + 2} isBold>
+        {nameIn(column)}
+      </Text>
+      <At spot={[0, 48]} scale={Math.min(1, column.width / 66)}>
+        <g data-tone="quiet" transform={facing([-19, -19, 0])}>
+          <SmallNode />
+          {column.lane.traits.isCordoned && <Cordon at={[-3, -3, 0]} width={44} depth={44} />}
+        </g>
+        <At spot={[0, -14]}>
+          <PassOrFail isGood={false} shown={ruledOut} />
+        </At>
       </At>
-      {facts.plugins.slice(0, shelf + Math.ceil(fall)).map(({ name }, depth) => {
-        const trait = traitAt({ plugin: name, lane, facts, width, checked: 1 });
-        return (
-          trait && (
-            <At key={name} spot={[x, levelOf(depth, facts) - STANDING + 2]} opacity={0.75}>
-              <Box
-                tone="quiet"
-                width={width - 4}
-                height={32}
-                radius={7}
-                fill="none"
-                stroke="var(--solid)"
-                isDashed
-              />
-              {trait}
-            </At>
-          )
-        );
-      })}
     </>
   );
 }
 
-/** On each shelf, the node shows what that plugin looks at, and gets its answer. */
-function FallingNode(props: NodeProps): ComponentChildren {
-  const { lane, x, width, facts, time } = props;
-  const { shelf, fall, y } = placeOf(props);
-  const { checked, answered } = turnAt(shelf, facts, time, lane);
-  const plugin = facts.plugins[shelf];
-  const isStopped = lane.result === 'out' && shelf === depthOf(lane, facts);
-  const leaving = isStopped ? 0 : turnAt(shelf + 1, facts, time).opened;
-  const hasAnswer = lane.result !== 'none' && !plugin?.isSkipped;
-  const tone = answered === 0 ? 'quiet' : isStopped ? 'bad' : plugin ? 'quiet' : 'good';
+/** A node that has passed comes out below its column, where step 14's drawing has it. */
+function Survivor({ shown, ...column }: Column & { shown: number }): ComponentChildren {
+  const moved = eased(shown, 0, 0.8);
   return (
-    <g data-node={lane.name}>
-      {lane.count > 1 && (
-        <At spot={[x + 3, y - 4]}>
-          <Box tone="quiet" width={width} height={MACHINE_HEIGHT} radius={7} stroke="var(--solid)" />
-        </At>
-      )}
-      <At spot={[x, y]}>
-        <Machine name={width < 44 ? lane.name.replace(/^node-/, '') : lane.name} width={width} tone={tone}>
-          {(fall > 0 ? undefined : traitAt({ plugin: plugin?.name, lane, facts, width, checked })) ??
-            labelOn(lane, width)}
+    <>
+      <Wire
+        way={[
+          [0, ROWS_END + 5],
+          [0, ROWS_END + 36],
+        ]}
+        tone="good"
+        drawn={moved}
+        hasArrow
+      />
+      <At spot={[0, mix(ROWS_END + 30, HEIGHT - 30, moved)]} opacity={moved}>
+        <Machine name={nameIn(column)} width={column.width - 3} tone="good">
+          passed
         </Machine>
-        <At spot={[0, plugin ? STANDING + 4 : -STANDING - 5]} scale={hasAnswer ? 1 - leaving : 0}>
-          <PassOrFail isGood={!isStopped} shown={answered} />
-        </At>
+      </At>
+    </>
+  );
+}
+
+interface QuestionProps {
+  readonly plugin: Plugin;
+  readonly facts: Facts;
+  readonly width: number;
+  readonly isBusy: boolean;
+  readonly failed: number;
+}
+
+/** A plugin's name, and what it asks about each node. */
+function Question({ plugin, facts, width, isBusy, failed }: QuestionProps): ComponentChildren {
+  const height = rowHeightOf(facts) - 3;
+  const question = height > 30 && questionsOf(plugin, facts)[width > 100 ? 0 : 1];
+  const words = { color: isBusy ? 'var(--paper)' : 'var(--accent)', width: width - 2 };
+  return (
+    <g data-plugin={plugin.name} data-tone={failed > 0.3 ? 'bad' : toneOf(plugin)}>
+      <Box width={width} height={height} radius={6} fill={isBusy ? 'var(--accent)' : undefined} />
+      <Text {...words} y={question ? -8 : 0} lines={question ? 1 : 2} isBold>
+        {shortNameOf(plugin)}
+      </Text>
+      {question && (
+        <Text {...words} y={7}>
+          {question}
+        </Text>
+      )}
+      <At spot={[width / 2 - 8, -8]}>
+        <PassOrFail isGood={false} shown={eased(failed, 0.6, 1)} />
       </At>
     </g>
   );
+}
+
+function questionsOf({ name }: Plugin, { selects, requestMillis }: Facts): [wide?: string, narrow?: string] {
+  if (name === 'NodeUnschedulable') return ['Open to new Pods?'];
+  if (name === 'TaintToleration') return ['Open to this Pod?'];
+  if (name === 'NodeAffinity') return selects ? [`Labeled ${selects}?`, selects] : ['The right kind?'];
+  if (name !== 'NodeResourcesFit') return [];
+  const cpus = inCpus(requestMillis);
+  return requestMillis > 0 ? [`${cpus} left?`, cpus] : ['Enough left?'];
 }

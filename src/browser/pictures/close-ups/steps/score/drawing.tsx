@@ -1,21 +1,22 @@
-/** Step 14's drawing: the plugins at the top, a stack of bricks on each node, and the scheduler with the Pod. */
+/** Step 14's drawing: the scheduler with its plugins and the Pod, and a stack of bricks on each node. */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import { arrival, between, eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
-import { Text, widthOf } from '../../kit/text.tsx';
+import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
 import { Box, CallPill, PassOrFail, Reason, Station, Tower } from '../../kit/things.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
 import type { Facts, Plugin, ScoredNode } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
 const FLOOR = HEIGHT - 50;
-const PLUGINS = 24;
+const TOP = 20;
+/** The plugins are stacked above the scheduler from here, in the order of their bricks. */
+const FIRST_PLUGIN = 164;
 /** A stack has this much room. The scale only changes if one has more points than fit. */
-const ROOM = 180;
-/** The call that's playing hangs below its plugin. */
-const CALL = PLUGINS + 40;
+const ROOM = 225;
+const TOWER_SCALE = 0.75;
 const POINTS_THAT_FIT = 500;
 /** More bricks of one plugin than this are drawn as one. */
 const MOST_BRICKS = 4;
@@ -46,7 +47,7 @@ function bricksOf({ points }: ScoredNode, place: number, { plugins, nodes }: Fac
       const flown = eased(share, start, start + 0.5 + 0.4 / count);
       return {
         plugin,
-        label: count === weight ? `${each}` : `${weight} × ${each}`,
+        label: count === weight ? `+${each}` : `${weight} × ${each}`,
         bottom: top - size,
         size,
         flown,
@@ -55,10 +56,18 @@ function bricksOf({ points }: ScoredNode, place: number, { plugins, nodes }: Fac
   });
 }
 
-/** A brick names its plugin, if that fits. */
-function named(label: string, plugin: Plugin | undefined, width: number): string {
-  const both = `${plugin && stopNameOf(plugin)} ${label}`;
-  return widthOf(both) < width - 4 ? both : label;
+const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
+
+/** TaintToleration gives points for what a node doesn't have. */
+function reasonOf(plugin: Plugin | undefined, { isTainted }: ScoredNode): string {
+  if (plugin?.name === 'TaintToleration') return isTainted ? 'Taint OK' : 'No taint';
+  return plugin ? stopNameOf(plugin) : '';
+}
+
+/** A brick says what its points are for, if that fits on one line or two. */
+function named(points: string, reason: string, width: number, height: number): string {
+  const both = `${reason} ${points}`;
+  return widthOf(height > 2 * LINE_HEIGHT ? reason : both) < width - 4 ? both : points;
 }
 
 /** What sets a node apart. Once NodeResourcesFit has looked at it, that includes how much CPU would stay free. */
@@ -71,35 +80,42 @@ function traitOf({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, nodes, winner, failure, moreNodes } = facts;
-  const [left, right] = [width === WIDE ? 120 : 76, width - 8];
+  const [left, right] = [width === WIDE ? 128 : 84, width - 4];
   const scale = ROOM / Math.max(POINTS_THAT_FIT, ...nodes.map(({ total }) => total));
-  const pluginX = (index: number): number => slot(index, Math.max(1, plugins.length), left, right);
+  const pitch = Math.min(32, (FIRST_PLUGIN - TOP) / plugins.length);
+  const pluginAt = (index: number): Spot => [left / 2, FIRST_PLUGIN - index * pitch];
   const nodeX = (index: number): number => slot(index, Math.max(1, nodes.length), left, right);
   const brickWidth = Math.min(122, (right - left) / nodes.length - 12);
   const won = progress('Winner');
   const best = nodes.findIndex(({ name }) => name === winner);
   const peak: Spot = [nodeX(Math.max(0, best)), FLOOR - scale * (nodes[best]?.total ?? 0)];
-  const towerScale = width === WIDE ? 1 : 0.75;
   const tower: Spot = [left / 2, FLOOR + 4];
-  const roof: Spot = [tower[0], tower[1] - 66 * towerScale];
+  const roof: Spot = [tower[0], tower[1] - 66 * TOWER_SCALE];
 
   return (
     <>
-      <At spot={tower} scale={towerScale}>
+      <At spot={tower} scale={TOWER_SCALE}>
         <Tower tone="scheduler" awake={1 - won} />
       </At>
       <Text x={tower[0]} y={HEIGHT - 14} tone="scheduler">
         scheduler
       </Text>
+      <At spot={pluginAt(plugins.length - 0.15)} opacity={Math.min(1, plugins.length)}>
+        <Text tone="scheduler">{width === WIDE ? 'plugin × weight' : 'plugins'}</Text>
+      </At>
       {plugins.map((plugin, index) => (
-        <At key={plugin.name} spot={[pluginX(index), PLUGINS]}>
-          <Station
-            title={`${stopNameOf(plugin)} ×${plugin.weight}`}
-            tone={toneOf(plugin)}
-            width={Math.min(150, (right - left) / plugins.length - 6)}
-            height={34}
-            isBusy={Math.ceil(time) === index + 1}
-          />
+        <At key={plugin.name} spot={pluginAt(index)}>
+          <g data-tone={toneOf(plugin)}>
+            <Box
+              width={Math.min(104, left - 8)}
+              height={pitch - 4}
+              fill={fillOf(index)}
+              stroke={Math.ceil(time) === index + 1 ? 'var(--ink)' : undefined}
+            />
+            <Text color="var(--deep)" width={Math.min(104, left - 8)} isBold>
+              {`${stopNameOf(plugin)} ×${plugin.weight}`}
+            </Text>
+          </g>
         </At>
       ))}
       {nodes.map((node, index) => {
@@ -120,25 +136,18 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             {bricks.map(({ plugin, label, bottom, size, flown }) => (
               <At
                 key={bottom}
-                spot={thrown(
-                  [pluginX(plugin), PLUGINS + 16],
-                  [nodeX(index), FLOOR - scale * (bottom + size / 2)],
-                  flown,
-                )}
+                spot={thrown(pluginAt(plugin), [nodeX(index), FLOOR - scale * (bottom + size / 2)], flown)}
                 scale={flown > 0 ? mix(0.3, 1, flown) : 0}
               >
                 <g
                   data-tone={plugins[plugin]?.isReaders ? 'reader' : 'scheduler'}
                   data-plugin={plugins[plugin]?.name}
                 >
-                  <Box
-                    width={brickWidth}
-                    height={scale * size - 1.5}
-                    radius={4}
-                    fill={plugin % 2 ? 'var(--body-top)' : 'var(--body-front)'}
-                  />
+                  <Box width={brickWidth} height={scale * size - 1.5} radius={4} fill={fillOf(plugin)} />
                   {scale * size > 15 && (
-                    <Text color="var(--deep)">{named(label, plugins[plugin], brickWidth)}</Text>
+                    <Text color="var(--deep)" width={brickWidth} lines={2}>
+                      {named(label, reasonOf(plugins[plugin], node), brickWidth, scale * size)}
+                    </Text>
                   )}
                 </g>
               </At>
@@ -155,19 +164,17 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           </g>
         );
       })}
-      <At
-        spot={[Math.min(width - 68, pluginX(plugins.findIndex(({ name }) => name === call?.callee))), CALL]}
-      >
+      <At spot={[(left + right) / 2, TOP]}>
         <CallPill call={call} />
       </At>
-      {moreNodes > 0 && <Text x={left / 2} y={PLUGINS}>{`+${counted(moreNodes, 'node')}`}</Text>}
+      {moreNodes > 0 && <Text x={right - 4} y={10} anchor="end">{`+${counted(moreNodes, 'node')}`}</Text>}
       {nodes.length === 0 && winner !== undefined && (
         <At spot={[peak[0], FLOOR + 23]}>
           <Machine name={winner} width={140} tone={won > 0.9 ? 'good' : 'quiet'} />
         </At>
       )}
       {failure && (
-        <At spot={[width / 2, PLUGINS]}>
+        <At spot={[width / 2, TOP + 8]}>
           <Station title={failure.plugin ?? 'Filter'} tone="bad" width={220} />
           <At spot={[0, 135]} opacity={progress('Error')}>
             <Reason width={width - 16}>{failure.message}</Reason>

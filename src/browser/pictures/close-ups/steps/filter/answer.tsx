@@ -1,0 +1,74 @@
+/** One box of the checklist: what a plugin sees on a node, and whether the node passes. */
+import type { ComponentChildren } from 'preact';
+import { At } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { Box, PassOrFail } from '../../kit/things.tsx';
+import { inCpus } from '../scheduling/cpu.ts';
+import { depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
+import { type Column, rowHeightOf } from './layout.ts';
+import { lacksCpu } from './stops.tsx';
+
+interface Props extends Column {
+  readonly facts: Facts;
+  readonly plugin: Plugin;
+  /** How far the plugin has come with its answer, from 0 to 1. */
+  readonly shown: number;
+}
+
+/** In a narrower box, the tick goes above the words. */
+const ONE_LINE_FROM = 84;
+
+export function Answer({ facts, plugin, lane, width, shown }: Props): ComponentChildren {
+  const row = facts.plugins.indexOf(plugin);
+  const reached = lane.result === 'none' ? -1 : depthOf(lane, facts);
+  const answer = row > reached ? 'unasked' : row < reached ? 'yes' : 'no';
+  const size = { width, height: rowHeightOf(facts) - 3, radius: 6 };
+  const seen = seenBy(plugin, lane);
+  const isOneLine = width >= ONE_LINE_FROM;
+  return (
+    <g data-answer={answer}>
+      <At opacity={answer === 'unasked' ? 0.5 * (1 - shown) : 0.5}>
+        <Box {...size} fill="var(--card)" />
+      </At>
+      <At opacity={shown}>
+        {answer === 'unasked' || plugin.isSkipped ? (
+          <Text width={width} lines={2}>
+            {answer === 'unasked' ? 'not checked' : 'skipped'}
+          </Text>
+        ) : (
+          <>
+            <Box {...size} tone="bad" fill={answer === 'yes' ? 'var(--card)' : undefined} />
+            <At spot={isOneLine ? [13 - width / 2, 0] : [0, seen ? -8 : 0]} scale={isOneLine ? 0.8 : 0.62}>
+              <PassOrFail isGood={answer === 'yes'} shown={shown} />
+            </At>
+            {seen && (
+              <Text
+                {...(isOneLine
+                  ? { x: 25 - width / 2, anchor: 'start', width: width - 24 }
+                  : { y: 7, width: width + 2 })}
+                tone={answer === 'no' ? 'bad' : undefined}
+              >
+                {seen}
+              </Text>
+            )}
+          </>
+        )}
+      </At>
+    </g>
+  );
+}
+
+/** Undefined if the trace doesn't say what the plugin looks at, or if the lane's nodes differ in that. */
+function seenBy({ name }: Plugin, lane: Lane): string | undefined {
+  const { isCordoned, taint, labels, cpuMillis, takenMillis } = lane.traits;
+  if (name === 'NodeUnschedulable' && isCordoned !== undefined) return isCordoned ? 'cordoned' : 'open';
+  if (name === 'TaintToleration' && taint)
+    return { none: 'no taint', soft: 'soft taint', hard: 'tainted' }[taint];
+  if (name === 'NodeAffinity' && labels !== undefined) return labels || 'no label';
+  if (name !== 'NodeResourcesFit') return undefined;
+  // The free CPU would mislead if the node is short of something else.
+  if (lane.stoppedBy === name && !lacksCpu(lane))
+    return /^Insufficient (.+)/.exec(lane.reasons[0]?.text ?? '')?.[1] ?? 'full';
+  if (cpuMillis === undefined || takenMillis === undefined) return undefined;
+  return inCpus(Math.max(0, cpuMillis - takenMillis));
+}
