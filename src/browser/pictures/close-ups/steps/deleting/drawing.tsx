@@ -6,7 +6,8 @@ import { Document, Slip } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Station, Tag, Tower } from '../../kit/things.tsx';
+import { Box, Tag, Tower } from '../../kit/things.tsx';
+import { Containerd } from '../node/scenery.tsx';
 import { type Facts, secondsOf } from './facts.ts';
 import { Fuse } from './fuse.tsx';
 import { FLOOR, Processes, StopSignal, Weight } from './signals.tsx';
@@ -16,7 +17,7 @@ const POD = ['kubectl', 'kubectl', 'server', 'server', 'kubelet', 'kubelet'] as 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const x = width * 0.68;
   const kubelet = width * 0.145;
-  const containerd: Spot = [width * 0.385, 176];
+  const containerd: Spot = [width * 0.385, 162];
   const parts = { facts, progress, x };
   return (
     <>
@@ -29,7 +30,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         fill="var(--mid)"
         opacity=".5"
       />
-      <Containerd progress={progress} spot={containerd} kubelet={kubelet} />
+      <Runtime progress={progress} spot={containerd} kubelet={kubelet} />
       <StoredPod {...parts} x={kubelet} />
       <Processes {...parts} />
       <Weight {...parts} />
@@ -39,30 +40,29 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-interface ContainerdProps extends Pick<DrawingProps<Facts>, 'progress'> {
+interface RuntimeProps extends Pick<DrawingProps<Facts>, 'progress'> {
   readonly spot: Spot;
   readonly kubelet: number;
 }
 
-/** It's busy from the kubelet's call until the container has ended. */
-function Containerd({ progress, spot, kubelet }: ContainerdProps): ComponentChildren {
+/** containerd and the kubelet's call to it. Its gear turns when it sends a signal. */
+function Runtime({ progress, spot, kubelet }: RuntimeProps): ComponentChildren {
   const called = eased(progress('Hook'), 0.6, 1);
   const way: Spot[] = [
     [kubelet, 222],
     [spot[0], 222],
-    [spot[0], spot[1] + 18],
+    [spot[0], spot[1] + 38],
   ];
   return (
     <>
       <Wire way={way} tone="kubelet" drawn={called} hasArrow />
       <At spot={spot}>
-        <Station
-          title="containerd"
-          tone="runtime"
-          width={84}
-          height={30}
-          isBusy={called === 1 && progress('Remove') === 0}
-        />
+        <At spot={[0, 2]} scale={0.7}>
+          <Containerd turns={progress('Signal') + progress('Kill')} />
+        </At>
+        <Text y={26} tone="runtime">
+          containerd
+        </Text>
       </At>
     </>
   );

@@ -2,10 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Slip } from '../../../shapes/document.tsx';
-import type { DrawingProps } from '../../close-up.ts';
+import type { Tone } from '../../../shapes/tone.ts';
+import { type DrawingProps, HEIGHT } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tower } from '../../kit/things.tsx';
+import { Box, Tower } from '../../kit/things.tsx';
 import type { Facts, Snapshot } from './facts.ts';
 import { Machine, NodeRecord, RECORD_TOP } from './node.tsx';
 import { Stopwatch } from './stopwatch.tsx';
@@ -24,6 +25,9 @@ const timing: Readonly<Record<Snapshot['name'], { time: Part; write?: Part; reco
     Return: { time: [0, 0.5], record: [0.7, 1], machine: [0.3, 0.7] },
   };
 const BEATS_IN_A_MOVE = 2;
+/** Where the upper half ends. */
+const BORDER = 178;
+const TITLE_HEIGHT = 20;
 
 export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
   const { snapshots } = facts;
@@ -42,12 +46,12 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const tolerance = clamp(1 - (now - taintedAt) / Math.max(1, 1000 * tolerationSeconds));
   return (
     <>
-      <Text x={width / 2} y={13} tone="server" isBold>
+      <Half tone="server" width={width} from={0} to={BORDER}>
         What kubectl shows
-      </Text>
-      <Text x={width / 2} y={328} color="var(--ink)" isBold>
+      </Half>
+      <Half tone="kubelet" width={width} from={HEIGHT} to={BORDER + 6}>
         What really runs
-      </Text>
+      </Half>
       <At spot={[roof[0], 102]} scale={0.66}>
         <Tower tone="scheduler" awake={pulse(written)} />
       </At>
@@ -81,3 +85,27 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
     </>
   );
 }
+
+interface HalfProps {
+  readonly tone: Tone;
+  readonly width: number;
+  /** The edge that has the title bar, and the opposite edge. */
+  readonly from: number;
+  readonly to: number;
+  readonly children: string;
+}
+
+/** A panel behind the records or the machines. */
+const Half = ({ tone, width, from, to, children }: HalfProps): ComponentChildren => (
+  <g data-tone={tone}>
+    <At spot={[width / 2, (from + to) / 2]}>
+      <Box width={width - 2} height={Math.abs(to - from) - 2} fill="var(--wash)" stroke="var(--mid)" />
+    </At>
+    <At spot={[width / 2, from + (Math.sign(to - from) * TITLE_HEIGHT) / 2]}>
+      <Box width={width} height={TITLE_HEIGHT} radius={6} fill="var(--accent)" />
+      <Text color="var(--paper)" isBold>
+        {children}
+      </Text>
+    </At>
+  </g>
+);
