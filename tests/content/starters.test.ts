@@ -16,7 +16,7 @@ for (const file of placedThings().cells.keys())
       const text = withStarter(afterOthers, original, starter);
       expect(text).not.toBe(original);
       for (const { code } of starter.declarations) expect(text).toContain(code);
-      expect(await runText(text)).toMatchObject({ error: undefined, notes: [] });
+      expect(await runText(text)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
     });
 
 const score = 'function score() {\n  return 100;\n}';
@@ -24,6 +24,17 @@ const starter = parseStarter(`// Starter: Full marks\nexport ${score}\n`);
 const program = (own: string, weight = 1, end = 'run();'): string =>
   `import { run } from '#engine';\nconst weight = ${weight};\n// Yours\n${own}\n${end}`;
 const original = program('function score() {}');
+
+test('a starter brings its own constants, once', () => {
+  const own = parseStarter(`// Starter: Own\nconst MOST = 100;\nexport ${score}\n`);
+  const once = withStarter(original, original, own);
+  expect(once).toBe(program(score).replace('// Yours', 'const MOST = 100;\n// Yours'));
+  expect(withStarter(once, original, own)).toBe(once);
+});
+
+test('a starter with a statement that has no place in the program is refused', () => {
+  expect(() => parseStarter('// Starter: Loud\nconsole.log(1);')).toThrow('may only declare');
+});
 
 test.each([
   'function score({ a }) {\nconst b = "}"; // it\'s {\n\nreturn `\n)`;\n}',

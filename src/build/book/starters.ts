@@ -1,5 +1,7 @@
 /** Reads a program's starters. Those of `steps/score.ts` are `steps/score/starter-*`, in the order of their names. */
+
 import { globSync } from 'node:fs';
+import ts from 'typescript';
 import type { Starter } from '../../browser/widgets/cell/source.ts';
 import { readText } from './read-text.ts';
 
@@ -29,12 +31,36 @@ export function parseStarter(text: string): Starter {
   const title = /^\/\/ Starter: (.+)/.exec(text)?.[1];
   if (!title)
     throw new Error(`A starter's first line is "// Starter: TITLE", but this one has none:\n${text}`);
-  const exports = [
-    ...text.matchAll(/^(?:\/\/ (?!Starter: ).*\n)*export (?:async )?(?:function|const) (\w+)/gm),
-  ];
-  const declarations = exports.map(({ 1: name = '', index }, at) => {
-    const code = text.slice(index, exports[at + 1]?.index);
-    return { name, code: code.replace(/^export /m, '').trimEnd() };
-  });
+  const { statements } = ts.createSourceFile(
+    'starter.ts',
+    text.replace(/^.*/, ''),
+    ts.ScriptTarget.Latest,
+    true,
+  );
+  // Imports and `declare` only tell the type checker what the program has.
+  const own = statements.filter(
+    (each) => !ts.isImportDeclaration(each) && !has(each, ts.SyntaxKind.DeclareKeyword),
+  );
+  const declarations = own.map((statement) => ({
+    name: declaredName(statement, title),
+    code: statement
+      .getFullText()
+      .trim()
+      .replace(/^export /m, ''),
+    ...(!has(statement, ts.SyntaxKind.ExportKeyword) && { isHelper: true }),
+  }));
   return { title, declarations };
+}
+
+const has = (statement: ts.Statement, modifier: ts.SyntaxKind): boolean =>
+  ts.canHaveModifiers(statement) && (ts.getModifiers(statement) ?? []).some(({ kind }) => kind === modifier);
+
+function declaredName(statement: ts.Statement, title: string): string {
+  const name = ts.isVariableStatement(statement)
+    ? statement.declarationList.declarations[0]?.name
+    : ts.isFunctionDeclaration(statement) && statement.name;
+  if (name && ts.isIdentifier(name)) return name.text;
+  throw new Error(
+    `The starter "${title}" may only declare named functions and variables, but it has:\n${statement.getText()}`,
+  );
 }

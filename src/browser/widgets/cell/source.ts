@@ -40,7 +40,12 @@ export interface CellSource {
 /** Code to start from, such as "Pack tightly". Each declaration replaces the program's function, constant or YAML file of that name. */
 export interface Starter {
   readonly title: string;
-  readonly declarations: readonly { readonly name: string; readonly code: string }[];
+  readonly declarations: readonly {
+    readonly name: string;
+    readonly code: string;
+    /** The program doesn't have this one, so it's added above the others. */
+    readonly isHelper?: boolean;
+  }[];
   /** The picture's controls that it needs, such as `busyDay`. */
   readonly settings?: Settings | undefined;
 }

@@ -24,21 +24,29 @@ const importedNames = (text: string): string[] =>
 
 function replaceDeclarations(program: string, { declarations }: Starter): string | undefined {
   let { first: text, others } = splitFiles(program);
-  for (const { name, code } of declarations) {
+  for (const { name, code, isHelper } of declarations) {
     if (isYaml(name)) {
       if (!(name in others)) return undefined;
       others = { ...others, [name]: code };
       continue;
     }
-    const comments = code.startsWith('//') ? String.raw`(?://.*\n)*` : '';
-    const start = new RegExp(String.raw`^${comments}(?:async )?(?:function|const|let) ${name}\b`, 'm').exec(
-      text,
-    );
+    const start = startOf(text, name, code.startsWith('//'));
+    if (!start && isHelper) {
+      const next = startOf(text, declarations.find((each) => !each.isHelper)?.name, true);
+      if (!next) return undefined;
+      text = `${text.slice(0, next.index)}${code}\n${text.slice(next.index)}`;
+      continue;
+    }
     const end = start && endOfDeclaration(text, start.index + start[0].length);
     if (!end) return undefined;
     text = text.slice(0, start.index) + code + text.slice(end);
   }
   return joinFiles({ first: text, others });
+}
+
+function startOf(text: string, name: string | undefined, withComments: boolean): RegExpExecArray | null {
+  const comments = withComments ? String.raw`(?://.*\n)*` : '';
+  return new RegExp(String.raw`^${comments}(?:async )?(?:function|const|let) ${name}\b`, 'm').exec(text);
 }
 
 /** Comments, strings, escapes, brackets, and line breaks before a line that isn't indented. A parser would refuse half-typed code. */
