@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-latest, windows-latest]
         command:
           - npm test
           - npm run test:slow -- --shard=1/3
@@ -38,6 +38,13 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npx playwright install --with-deps chromium
+      # The runner's image has Firefox. WebKitGTK only exists for Linux.
+      - name: Install WebKit, and require all three browsers
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
+          echo REQUIRE_BROWSERS=1 >> "$GITHUB_ENV"
       - run: ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v7

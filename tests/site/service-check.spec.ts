@@ -35,7 +35,7 @@ test('a failure says what to do, the other checks go on, and the result can be c
   expect(report).toContain('on the fast path');
   expect(hasPassed).toBe(false);
   await page.getByRole('button', { name: 'Copy the result' }).click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(report);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
   expect(await violations(page)).toEqual([]);
   await standIn.close();
 });
