@@ -1,12 +1,14 @@
 /** Why the scheduler ruled out a node, in plain words. */
+
 import type { TraceEvent } from '#engine';
 import type { NodeRefusal } from '../../../engine/scheduler/trace-events.ts';
+import { insufficientResources } from '../../../explain/why/messages/refusals.ts';
 
 /** The words that follow "node-1" and "3 nodes". */
 type Forms = readonly [one: string, several: string];
 
 function formsOf({ plugin, reasons: [reason = ''] }: NodeRefusal): Forms {
-  const missing = /^Insufficient (.+)$/.exec(reason)?.[1];
+  const [missing] = insufficientResources([reason]);
   if (missing !== undefined) {
     const resource = missing === 'cpu' ? 'CPU' : missing;
     return [`doesn't have enough ${resource}`, `don't have enough ${resource}`];

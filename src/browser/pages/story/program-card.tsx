@@ -3,7 +3,6 @@ import { effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Call } from '../../../explain/questions/calls.ts';
-import type { CellError } from '../../../runtime/protocol.ts';
 import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { Card } from '../../widgets/cell/card.tsx';
@@ -39,9 +38,9 @@ class SwitchCell extends Cell {
     await super.write(text, reason);
   }
 
-  override get errors(): readonly (CellError & { readonly line: number })[] {
+  override get errors(): Cell['errors'] {
     return this.#page.telling.errors.value.flatMap(({ program, line, column = 1, message }) =>
-      program === this.#name && line ? { name: 'Error', message, line, column } : [],
+      program === this.#name && line ? { message, line, column } : [],
     );
   }
 

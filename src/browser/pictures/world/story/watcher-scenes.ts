@@ -1,6 +1,7 @@
 /** The camera and the labels of the scenes in which watchers get copies and write back. */
 
 import type { StoryNode } from '../../../../explain/story/story.ts';
+import { insufficientResources } from '../../../../explain/why/messages/refusals.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
@@ -110,12 +111,8 @@ export function owners(take: Take): Direction {
 function remarkOn({ refused, taint, cpu }: StoryNode, isOut: boolean): string {
   if (!isOut || !refused) return taint === 'PreferNoSchedule' ? taint : `${cpu} CPU${cpu === '1' ? '' : 's'}`;
   if (/taint/.test(refused.reason)) return taint ?? 'tainted';
-  return (
-    /Insufficient (\S+)/
-      .exec(refused.reason)?.[0]
-      .replace('Insufficient', 'too little')
-      .replace('cpu', 'CPU') ?? refused.plugin
-  );
+  const [missing] = insufficientResources(refused.reason.split(', '));
+  return missing ? `too little ${missing.replace('cpu', 'CPU')}` : refused.plugin;
 }
 
 export function schedule(take: Take): Direction {
