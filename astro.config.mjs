@@ -8,6 +8,7 @@ import { codeTheme } from './src/build/book/code-theme.ts';
 import { buildTargets } from './src/build/book/oldest-browsers.ts';
 import { isDraft, pages } from './src/build/book/pages.ts';
 import { thirdPartyNotices } from './src/build/book/third-party-notices.ts';
+import { drafts } from './src/build/integrations/drafts.ts';
 import { offline } from './src/build/integrations/offline.ts';
 import { playground } from './src/build/integrations/programs.ts';
 import { search } from './src/build/integrations/search.ts';
@@ -60,6 +61,7 @@ export default defineConfig({
   integrations: [
     mdx(),
     playground(),
+    drafts(),
     thirdPartyNotices(),
     ...(site ? [sitemap({ filter: isText })] : []),
     pages(),

@@ -2,7 +2,6 @@ import { defineCollection } from 'astro:content';
 import { glob } from 'astro/loaders';
 import { z } from 'astro/zod';
 import { openingFrontmatter } from './book/openings.ts';
-import { stepFrontmatter } from './book/steps.ts';
 
 /** A chapter's frontmatter. Which steps belong to it, the engine's list of steps says. */
 const chapter = z.strictObject({
@@ -22,8 +21,8 @@ export const collections = {
     loader: glob({ pattern: '*.mdx', base: 'content/chapters' }),
     schema: chapter,
   }),
+  // book/steps.ts checks a step's frontmatter.
   steps: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/steps' }),
-    schema: stepFrontmatter,
   }),
 };

@@ -8,7 +8,7 @@ import { mistakesIn } from './chapter-text.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';
 import { mistakesInHeadings } from './step-headings.ts';
-import { type BookStep, bookSteps } from './steps.ts';
+import { allowsDrafts, type BookStep, bookSteps } from './steps.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
 export interface Chapter {
@@ -27,7 +27,7 @@ export interface Chapter {
 export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
   const entries = await getCollection('chapters');
   const all = bookSteps();
-  refuseMistakes(all);
+  if (!allowsDrafts) refuseMistakes(all);
   return entries
     .map(({ id, data }) => ({
       slug: id,
@@ -41,15 +41,17 @@ export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
 export const phases = async (): Promise<Chapter[]> =>
   (await outline()).filter(({ steps }) => steps[0]?.part === 1);
 
+export function mistakesInFile(file: string): string[] {
+  const step = bookSteps().find((each) => each.file === file);
+  return [
+    ...mistakesIn(file, readText(file), existsSync),
+    ...(step ? [...step.mistakes, ...mistakesInHeadings(file, step.text)] : []),
+  ];
+}
+
 function refuseMistakes(all: readonly BookStep[]) {
   const chapters = readdirSync('content/chapters').map((name) => join('content/chapters', name));
-  const mistakes = [
-    ...chapters.flatMap((file) => mistakesIn(file, readText(file), existsSync)),
-    ...all.flatMap(({ file, text }) => [
-      ...mistakesIn(file, text, existsSync),
-      ...mistakesInHeadings(file, text),
-    ]),
-  ];
+  const mistakes = [...chapters, ...all.map(({ file }) => file)].flatMap(mistakesInFile);
   const wrong = stepTitles.find(({ number }, at) => all[at]?.number !== number);
   if (wrong || all.length !== stepTitles.length)
     mistakes.push(

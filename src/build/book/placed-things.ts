@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type PlacedCell as CellInText, cellsIn } from './placed-cells.ts';
 import { sectionsOf } from './sections.ts';
-import { bookSteps } from './steps.ts';
+import { allowsDrafts, bookSteps } from './steps.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
 export interface PlacedCell extends CellInText {
@@ -31,7 +31,7 @@ export const placedThings = untilFilesChange((): PlacedThings => {
     const slug = basename(name, '.mdx');
     const steps = all.filter(({ path }) => path.startsWith(`${slug}/`));
     for (const { name: section, title, path, text } of sectionsOf({ slug, title: slug, steps })) {
-      for (const cell of cellsIn(text)) cells.set(cell.file, { ...cell, section: title, path });
+      for (const cell of cellsInDraft(text)) cells.set(cell.file, { ...cell, section: title, path });
       for (const [, id] of text.matchAll(/<Claim id="([^"]+)"/g)) claims.add(`${section}/${id}`);
       for (const [, id = ''] of text.matchAll(/<(?:Belief|TrueOrFalse) id="([^"]+)"/g))
         if (!beliefs.has(id)) beliefs.set(id, `${path}#${id}`);
@@ -39,6 +39,16 @@ export const placedThings = untilFilesChange((): PlacedThings => {
   }
   return { cells, claims, beliefs };
 });
+
+function cellsInDraft(text: string): readonly CellInText[] {
+  try {
+    return cellsIn(text);
+  } catch (error) {
+    // A draft's own page shows its syntax error.
+    if (allowsDrafts) return [];
+    throw error;
+  }
+}
 
 /** The page with the programs that saved work and permalinks know as mysteries. */
 export const MYSTERY_PROGRAMS = 'mysteries/programs/';

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { z } from 'astro/zod';
-import { parse } from 'yaml';
+import { parse, parseDocument } from 'yaml';
 import { type StepTitle, stepTitles } from '../../explain/step-titles.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
@@ -14,6 +14,8 @@ export const stepFrontmatter = z.strictObject({
   question: z.string().regex(/\?$/).max(60),
   /** The answer in one line, for the epilogue. */
   answer: z.string().regex(/\.$/).max(80),
+  /** Follows the answer at the end of the step, and says what the Pod still lacks. */
+  afterward: z.string().min(1).optional(),
   /** Its line in a table of contents. */
   contents: z.string().regex(/[?.]$/).max(100),
   /** What happens next: the link to the step after it. */
@@ -38,7 +40,12 @@ export interface BookStep extends StepTitle, Omit<z.infer<typeof stepFrontmatter
   readonly text: string;
   /** What people search for when they need this step. */
   readonly searches: readonly string[];
+  /** What's wrong with its frontmatter. Only a draft in `npm run dev` can have any. */
+  readonly mistakes: readonly string[];
 }
+
+/** In `npm run dev`, an unfinished text gets warnings on its own page. Anywhere else, it's an error. */
+export const allowsDrafts = import.meta.env?.MODE === 'development';
 
 const folder = 'content/steps';
 const searchesFile = 'content/searches.yaml';
@@ -68,13 +75,13 @@ function stepIn(
   searches: Readonly<Record<string, readonly string[]>>,
 ): BookStep {
   const text = readText(file);
-  const { success, data, error } = stepFrontmatter.safeParse(
-    parse(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? ''),
-  );
-  if (!success) throw new Error(`${file}: ${z.prettifyError(error)}`);
-  const info = stepTitles[data.number - 1] as StepTitle;
-  if (info.part === 1 && !data.moment) throw new Error(`${file}: a step of part one needs a moment`);
   const name = basename(file, '.mdx');
+  const written = parseDocument(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? '').toJS();
+  const { data = draftFrontmatter(name, written), error } = stepFrontmatter.safeParse(written);
+  const info = stepTitles[data.number - 1] ?? { ...(stepTitles.at(-1) as StepTitle), title: name };
+  const mistakes = error?.issues.map(({ path, message }) => `${file}: ${path.join('.')}: ${message}`) ?? [];
+  if (info.part === 1 && !data.moment) mistakes.push(`${file}: a step of part one needs a moment`);
+  if (mistakes.length > 0 && !allowsDrafts) throw new Error(mistakes.join('\n'));
   const chapter = chapters.find((slug) => slug.endsWith(`-${info.phase}`));
   return {
     ...info,
@@ -84,5 +91,11 @@ function stepIn(
     path: `${chapter}/${name}/`,
     text,
     searches: searches[name] ?? [],
+    mistakes,
   };
+}
+
+function draftFrontmatter(name: string, written: object | null): z.infer<typeof stepFrontmatter> {
+  const given = Object.fromEntries(Object.entries(written ?? {}).filter(([, value]) => value !== null));
+  return { number: stepTitles.length + 1, question: name, answer: '', contents: name, next: '', ...given };
 }
