@@ -44,6 +44,10 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   runc: [...ground, 'linux'],
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
   history: ground,
+  // Reads what `kubectl get -o yaml` printed on a real cluster.
+  export: ['api', 'plugin-api'],
+  // Runs the scheduler without the other components.
+  comparison: [...ground, 'plugin-api', 'export', 'scheduler'],
   // Puts the components together.
   cluster: [
     ...ground,
@@ -65,6 +69,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
       'runc',
     ],
     'history',
+    'comparison',
   ],
   'index.ts': [
     ...ground,
@@ -77,6 +82,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
       'kubectl',
       'containerd',
       'runc',
+      'comparison',
       'cluster',
     ],
   ],

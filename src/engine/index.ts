@@ -25,6 +25,7 @@ export type { PodVersion, PodVersions } from './apiserver/storage/pod-versions.t
 export type { StoredValue } from './apiserver/storage/stored-value.ts';
 export type { OutstandingCall } from './cluster/cluster.ts';
 export { Cluster } from './cluster/cluster.ts';
+export { compareSchedulers } from './cluster/compare-schedulers.ts';
 export type { Fault } from './cluster/faults.ts';
 export type { Host } from './cluster/host.ts';
 export { host } from './cluster/host.ts';
@@ -35,6 +36,13 @@ export type { PromptAnswer, PromptRequest } from './cluster/prompt.ts';
 export type { LoggedRequest, RequestFilter, RequestLog } from './cluster/request-log.ts';
 export type { Actor, EventData, EventKind, TraceEvent } from './cluster/trace-events.ts';
 export type { ReceivedEvent, WatchLog } from './cluster/watch-log.ts';
+export type {
+  ComparedDay,
+  Comparison,
+  ComparisonOptions,
+  DayFigures,
+  DayOutcome,
+} from './comparison/comparison.ts';
 export type { Layer, Layers } from './containerd/images/layers.ts';
 export type { Pulls, RegistryRequest } from './containerd/images/pulls.ts';
 export type {

@@ -55,9 +55,10 @@ export async function runCell(
   if (needsNode({ [file]: readFileSync(path, 'utf8') })) return runServer(path);
   const shown: string[] = [];
   let cluster: Cluster | undefined;
+  let trace: Cluster['trace'] | undefined;
   const { log } = console;
   const notes: string[] = [];
-  const { clusterCreated, files, output, note, readerError } = host;
+  const { clusterCreated, traceCreated, files, output, note, readerError } = host;
   host.files = yamlFilesOf(yaml);
   const readerErrors: Error[] = [];
   host.readerError = (_name, thrown) => void readerErrors.push(thrown as Error);
@@ -67,6 +68,10 @@ export async function runCell(
   host.clusterCreated = (created) => {
     clusterCreated(created);
     cluster = created;
+    trace = created.trace;
+  };
+  host.traceCreated = (created) => {
+    trace = created;
   };
   let error: Error | undefined;
   try {
@@ -76,12 +81,12 @@ export async function runCell(
     error = thrown as Error;
   } finally {
     console.log = log;
-    Object.assign(host, { clusterCreated, files, output, note, readerError });
+    Object.assign(host, { clusterCreated, traceCreated, files, output, note, readerError });
   }
-  const events = cluster?.trace.events ?? [];
+  const events = trace?.events ?? [];
   const refused = events.find((event) => !receivedMessage({ type: 'trace', events: [event] }));
   if (refused) throw new Error(`${file}: a page refuses this event: ${JSON.stringify(refused)}`);
-  return { shown, notes, events, untraced: cluster?.trace.untraced ?? [], cluster, error, readerErrors };
+  return { shown, notes, events, untraced: trace?.untraced ?? [], cluster, error, readerErrors };
 }
 
 export async function runText(text: string): Promise<CellRun> {

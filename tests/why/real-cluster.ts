@@ -7,9 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { authorityIn, clientCertificate } from '../../src/cli/server/certificates.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../src/engine/api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../src/engine/api/object.ts';
+import { readKinds } from '../../src/engine/export/fields.ts';
 import { bindCompleted, selectedNode } from '../../src/engine/plugin-api/scheduling/persistent-volumes.ts';
 import { conditionOf } from '../../src/explain/questions/pod-state.ts';
-import { readKinds } from '../../src/explain/why/read/fields.ts';
 import type { RunningApiServer } from '../interop/real-api-server.ts';
 
 /** These would change the objects, or wait for controllers that aren't running. */

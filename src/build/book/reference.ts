@@ -29,6 +29,7 @@ const groups: readonly Group[] = [
       'cluster/options.ts',
       'cluster/node-options.ts',
       'cluster/program-files.ts',
+      'sim/file-error.ts',
       'cluster/prompt.ts',
       'display/',
       'etcd/',
@@ -95,6 +96,12 @@ const groups: readonly Group[] = [
       'Handle',
       'Decision',
     ],
+  },
+  {
+    title: 'Compare schedulers',
+    about: 'Try a plugin or a configuration on 30 busy days, next to the default scheduler.',
+    files: ['cluster/compare-schedulers.ts', 'comparison/'],
+    first: ['compareSchedulers', 'ComparisonOptions', 'Comparison'],
   },
   {
     title: 'Nodes and Pods in plugins',

@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import type { Resource } from '../../engine/export/fields.ts';
 import { printable } from '../../explain/why/answer-text.ts';
 import type { ClusterExport } from '../../explain/why/cluster-export.ts';
-import type { Resource } from '../../explain/why/read/fields.ts';
 import { readExport } from '../../explain/why/read/read-export.ts';
 import { UserError } from '../user-error.ts';
 

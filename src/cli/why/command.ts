@@ -1,12 +1,12 @@
 /** `one-pod why`: explains why a Pod in the user's own cluster is pending. */
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { InputError } from '../../engine/export/shape.ts';
 import { Analysis, type ListedPod } from '../../explain/why/analysis.ts';
 import { answerText, plain, wrapped } from '../../explain/why/answer-text.ts';
 import { ClusterExport } from '../../explain/why/cluster-export.ts';
 import { limits } from '../../explain/why/limits.ts';
 import { readFile } from '../../explain/why/read/read-export.ts';
-import { InputError } from '../../explain/why/read/shape.ts';
 import { count, series } from '../../explain/words.ts';
 import { surroundings } from '../surroundings.ts';
 import { UsageError, UserError } from '../user-error.ts';

@@ -2,6 +2,7 @@ import type { View } from '../display/display.ts';
 import { host as engineHost } from '../sim/host.ts';
 import type { HttpAnswer, HttpRequest } from '../sim/http.ts';
 import type { Micros } from '../sim/time.ts';
+import type { Trace } from '../trace/trace.ts';
 import type { Cluster } from './cluster.ts';
 import type { ClusterOptions } from './options.ts';
 
@@ -21,6 +22,10 @@ export interface Host {
   simulation?: { readonly now: number } | undefined;
   /** Called for each new Cluster. The textbook's web page shows the newest cluster. */
   clusterCreated(cluster: Cluster, options?: ClusterOptions): void;
+  /** Called with a trace that isn't a cluster's, such as that of `compareSchedulers`. */
+  traceCreated?(trace: Trace): void;
+  /** Awaited when a long job has a result that's worth showing, such as another day of `compareSchedulers`. */
+  checkpoint?(): Promise<void>;
   /** Called before a custom hook or plugin runs, so that the host can name the culprit if the code hangs. */
   entering(name: string): void;
   /**

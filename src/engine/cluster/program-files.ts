@@ -11,18 +11,7 @@ interface Disk {
 
 declare const process: { readonly argv: readonly string[]; getBuiltinModule(name: string): unknown };
 
-/** An error on a line of a YAML file. The page marks that line, which counts from 1. */
-export class FileError extends Error {
-  override readonly name = 'FileError';
-  readonly file: string;
-  readonly line: number;
-
-  constructor(file: string, line: number, message: string) {
-    super(message);
-    this.file = file;
-    this.line = line;
-  }
-}
+export { FileError } from '../sim/file-error.ts';
 
 /**
  * Returns the text of a YAML file next to the program: `readFile('pod.yaml')`. In the book, those are the card's other

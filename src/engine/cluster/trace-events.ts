@@ -2,6 +2,7 @@
 
 import type { ApiServerEvents } from '../apiserver/trace-events.ts';
 import type { CniEvents } from '../cni/trace-events.ts';
+import type { ComparisonEvents } from '../comparison/trace-events.ts';
 import type { ContainerdEvents } from '../containerd/trace-events.ts';
 import type { ControllerEvents } from '../controllers/own/trace-events.ts';
 import type { EtcdEvents } from '../etcd/trace-events.ts';
@@ -20,6 +21,7 @@ declare module '../trace/events.ts' {
       ApiServerEvents,
       EtcdEvents,
       SchedulerEvents,
+      ComparisonEvents,
       ControllerEvents,
       KubeletEvents,
       ContainerdEvents,

@@ -40,6 +40,8 @@ export const host = {
   output: (_view: unknown, text: string): void => console.log(text),
   note: (text: string): void => console.warn(text),
   clusterCreated: (_cluster: unknown, _options?: unknown): void => {},
+  traceCreated: (_trace: unknown): void => {},
+  checkpoint: async (): Promise<void> => {},
   entering: (_name: string): void => {},
   readerError: ignoreReaderError,
   clockMoved: (_now: number): void => {},

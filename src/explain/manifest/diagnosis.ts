@@ -1,12 +1,13 @@
 /** Asks `why` about a Pod on our own cluster, and finds the cause's lines in the manifest. */
+
 import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
+import { readKinds } from '../../engine/export/fields.ts';
 import { Analysis } from '../why/analysis.ts';
 import { type Cause, cause, withClue } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';
 import { ClusterExport } from '../why/cluster-export.ts';
 import { clueOfRejection, isFromAdmission } from '../why/messages/clues.ts';
-import { readKinds } from '../why/read/fields.ts';
 import { type Place, pathOf, valueAt } from './lines.ts';
 import type { Mismatch } from './mismatch.ts';
 import { referencesOf } from './references.ts';

@@ -1,6 +1,7 @@
 /** A new cluster with the manifest on it. It records how each workload's fleet changes. */
 import { Cluster, type KubeObject, type Pod } from '#engine';
 import type { Event } from '../../engine/api/generated/core-v1.ts';
+import { readKinds } from '../../engine/export/fields.ts';
 import { applyValid } from '../manifest/apply.ts';
 import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../manifest/diagnosis.ts';
 import { prepare } from '../manifest/fit.ts';
@@ -9,7 +10,6 @@ import { type Fleet, type FleetPod, FleetWatch, workloadKey } from '../questions
 import { stateOf } from '../questions/pod-state.ts';
 import type { Cause } from '../why/causes/cause.ts';
 import { clueIn } from '../why/messages/clues.ts';
-import { readKinds } from '../why/read/fields.ts';
 import type { Plan, Subject } from './plan.ts';
 import { UnluckyNode } from './unlucky-node.ts';
 

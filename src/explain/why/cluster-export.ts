@@ -1,4 +1,4 @@
-/** What's known about a reader's cluster: the objects from their files, cut down to the fields in read/fields.ts. */
+/** What's known about a reader's cluster: the objects from their files, cut down to the fields in `readKinds`. */
 
 import type {
   Event,
@@ -11,10 +11,10 @@ import { type DeepReadonly, isJsonObject, type KubeObject, objectKey } from '../
 import type { PodDisruptionBudget } from '../../engine/api/types/policy-v1.ts';
 import type { PriorityClass } from '../../engine/api/types/scheduling-v1.ts';
 import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
+import { setDefaults } from '../../engine/export/defaults.ts';
+import { type Kinds, type Resource, readKinds } from '../../engine/export/fields.ts';
+import { FieldError, InputError, pick } from '../../engine/export/shape.ts';
 import { type ReadConfiguration, readConfiguration } from './read/configuration.ts';
-import { setDefaults } from './read/defaults.ts';
-import { type Resource, readKinds } from './read/fields.ts';
-import { FieldError, InputError, pick } from './read/shape.ts';
 
 interface Types {
   pods: Pod;
@@ -29,6 +29,7 @@ interface Types {
 export type Stored<R extends Resource> = DeepReadonly<R extends keyof Types ? Types[R] : KubeObject>;
 
 export class ClusterExport {
+  readonly kinds: Kinds = readKinds;
   configuration: ReadConfiguration | undefined;
   /** Whether a List ended before its last line. */
   isCutOff = false;

@@ -1,6 +1,7 @@
 /** The book's scheduler on a reader's cluster. It looks for nodes, but it doesn't bind or evict anything. */
 import { ApiClient } from '../../engine/api/client/client.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../engine/api/object.ts';
+import { readKinds } from '../../engine/export/fields.ts';
 import { CycleState, type Handle, NodeToStatus } from '../../engine/plugin-api/scheduling/framework.ts';
 import { type NodeInfo, type PodInfo, podInfoOf } from '../../engine/plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
@@ -21,7 +22,6 @@ import type { ClusterExport, Stored } from './cluster-export.ts';
 import { groupBy } from './group-by.ts';
 import { hasFinished, priorityOf, schedulerNameOf } from './pods.ts';
 import { defaultProfile } from './read/configuration.ts';
-import { readKinds } from './read/fields.ts';
 
 /** The result of PreFilter and Filter. */
 export interface Attempt {

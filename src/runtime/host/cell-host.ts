@@ -65,6 +65,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
     clusters.push(cluster);
     trace.follow(cluster.trace);
   };
+  host.traceCreated = (created) => trace.follow(created);
   host.readerError = readerErrors(output, locate);
   const entering = announceEntering(post, options.now, () => trace.flushIfOld());
   host.entering = entering.enter;

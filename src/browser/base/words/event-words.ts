@@ -230,6 +230,12 @@ export function describe(event: TraceEvent): string {
       return `From now on, ${faultWords(data)}`;
     case 'fault.ended':
       return `Fixed: ${faultWords(data)}`;
+    case 'comparison.started':
+      return 'Two schedulers get the same nodes and Pods';
+    case 'comparison.day':
+      return 'Both schedulers finish a day';
+    case 'comparison.ended':
+      return 'The comparison is over';
     case 'program.noted':
       return data.message;
   }

@@ -1,10 +1,11 @@
 /** What the page can ask its worker. The reader's cluster only exists here, in memory. */
+
+import { InputError } from '../../../engine/export/shape.ts';
 import { Analysis, type ListedPod } from '../../../explain/why/analysis.ts';
 import type { Answer } from '../../../explain/why/answer.ts';
 import { ClusterExport } from '../../../explain/why/cluster-export.ts';
 import { FILE_MEGABYTES_MAX } from '../../../explain/why/limits.ts';
 import { readFile } from '../../../explain/why/read/read-export.ts';
-import { InputError } from '../../../explain/why/read/shape.ts';
 import { exampleCluster } from './example.ts';
 
 export interface Overview {

@@ -1,6 +1,7 @@
 /** Splits JSON into the items of its Lists. A large cluster's export is longer than a JavaScript string can be. */
+
+import { InputError } from '../../../engine/export/shape.ts';
 import type { ClusterExport } from '../cluster-export.ts';
-import { InputError } from './shape.ts';
 
 const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [34, 92, 91, 93, 123, 125];
 /** A List's items are inside an object and an array. */

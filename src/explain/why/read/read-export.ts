@@ -1,11 +1,12 @@
 /** Reads what kubectl printed, piece by piece: YAML, JSON or the output of `kubectl describe`. */
+
+import { InputError } from '../../../engine/export/shape.ts';
+import { YamlObjects } from '../../../engine/export/yaml-objects.ts';
 import { ClusterExport } from '../cluster-export.ts';
 import { DescribedObjects } from './described-objects.ts';
 import { JsonObjects } from './json-objects.ts';
 import { cleanLine, insideFences, isNoise } from './pasted-text.ts';
-import { InputError } from './shape.ts';
 import { unwrapYaml } from './wrapped-lines.ts';
-import { YamlObjects } from './yaml-objects.ts';
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
@@ -20,8 +21,7 @@ const HEAD_LENGTH = 100_000;
 const LINE_LENGTH_MAX = 4_000_000;
 
 /** Throws an InputError if the text isn't in any of the formats. */
-export async function readExport(chunks: Chunks): Promise<ClusterExport> {
-  const cluster = new ClusterExport();
+export async function readExport(chunks: Chunks, cluster = new ClusterExport()): Promise<ClusterExport> {
   let head = '';
   let reader: Reader | undefined;
   for await (const text of decoded(chunks)) {

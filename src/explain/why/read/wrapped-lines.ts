@@ -1,6 +1,7 @@
 /** Joins lines that were wrapped. A terminal breaks them at a fixed column, and an editor breaks them between words. */
+
+import { indentOf } from '../../../engine/export/kubectl-yaml.ts';
 import { isEventRow } from './event-rows.ts';
-import { indentOf } from './kubectl-yaml.ts';
 
 /** Shorter lines weren't wrapped. */
 const WIDTH_MIN = 40;

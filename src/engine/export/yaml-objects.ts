@@ -1,8 +1,14 @@
 /** Splits YAML into documents, and a large List into its items, so that only one object is parsed at a time. */
-import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
-import type { ClusterExport } from '../cluster-export.ts';
+import { readYaml } from '../api/go-yaml/read-yaml.ts';
+import type { Kinds } from './fields.ts';
 import { indentOf, isDash, isEmpty, readKubectlYaml } from './kubectl-yaml.ts';
 import { InputError } from './shape.ts';
+
+/** Takes the objects of a file, each with the line that it starts on. */
+export interface ObjectSink {
+  readonly kinds: Kinds;
+  add(value: unknown, itemKind?: string, line?: number): void;
+}
 
 interface Part {
   readonly firstLine: number;
@@ -10,7 +16,7 @@ interface Part {
 }
 
 export class YamlObjects {
-  readonly #cluster: ClusterExport;
+  readonly #cluster: ObjectSink;
   readonly #isLarge: boolean;
   #lineNumber = 0;
   #document: Part | undefined;
@@ -20,7 +26,7 @@ export class YamlObjects {
   #itemIndent: number | undefined;
 
   /** @param isLarge if not, the full parser gets whole documents, and so it finds every mistake */
-  constructor(cluster: ClusterExport, isLarge: boolean) {
+  constructor(cluster: ObjectSink, isLarge: boolean) {
     this.#cluster = cluster;
     this.#isLarge = isLarge;
   }
@@ -36,7 +42,7 @@ export class YamlObjects {
 
   end(): void {
     this.#endItem();
-    if (this.#document) this.#cluster.add(this.#parse(this.#document));
+    if (this.#document) this.#cluster.add(this.#parse(this.#document), undefined, this.#document.firstLine);
     this.#document = undefined;
     this.#firstKey = undefined;
   }
@@ -66,12 +72,12 @@ export class YamlObjects {
   }
 
   #endItem(): void {
-    if (this.#item) this.#cluster.add(this.#parse(this.#item));
+    if (this.#item) this.#cluster.add(this.#parse(this.#item), undefined, this.#item.firstLine);
     this.#item = undefined;
   }
 
   #parse({ lines, firstLine }: Part): unknown {
-    const quick = this.#isLarge ? readKubectlYaml(lines) : undefined;
+    const quick = this.#isLarge ? readKubectlYaml(lines, this.#cluster.kinds) : undefined;
     // The copy has strings of its own. Slices would keep the whole file in memory.
     if (quick) return JSON.parse(JSON.stringify(quick));
     try {

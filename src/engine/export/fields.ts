@@ -2,16 +2,16 @@
  * Every field that's read from a reader's file. Environment variables, commands, arguments and nearly all annotations
  * aren't listed, because they can contain secrets. Neither are other kinds, such as Secrets.
  */
-import { bindCompleted, selectedNode } from '../../../engine/plugin-api/scheduling/persistent-volumes.ts';
-import { classAnnotation } from '../../../engine/plugin-api/scheduling/volume-claims.ts';
+import { bindCompleted, selectedNode } from '../plugin-api/scheduling/persistent-volumes.ts';
+import { classAnnotation } from '../plugin-api/scheduling/volume-claims.ts';
 import type { Fields, Shape } from './shape.ts';
 
-const texts = (...names: string[]): Fields => Object.fromEntries(names.map((name) => [name, 'text']));
+export const texts = (...names: string[]): Fields => Object.fromEntries(names.map((name) => [name, 'text']));
 
 const labels: Shape = { '*': 'text' };
 const quantities: Shape = { '*': 'quantity' };
-const requirements: Shape = [{ ...texts('key', 'operator'), values: ['text'] }];
-const labelSelector: Shape = { matchLabels: labels, matchExpressions: requirements };
+export const requirements: Shape = [{ ...texts('key', 'operator'), values: ['text'] }];
+export const labelSelector: Shape = { matchLabels: labels, matchExpressions: requirements };
 const nodeSelector: Shape = {
   nodeSelectorTerms: [{ matchExpressions: requirements, matchFields: requirements }],
 };
@@ -200,6 +200,9 @@ const kinds = {
 } satisfies Record<string, [string, Fields]>;
 
 export type Resource = keyof typeof kinds;
+
+/** The fields to read, by kind. */
+export type Kinds = ReadonlyMap<string, { readonly fields: Fields }>;
 
 export const readKinds: ReadonlyMap<string, { readonly resource: Resource; readonly fields: Fields }> =
   new Map(

@@ -1,8 +1,8 @@
 /** Fills in what the API server would have, since a file can be shortened or written by hand. */
 
-import type { Event, Node, ObjectReference, Pod } from '../../../engine/api/generated/core-v1.ts';
-import { type KubeObject, objectKey } from '../../../engine/api/object.ts';
-import type { StorageClass } from '../../../engine/api/types/storage-v1.ts';
+import type { Event, Node, ObjectReference, Pod } from '../api/generated/core-v1.ts';
+import { type KubeObject, objectKey } from '../api/object.ts';
+import type { StorageClass } from '../api/types/storage-v1.ts';
 
 const namespaced = ['Pod', 'PersistentVolumeClaim', 'PodDisruptionBudget', 'Service', 'Event'];
 

@@ -1,7 +1,7 @@
 /** Copies the fields of an object that a shape lists, and checks their types. */
 
-import { isJsonObject } from '../../../engine/api/object.ts';
-import { isQuantity } from '../../../engine/api/quantities.ts';
+import { isJsonObject } from '../api/object.ts';
+import { isQuantity } from '../api/quantities.ts';
 
 /** A kind of value, a list of one shape, or an object's fields. The field `*` stands for any key. */
 export type Shape = 'text' | 'number' | 'boolean' | 'quantity' | readonly [Shape] | Fields;

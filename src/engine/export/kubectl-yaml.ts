@@ -2,9 +2,9 @@
  * A shortcut for YAML in the block style that kubectl prints. It skips the fields that aren't needed by their
  * indentation, and leaves anything unusual to `readYaml`: docs/decisions/094-reading-a-cluster-export.md.
  */
-import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
-import { scalarValue } from '../../../engine/api/go-yaml/scalars.ts';
-import { readKinds } from './fields.ts';
+import { readYaml } from '../api/go-yaml/read-yaml.ts';
+import { scalarValue } from '../api/go-yaml/scalars.ts';
+import { type Kinds, readKinds } from './fields.ts';
 import { type Fields, isList, type Shape, shapeOfField } from './shape.ts';
 
 const SPACE = 32;
@@ -24,10 +24,10 @@ export const isEmpty = (line: string, indent: number): boolean =>
   indent === line.length || line[indent] === '#';
 
 /** The needed fields of the object in these lines, or undefined if it takes a full parser to tell. */
-export function readKubectlYaml(lines: readonly string[]): unknown {
+export function readKubectlYaml(lines: readonly string[], kinds: Kinds = readKinds): unknown {
   const indent = indentOf(lines[0] ?? '');
   const start = `${' '.repeat(indent)}kind: `;
-  const kind = readKinds.get(lines.find((line) => line.startsWith(start))?.slice(start.length) ?? '');
+  const kind = kinds.get(lines.find((line) => line.startsWith(start))?.slice(start.length) ?? '');
   if (!kind) return undefined;
   try {
     return new Block(lines).map(0, lines.length, indent, kind.fields);

@@ -1,0 +1,16 @@
+/** The entry to a comparison of two schedulers. The folder `comparison` loads on demand. */
+
+import type { Comparison, ComparisonOptions } from '../comparison/comparison.ts';
+import type { Displayable } from '../display/display.ts';
+import { checkOptions } from './check-options.ts';
+
+/**
+ * Tells you whether a scheduling rule is better than the default scheduler, or was only lucky:
+ * `display(await compareSchedulers({ cluster: readFile('cluster.yaml'), scheduler: { plugins } }))`.
+ * On each of 30 days, both schedulers get the same Pods and nodes, in a new order. A plugin's factory is called again
+ * for each day. If a plugin fails, the comparison ends with that day.
+ */
+export async function compareSchedulers(options: ComparisonOptions): Promise<Comparison & Displayable> {
+  checkOptions({ scheduler: options?.scheduler ?? {} });
+  return (await import('../comparison/run-days.ts')).runDays(options);
+}

@@ -1,0 +1,158 @@
+/** Reads a comparison's cluster file, and keeps only the fields that scheduling needs. */
+
+import { isJsonObject, type KubeObject } from '../api/object.ts';
+import { type Kinds, labelSelector, readKinds, requirements, texts } from '../export/fields.ts';
+import { FieldError, type Fields, InputError, pick, type Shape } from '../export/shape.ts';
+import { type ObjectSink, YamlObjects } from '../export/yaml-objects.ts';
+
+export const NODES_MAX = 200;
+export const PODS_MAX = 5_000;
+
+const labels: Shape = { '*': 'text' };
+const quantities: Shape = { '*': 'quantity' };
+const nodeTerm: Shape = { matchExpressions: requirements, matchFields: requirements };
+const podTerm: Shape = {
+  labelSelector,
+  namespaceSelector: labelSelector,
+  namespaces: ['text'],
+  topologyKey: 'text',
+};
+const podAffinity: Shape = {
+  requiredDuringSchedulingIgnoredDuringExecution: [podTerm],
+  preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', podAffinityTerm: podTerm }],
+};
+const container: Shape = {
+  ...texts('name', 'restartPolicy'),
+  resources: { requests: quantities, limits: quantities },
+  ports: [{ ...texts('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
+};
+const exported = (kind: string): Fields => readKinds.get(kind)?.fields ?? {};
+// An export of nodes and Pods has no volumes or devices, so a Pod that claimed one would never fit.
+const {
+  volumes: _volumes,
+  resourceClaims: _claims,
+  readinessGates: _gates,
+  ...exportedSpec
+} = exported('Pod')['spec'] as Fields;
+const podSpec: Fields = {
+  ...exportedSpec,
+  containers: [container],
+  initContainers: [container],
+  affinity: {
+    nodeAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nodeTerm] },
+      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', preference: nodeTerm }],
+    },
+    podAffinity,
+    podAntiAffinity: podAffinity,
+  },
+};
+const metadata: Fields = {
+  ...texts('name', 'namespace', 'deletionTimestamp'),
+  labels,
+  ownerReferences: [{ ...texts('apiVersion', 'kind', 'name'), controller: 'boolean' }],
+};
+const template: Shape = { metadata: { labels }, spec: podSpec };
+const owner: Fields = { spec: { replicas: 'number', selector: labelSelector, template } };
+
+const kinds: Kinds = new Map(
+  Object.entries<Fields>({
+    Node: {
+      ...exported('Node'),
+      status: { allocatable: quantities, capacity: quantities, declaredFeatures: ['text'] },
+    },
+    Pod: { spec: podSpec, status: texts('phase') },
+    Deployment: owner,
+    ReplicaSet: owner,
+    StatefulSet: owner,
+    Job: { spec: { parallelism: 'number', template } },
+    Namespace: {},
+    Service: exported('Service'),
+    PriorityClass: exported('PriorityClass'),
+    PodDisruptionBudget: exported('PodDisruptionBudget'),
+  }).map(([kind, fields]) => [kind, { fields: { ...texts('apiVersion', 'kind'), ...fields, metadata } }]),
+);
+
+/** A mistake in the cluster file. */
+export class ClusterFileError extends InputError {
+  readonly line: number;
+
+  constructor(line: number, message: string) {
+    super(message);
+    this.line = line;
+  }
+}
+
+export const tooLarge = (line: number): Error =>
+  new ClusterFileError(
+    line,
+    'A comparison can have up to 200 nodes and 5,000 Pods, and this cluster has more. Try one node pool, or fewer namespaces.',
+  );
+
+export class ClusterFile implements ObjectSink {
+  readonly kinds: Kinds = kinds;
+  /** Each object, and the line that it starts on. */
+  readonly objects: Map<KubeObject, number> = new Map();
+  readonly skippedKinds: Set<string> = new Set();
+  readonly #names = new Set<string>();
+  #nodes = 0;
+  #pods = 0;
+
+  add(value: unknown, itemKind?: string, line = 1): void {
+    if (Array.isArray(value)) for (const item of value) this.add(item, itemKind, line);
+    if (!isJsonObject(value)) return;
+    const kind = typeof value['kind'] === 'string' ? value['kind'] : itemKind;
+    if (!kind) throw new ClusterFileError(line, 'This object has no `kind`. Was the file edited or cut off?');
+    if ('items' in value) return this.add(value['items'], kind.replace(/List$/, ''), line);
+    const fields = kinds.get(kind)?.fields;
+    if (!fields) return void this.skippedKinds.add(kind);
+    const name = isJsonObject(value['metadata']) && value['metadata']['name'];
+    if (!name) throw new ClusterFileError(line, `This ${kind} needs a \`metadata.name\`.`);
+    try {
+      this.#keep({ ...(pick(value, fields) as KubeObject), kind }, line);
+    } catch (error) {
+      if (!(error instanceof FieldError)) throw error;
+      throw new ClusterFileError(
+        line,
+        `In the ${kind} ${name}, \`${error.path.join('.')}\` ${error.message}.`,
+      );
+    }
+  }
+
+  #keep(object: KubeObject & { status?: { phase?: string } }, line: number): void {
+    const { kind, metadata, status } = object;
+    if (status?.phase === 'Succeeded' || status?.phase === 'Failed' || metadata.deletionTimestamp) return;
+    const name = `${kind} ${metadata.namespace ?? 'default'}/${metadata.name}`;
+    if (this.#names.has(name))
+      throw new ClusterFileError(
+        line,
+        `There's already a ${kind} called ${metadata.name}. Give this one another name.`,
+      );
+    this.#names.add(name);
+    if (kind === 'Node' && ++this.#nodes > NODES_MAX) throw tooLarge(line);
+    if (kind === 'Pod' && ++this.#pods > PODS_MAX) throw tooLarge(line);
+    this.objects.set(object, line);
+  }
+
+  ofKind<T>(...wanted: string[]): T[] {
+    return [...this.objects.keys()].filter(({ kind }) => wanted.includes(kind)) as T[];
+  }
+}
+
+/** A shorter file goes through the full parser, which finds every mistake. */
+const LARGE_FROM = 30_000;
+
+/** Throws a ClusterFileError if the text has a mistake, or is beyond the limits. */
+export function readClusterFile(text: string): ClusterFile {
+  if (text.includes('\0')) throw new ClusterFileError(1, "This file isn't UTF-8 text. Save it as UTF-8.");
+  const file = new ClusterFile();
+  const objects = new YamlObjects(file, text.length > LARGE_FROM);
+  try {
+    for (const line of text.replace(/^\ufeff/, '').split(/\r*\n|\r/)) objects.line(line);
+    objects.end();
+  } catch (error) {
+    if (error instanceof ClusterFileError || !(error instanceof InputError)) throw error;
+    throw new ClusterFileError(Number(/line (\d+)/.exec(error.message)?.[1] ?? 1), error.message);
+  }
+  return file;
+}

@@ -1,0 +1,79 @@
+/** One side of a comparison: its plugins and its configuration, and which of the two can take credit for a change. */
+
+import { readYaml } from '../api/go-yaml/read-yaml.ts';
+import { deepEqual } from '../api/object.ts';
+import type { AnyPlugin, Handle } from '../plugin-api/scheduling/framework.ts';
+import { loadConfiguration } from '../scheduler/configuration/configuration.ts';
+import { loadConfigurationText } from '../scheduler/configuration/configuration-text.ts';
+import type {
+  CompleteConfiguration,
+  SchedulerConfiguration,
+} from '../scheduler/configuration/scheduler-configuration.ts';
+import { type OwnPlugin, ownPlugins } from '../scheduler/framework/profile.ts';
+import { defaultPlugins } from '../scheduler/plugins/registry.ts';
+import type { Trace } from '../trace/trace.ts';
+import type { ComparisonOptions } from './comparison.ts';
+
+type SchedulerOptions = NonNullable<ComparisonOptions['scheduler']>;
+
+export class Rule {
+  readonly options: SchedulerOptions;
+  readonly schedulerNames: readonly string[];
+  readonly isConfigured: boolean;
+  readonly #names: readonly string[];
+  /** A plugin replaces a built-in one, or has an extension point whose effect the trace doesn't show. */
+  #actsUnseen: boolean;
+
+  /** Throws an Error with kube-scheduler's message if the configuration is invalid. */
+  constructor({ config: given, ...readers }: SchedulerOptions = {}) {
+    const config =
+      typeof given === 'string' ? (readYaml(given).value as SchedulerConfiguration | null) : given;
+    const standard = loadConfiguration();
+    const complete =
+      config && typeof given === 'string' ? loadConfigurationText(given) : loadConfiguration(config ?? {});
+    const plugins = ownPlugins(readers).map((own) => this.#watched(own));
+    this.#names = plugins.map(({ plugin }) => plugin.name);
+    this.#actsUnseen = defaultPlugins().some(({ plugin }) => this.#names.includes(plugin.name));
+    for (const { plugin } of plugins) if (!('create' in plugin)) this.#inspect(plugin);
+    this.options = { plugins, ...(config && !deepEqual(complete, standard) && { config }) };
+    this.schedulerNames = complete.profiles.map(({ schedulerName }) => schedulerName);
+    this.isConfigured = this.#apartFromOwn(complete) !== this.#apartFromOwn(standard);
+  }
+
+  hasActed(trace: Trace): boolean {
+    if (this.#actsUnseen || this.#names.length === 0) return this.#actsUnseen;
+    const isOwn = ({ plugin }: { readonly plugin: string }): boolean => this.#names.includes(plugin);
+    return trace
+      .ofKind('nodes.filtered', 'nodes.scored')
+      .some(({ kind, data }) =>
+        kind === 'nodes.filtered'
+          ? data.refused.some(isOwn)
+          : data.plugins.some((column) => isOwn(column) && new Set(column.normalized).size > 1),
+      );
+  }
+
+  #watched(own: OwnPlugin): OwnPlugin {
+    const { plugin } = own;
+    if (!('create' in plugin)) return own;
+    const create = (args: never, handle: Handle): AnyPlugin => this.#inspect(plugin.create(args, handle));
+    return { ...own, plugin: { name: plugin.name, defaultArgs: plugin.defaultArgs, create } };
+  }
+
+  #inspect(plugin: AnyPlugin): AnyPlugin {
+    const { preEnqueue, less, preFilter, postFilter, reserve, permit, preBind, bind } = plugin;
+    this.#actsUnseen ||= [preEnqueue, less, preFilter, postFilter, reserve, permit, preBind, bind].some(
+      Boolean,
+    );
+    return plugin;
+  }
+
+  /** What a configuration says about placing Pods, without its entries for the custom plugins. */
+  #apartFromOwn({ profiles, extenders = [], percentageOfNodesToScore }: CompleteConfiguration): string {
+    return JSON.stringify([profiles, extenders, percentageOfNodesToScore], (key, value: unknown) => {
+      if (key === 'schedulerName') return undefined;
+      if (!Array.isArray(value)) return value;
+      const others = value.filter((entry) => !this.#names.includes(entry?.name));
+      return others.length > 0 ? others : undefined;
+    });
+  }
+}
