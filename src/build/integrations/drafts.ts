@@ -7,7 +7,7 @@ export const drafts = (): AstroIntegration => ({
   hooks: {
     'astro:config:setup': ({ updateConfig }) => {
       // Vite reloads the page when it meets a new package, so it has to find those that load on demand in advance.
-      const optimizeDeps = { entries: ['src/browser/**/*.{ts,tsx}'] };
+      const optimizeDeps = { entries: ['src/browser/**/*.{ts,tsx}'], exclude: ['virtual:book-scripts'] };
       updateConfig({ vite: { environments: { client: { optimizeDeps } } } });
     },
     'astro:server:setup': ({ server }) => {
