@@ -2,15 +2,20 @@
  * Opens a permalink. The card shows the link's text without saving it, and waits for the reader to press Run. After
  * that run, the map goes to the link's moment.
  */
+
 import { effect } from '@preact/signals';
 import { timeWords } from '../../../runtime/time-words.ts';
 import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
+import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
+import { programOfFragment } from '../../pictures/close-ups/share/embed-link.ts';
+import { version2 } from '../../pictures/close-ups/share/version-2.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
+import { fileNameOf, isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, type Place } from '../../widgets/permalink/link.ts';
 import { findPlace } from '../../widgets/permalink/place.ts';
@@ -35,10 +40,14 @@ export async function openLink(hash: string): Promise<void> {
 async function show(cell: Cell, link: Link): Promise<void> {
   const own = (await cell.keep())?.text;
   if (link.seed !== undefined) cell.seed.value = link.seed;
-  if (link.code !== undefined && link.code !== cell.text.value) {
+  const code = link.code ?? (await formerOpening(cell, link));
+  if (code !== undefined && code !== cell.text.value) {
     cell.cancelRerun();
     cell.isForeign.value = cell.waitsForRun = true;
-    cell.text.value = link.code;
+    cell.text.value = code;
+    // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
+    const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
+    cell.pickedTab.value = Object.keys(linked).find((name) => linked[name] !== book[name]);
   }
   const giveBack = (): void => {
     cell.isForeign.value = cell.waitsForRun = false;
@@ -70,6 +79,14 @@ async function show(cell: Cell, link: Link): Promise<void> {
     stop();
   });
   if (link.place) goToAfterRun(cell, link.place);
+}
+
+/** An older link to a step's unchanged program means the run that the step opened on in that release. */
+async function formerOpening({ source }: Cell, { defaults }: Link): Promise<string | undefined> {
+  if (defaults !== undefined || !isStepProgram(source)) return undefined;
+  const step = fileNameOf(source.key).replace('.ts', '');
+  const closeUp = await loadCloseUp(step);
+  return closeUp && programOfFragment('', source.original, 2, closeUp.settings, version2[step]);
 }
 
 function wordsOf({ code, seed, runtime, place }: Link, hasOwn: boolean): string {

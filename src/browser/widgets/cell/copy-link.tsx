@@ -1,10 +1,12 @@
 /** Copies a link to a program as it is now. Where a page can't copy, the link is selected instead. */
+
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { encodeLink, type Link, LinkError } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
 import type { Cell } from './cell.ts';
+import { isStepProgram } from './source.ts';
 
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
@@ -38,7 +40,7 @@ function linkOf({ source, store, text, seed }: Cell): Link {
   const place = run?.cell?.key === source.key && moment ? placeAt(run.events, moment.position) : undefined;
   return {
     cell: source.key,
-    ...(text.value !== source.original && { code: text.value }),
+    ...(text.value !== source.original ? { code: text.value } : isStepProgram(source) && { defaults: 3 }),
     ...(seed.value !== undefined && { seed: seed.value }),
     ...(store.runtimes.kind.value === 'webcontainer' && { runtime: 'webcontainer' }),
     ...(place && { place }),

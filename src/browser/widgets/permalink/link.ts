@@ -29,6 +29,8 @@ export interface Link {
   readonly cell: string;
   /** The reader's text; left out where it is the book's. */
   readonly code?: string;
+  /** For a step's program without `code`: the version of embeds whose default settings it has. Without this, it's 2. */
+  readonly defaults?: 3;
   readonly seed?: number;
   readonly runtime?: 'sandbox' | 'webcontainer';
   readonly place?: Place;
@@ -86,7 +88,7 @@ function parse(text: string): unknown {
 /** The link with what it may hold and nothing else. */
 function checked(value: unknown): Link {
   if (!isJsonObject(value)) throw new LinkError(broken);
-  const { cell, code, seed, runtime, place } = value;
+  const { cell, code, defaults, seed, runtime, place } = value;
   const isSound =
     isText(cell, 200) &&
     /^[\w-]+(?:[./][\w-]+)*$/.test(cell) &&
@@ -98,6 +100,7 @@ function checked(value: unknown): Link {
   return {
     cell,
     ...(code !== undefined && { code }),
+    ...(defaults === 3 && { defaults }),
     ...(seed !== undefined && { seed }),
     ...(runtime !== undefined && { runtime }),
     ...(place !== undefined && { place }),
