@@ -21,7 +21,7 @@ export async function realCluster(context: Parameters<typeof needs>[0], nodes: r
   await kubectl(kubeconfig, 'create serviceaccount default');
   if (nodes.length > 0) {
     const input = nodes.map((node, index) => JSON.stringify(nodeObject(node, index))).join('\n');
-    await kubectl(kubeconfig, 'create -f -', { input });
+    await kubectl(kubeconfig, 'create --validate=false -f -', { input });
   }
   const env = { KUBECONFIG: kubeconfig, HOME: folder, KUBECTL: pathOf('kubectl') };
   return {

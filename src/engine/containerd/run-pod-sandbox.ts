@@ -15,7 +15,6 @@ import type { RegistryImage } from './images/registry.ts';
 import { pullImage } from './pull-image.ts';
 import { bundleOf, PAUSE_IMAGE, sandboxSpec } from './spec/oci-spec.ts';
 import { securedSandboxSpec } from './spec/sandbox-spec.ts';
-import { failCreate, OUT_OF_MEMORY } from './tasks/failed-create.ts';
 import { IDLE_BYTES, type Node, nodeNameOf, podKey, type SandboxConfig } from './tasks/task.ts';
 
 /** containerd's share of a sandbox's start time (real median: 163 ms). Network setup and runc add the rest. */
@@ -53,7 +52,7 @@ export async function runPodSandbox(
     // 2. Get the `pause` image. Build the sandbox's config.json.
     image = images.find(PAUSE_IMAGE) ?? (await pullImage(images, PAUSE_IMAGE));
     spec = securedSandboxSpec(id, sandboxSpec(id, config, image.settings, network?.netns), config);
-    await checkMemory(node, id, spec, config);
+    await checkConfig(node, id, spec, config);
   } catch (error) {
     throw await abandon(node, network, error);
   }
@@ -86,13 +85,12 @@ const portsForCni = ({ portMappings }: SandboxConfig): PortMapping[] | undefined
     HostIP: hostIp,
   }));
 
-/** Rejects with a CriError if the Pod's memory limit is too low even for the sandbox's one idle process. */
-async function checkMemory(node: Node, id: string, spec: OciSpec, config: SandboxConfig): Promise<void> {
-  if (podMemoryLimit(node.sim, nodeNameOf(node), config.linux.cgroupParent) >= IDLE_BYTES) return;
-  const message = await failCreate(node, id, spec, OUT_OF_MEMORY);
-  const { ensureRemoved } = await node.sim.load(() => import('../runc/rare-commands.ts'));
-  await ensureRemoved(node.runc, id);
-  throw new CriError('Unknown', `failed to start sandbox "${id}": ${message}`);
+/** Rejects with a CriError if the Pod's memory limit is too low even for `pause`, or if a sysctl's value is invalid. */
+async function checkConfig(node: Node, id: string, spec: OciSpec, config: SandboxConfig): Promise<void> {
+  const hasMemory = podMemoryLimit(node.sim, nodeNameOf(node), config.linux.cgroupParent) >= IDLE_BYTES;
+  if (hasMemory && !config.linux.sysctls) return;
+  const { checkSandbox } = await node.sim.load(() => import('./tasks/failed-sandbox.ts'));
+  await checkSandbox(node, id, spec, hasMemory);
 }
 
 /** Releases the network of a sandbox that failed, and returns the error for the kubelet. */

@@ -15,7 +15,6 @@ import { admitPod } from './pods/admission.ts';
 import type { ManagedPod } from './pods/managed-pod.ts';
 import { podActions } from './pods/pod-actions.ts';
 import { sandboxConfig } from './pods/sandbox-config.ts';
-import { sandboxRequest } from './pods/sandbox-requirements.ts';
 import { isTrue } from './status/pod-status.ts';
 import { dropStaleAddress, reportSandboxReady, reportStatus } from './status/report-status.ts';
 import { readySandbox } from './status/status.ts';
@@ -107,7 +106,11 @@ async function createPodSandbox(
   const { sim, cri, pleg } = kubelet;
   sim.step = 17;
   try {
-    const request = await sandboxRequest(kubelet, worker.pod, config);
+    const { resourceClaims, setHostnameAsFQDN, dnsConfig, runtimeClassName } = worker.pod.spec;
+    const checks =
+      (resourceClaims || setHostnameAsFQDN || dnsConfig || runtimeClassName) &&
+      (await sim.load(() => import('./pods/sandbox-requirements.ts')));
+    const request = checks ? await checks.sandboxRequest(kubelet, worker.pod, config) : { config };
     const { podSandboxId } = await cri.call('RunPodSandbox', request);
     const { status } = await cri.call('PodSandboxStatus', { podSandboxId });
     // Cache the new sandbox now. The containers need its IP before the kubelet next polls the runtime.

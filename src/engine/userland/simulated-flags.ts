@@ -34,6 +34,7 @@ export const simulatedFlags: Readonly<Record<string, string>> = {
   'nginx nginx-debug': '-v -t -T -g: -s: -c:',
   ping: '-c: -W: -4',
   postgres: '-c: -p: -h: -D: -V --version',
+  ps: '-e -A -f -w',
   'redis-cli': '-h: -p:',
   'redis-server': '--port: --bind: --protected-mode: --loglevel: -v --version',
   rm: '-r -R -f',

@@ -55,10 +55,11 @@ test('a field that a kind does not have is warned of, as the documentation shows
 });
 
 test.each([
+  ['object.metadata.namespace == object.metadata.__namespace__', ''],
   ['object.spec.containers.all(c, c.image.startsWith("a"))', ''],
   ['object.metadata.labels["app"] == params.data["app"]', ''],
   ['object.metadata.__namespace__ == "a" && variables.names.size() > 0', ''],
-  ['object.spec.containers[0].resources.limits["cpu"] == "1"', ''],
+  ['object.spec.containers[0].resources.limits["cpu"] == "1"', "undefined field 'limits'"],
   ['object.spec.containers[0].ports[0].containerPort == "80"', "applied to '(int, string)'"],
   ['params.dat.a == "b"', "undefined field 'dat'"],
   ['variables.names == [1]', "applied to '(list(string), list(int))'"],

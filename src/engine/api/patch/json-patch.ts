@@ -45,7 +45,7 @@ function applyOperation(document: unknown, operation: PatchOperation | null): un
 }
 
 /** Splits a JSON Pointer into its parts. Any text before the first slash is ignored. */
-function parsePointer(pointer: string | undefined): readonly string[] {
+export function parsePointer(pointer: string | undefined): readonly string[] {
   if (typeof pointer !== 'string' || !pointer.includes('/'))
     throw new PatchError(`bad path ${String(pointer)}`);
   return pointer
@@ -55,7 +55,7 @@ function parsePointer(pointer: string | undefined): readonly string[] {
 }
 
 /** Returns the value that a pointer refers to. If only the last key is missing, the value is null. */
-function read(document: unknown, pointer: readonly string[]): unknown {
+export function read(document: unknown, pointer: readonly string[]): unknown {
   return pointer.reduce((value, part) => {
     if (typeof value !== 'object' || value === null) throw new PatchError(`missing path ${part}`);
     if (Array.isArray(value)) return value[index(part, value.length - 1)];

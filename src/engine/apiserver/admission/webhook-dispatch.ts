@@ -279,6 +279,6 @@ function applyOperation(document: unknown, operation: PatchOperation): unknown {
     return applyJsonPatch(document, [operation]);
   } catch (error) {
     if (!(error instanceof PatchError)) throw error;
-    throw internalError(patchError(operation));
+    throw internalError(patchError(document, operation));
   }
 }

@@ -7,6 +7,7 @@ import { badRequest } from '../../api/status.ts';
 import { withGroup } from '../authentication.ts';
 import { userOfToken } from '../authenticators/service-account-token.ts';
 import type { RequestContext } from '../request/request-context.ts';
+import { tokenError } from './token-error.ts';
 import { SERVICE_ACCOUNT_ISSUER } from './token-issuer.ts';
 
 export interface SelfSubjectRulesReview extends KubeObject {
@@ -56,9 +57,13 @@ export function rulesOfUser(
 export function whose({ server }: RequestContext, review: DeepReadonly<TokenReview>): KubeObject {
   const { token, audiences: asked } = review.spec ?? {};
   if (!token) throw badRequest('token is required for TokenReview in authentication');
-  const found = userOfToken(token, asked?.length ? asked : [SERVICE_ACCOUNT_ISSUER], server);
+  const audiences = asked?.length ? asked : [SERVICE_ACCOUNT_ISSUER];
+  const found = userOfToken(token, audiences, server);
   if (!found)
-    return { ...review, status: { user: {}, error: 'invalid bearer token' } } as unknown as KubeObject;
+    return {
+      ...review,
+      status: { user: {}, error: tokenError(token, audiences, server) },
+    } as unknown as KubeObject;
   const { name: username, uid, groups, extra } = withGroup(found.user, 'system:authenticated');
   const status = { authenticated: true, user: { username, uid, groups, extra }, audiences: found.audiences };
   return { ...review, status } as unknown as KubeObject;

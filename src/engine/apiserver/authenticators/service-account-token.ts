@@ -16,7 +16,7 @@ import {
 } from './authenticator.ts';
 
 const EXTRA = 'authentication.kubernetes.io';
-const LEEWAY_SECONDS = 60;
+export const LEEWAY_SECONDS = 60;
 
 export const serviceAccountToken: Authenticator = (request, _connection, credentials) => {
   const token = bearerToken(request);
@@ -55,7 +55,7 @@ function userOf(claims: Claims): UserInfo {
 }
 
 /** Decodes the token's JSON payload. Returns undefined if this server didn't sign the token. */
-function claimsOf(token: string, { tokens }: Credentials): Claims | undefined {
+export function claimsOf(token: string, { tokens }: Credentials): Claims | undefined {
   const signed = token.slice(0, token.lastIndexOf('.'));
   const [, payload, ...rest] = token.split('.');
   if (payload === undefined || rest.length !== 1 || rest[0] !== tokens.signature(signed)) return undefined;

@@ -39,6 +39,9 @@ const formats: Readonly<Record<string, CelType>> = {
 };
 const plainTypes: Readonly<Record<string, CelType>> = { boolean: BOOL, integer: INT, number: DOUBLE };
 
+const isIntOrString = (schema: OpenApiSchema): boolean =>
+  schema.format === 'int-or-string' || schema['x-kubernetes-int-or-string'] === true;
+
 export class SchemaTypes {
   /** By the names that the schemas have in references. */
   readonly #definitions: Readonly<Record<string, OpenApiSchema>>;
@@ -54,19 +57,27 @@ export class SchemaTypes {
 
   field(struct: string, field: string): CelType | undefined {
     const { properties = {} } = this.#structs.get(struct) ?? {};
-    const name = Object.keys(properties).find((each) => escaped(each) === field);
+    const name = Object.keys(properties).find(
+      (each) => escaped(each) === (keywords.has(field) ? escaped(field) : field),
+    );
     const schema = name === undefined ? undefined : properties[name];
-    return schema && this.typeOf(`${struct}.${field}`, schema);
+    return schema && this.#hasType(schema) ? this.typeOf(`${struct}.${field}`, schema) : undefined;
+  }
+
+  /** A Quantity is a text or a number, so it has no type. The real check then calls a field such as `limits` undefined. */
+  #hasType(given: OpenApiSchema): boolean {
+    const schema = this.#resolved(given);
+    const inner = schema.items ?? schema.additionalProperties;
+    return typeof inner === 'object' ? this.#hasType(inner) : Boolean(schema.type) || isIntOrString(schema);
   }
 
   /** @param name the type's name, if it's one with fields */
   typeOf(name: string, given: OpenApiSchema): CelType {
     const schema = this.#resolved(given);
     const { type = '', format = '', items, additionalProperties } = schema;
-    if (format === 'int-or-string' || schema['x-kubernetes-int-or-string']) return DYN;
+    if (isIntOrString(schema)) return DYN;
     if (type === 'array') return listType(items ? this.typeOf(`${name}.@idx`, items) : DYN);
     if (type === 'string') return formats[format] ?? STRING;
-    // A Quantity can be a text or a number.
     if (type !== 'object') return plainTypes[type] ?? DYN;
     if (typeof additionalProperties === 'object')
       return mapType(STRING, this.typeOf(`${name}.@elem`, additionalProperties));
@@ -81,7 +92,7 @@ export class SchemaTypes {
 }
 
 const keywords = new Set(
-  'true false null in as break const continue else for function if import let loop package namespace return'.split(
+  'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(
     ' ',
   ),
 );

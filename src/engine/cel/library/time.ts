@@ -1,6 +1,11 @@
 /** Times and durations. Source: common/types/{timestamp,duration}.go, cel-go 0.26.0. */
+
+import { goQuote } from '../../api/encoding/go-quote.ts';
+import { timeZoneNamed } from '../../api/time-zones.ts';
 import { type CivilDate, civilDate, daysSince1970 } from '../../sim/civil-date.ts';
+import { EPOCH_SECONDS } from '../../sim/time.ts';
 import { isInt } from '../integers.ts';
+import { noteNotSimulated } from '../note.ts';
 import { type Overload, overload } from '../overload.ts';
 import { CelError, type CelValue, Duration, Timestamp } from '../values.ts';
 
@@ -111,13 +116,21 @@ function parts(nanos: bigint, offsetMinutes: number): TimeParts {
   };
 }
 
-/** `UTC` or an offset; the engine has no list of the world's time zones. */
-function offsetOf(zone: string): number | CelError {
-  if (zone === '' || zone === 'UTC') return 0;
-  const found = /^([+-]?)(\d{1,2}):(\d{2})$/.exec(zone);
-  if (!found) return new CelError(`unknown time zone ${zone}`);
-  const minutes = Number(found[2]) * 60 + Number(found[3]);
-  return found[1] === '-' ? -minutes : minutes;
+/** How many minutes a zone is ahead of UTC at a time. The zone is a name, or an offset such as `-05:00`. */
+function offsetOf(zone: string, nanos: bigint): number | CelError {
+  if (zone === '' || zone === 'UTC' || zone === 'Local') return 0;
+  const [hours = '', minutes] = zone.split(/:(.*)/s);
+  if (minutes !== undefined) {
+    const wrong = [hours, minutes].find((part) => !/^[+-]?\d+$/.test(part));
+    if (wrong !== undefined) return new CelError(`strconv.Atoi: parsing ${goQuote(wrong)}: invalid syntax`);
+    return Number(hours) * 60 + (zone.startsWith('-') ? -1 : 1) * Number(minutes);
+  }
+  const named = timeZoneNamed(zone);
+  if (!named) return new CelError(`unknown time zone ${zone}`);
+  const at = Number(nanos / SECOND);
+  if (at < EPOCH_SECONDS)
+    noteNotSimulated('the past rules of time zones', 'For an earlier date, the local time may be wrong.');
+  return named(at).offset / 60;
 }
 
 const fields: readonly (readonly [name: string, id: string, of: (time: TimeParts) => number])[] = [
@@ -143,7 +156,7 @@ const durationUnits: Readonly<Record<string, bigint>> = {
 export const timeFunctions: readonly Overload[] = fields.flatMap(([name, id, of]) => {
   const suffix = id === 'seconds' ? '_tz' : '_with_tz';
   const ofTimestamp = ({ nanos }: Timestamp, zone = ''): CelValue => {
-    const offset = offsetOf(zone);
+    const offset = offsetOf(zone, nanos);
     return offset instanceof CelError ? offset : BigInt(of(parts(nanos, offset)));
   };
   const overloads = [

@@ -22,7 +22,7 @@ export function canDefer(node: Node, task: Task): boolean {
     onlyWaitsForRequests(image.reference) &&
     // With this option, the trace shows when each port opens, even if nothing connects.
     !standInsOf(node.sim).options.server &&
-    !(config.command ?? config.args ?? config.stdin ?? config.devices) &&
+    !(config.command ?? config.args ?? config.stdin ?? config.devices ?? config.workingDir) &&
     // Only defer a container that has default mounts and security settings, a plain environment and enough memory.
     // Any other container might crash at startup.
     config.mounts.every(({ hostPath }) =>

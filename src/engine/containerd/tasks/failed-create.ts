@@ -4,8 +4,8 @@ import type { Node } from './task.ts';
 
 export interface CreateFailure {
   readonly why: string;
-  /** runc stops just before the first system call that matches this pattern. */
-  readonly before: RegExp;
+  /** runc stops just before the first system call that matches this pattern. Without it, runc refuses config.json. */
+  readonly before?: RegExp;
 }
 
 export const OUT_OF_MEMORY: CreateFailure = {
@@ -20,6 +20,6 @@ export async function failCreate(
   spec: OciSpec,
   { why, before }: CreateFailure,
 ): Promise<string> {
-  await runc.create(id, bundleOf(id), spec, undefined, before);
-  return `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${why}`;
+  await runc.create(id, bundleOf(id), spec, undefined, before ?? /^/);
+  return `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: ${before ? 'unable to start container process: ' : ''}${why}`;
 }

@@ -1,5 +1,5 @@
 /**
- * Why `runc create` can fail: too little memory, a nul byte in a variable, a bad mount, or a missing program.
+ * Why `runc create` can fail: too little memory, a nul byte in a variable, a bad mount or folder, or a missing program.
  * Source: containerd 2.1, internal/cri/server/container_start.go; runc 1.3, libcontainer/standard_init_linux.go.
  */
 
@@ -26,6 +26,7 @@ export async function findProgram(node: Node, task: Task): Promise<string | unde
   };
   if (sandbox.state !== 'SANDBOX_READY')
     throw startError(node, task, `sandbox container "${sandbox.id}" is not running`);
+  if (!spec.process.cwd.startsWith('/')) return fail({ why: 'Cwd must be an absolute path' });
   if ((spec.linux.resources.memory?.limit ?? IDLE_BYTES) < IDLE_BYTES) return fail(OUT_OF_MEMORY);
   try {
     task.files = rootFilesystem(node, task);

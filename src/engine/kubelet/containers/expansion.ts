@@ -1,7 +1,9 @@
 /** Expands `$(NAME)` in a container's command, arguments and variables. Source: third_party/forked/golang/expansion, 1.36.4. */
 
+export const REFERENCE: RegExp = /\$\$|\$\(([^)]*)\)/g;
+
 /** Replaces each `$(NAME)` with that variable's value, if there is one. `$$` becomes `$`. */
 export const expanded = (text: string, variables: ReadonlyMap<string, string>): string =>
-  text.replaceAll(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) =>
+  text.replaceAll(REFERENCE, (whole, name: string | undefined) =>
     name === undefined ? '$' : (variables.get(name) ?? whole),
   );

@@ -14,12 +14,17 @@ import { makeNestedMountPoints } from '../volumes/nested-mount-points.ts';
 import { setGroup, tokenFile } from '../volumes/volume-ownership.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { podDirectory, volumePath } from './pod-paths.ts';
+import { shortHostname } from './sandbox-config.ts';
 
 export function writePodFiles(context: WorkerContext, pod: ReadonlyPod, podIP: string): void {
   writeApiAccess(context, pod);
   const folder = makeDirectories(context.disk, podDirectory(pod));
-  const { hostname = pod.metadata.name, subdomain, hostAliases = [] } = pod.spec;
-  const full = subdomain ? `${hostname}.${subdomain}.${pod.metadata.namespace}.svc.cluster.local\t` : '';
+  const { subdomain, hostnameOverride, hostAliases = [] } = pod.spec;
+  const hostname = shortHostname(pod);
+  const full =
+    subdomain && !hostnameOverride
+      ? `${hostname}.${subdomain}.${pod.metadata.namespace}.svc.cluster.local\t`
+      : '';
   const aliases = hostAliases.map(({ ip, hostnames = [] }) => `${[ip, ...hostnames].join('\t')}\n`).join('');
   const text = `${LOCAL_HOSTS}${podIP}\t${full}${hostname}\n${aliases && `\n# Entries added by HostAliases.\n${aliases}`}`;
   const before = folder.entries.get('etc-hosts');

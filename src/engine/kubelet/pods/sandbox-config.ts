@@ -79,12 +79,17 @@ function limitPodCgroups({ sim, nodeName, workers }: WorkerContext): void {
   });
 }
 
+/** The Pod's hostname without a domain. A name that's longer than a DNS label is cut. */
+export const shortHostname = ({ metadata, spec }: ReadonlyPod): string =>
+  (spec.hostnameOverride ?? spec.hostname ?? metadata.name ?? '').slice(0, 63).replace(/[-.]+$/, '');
+
 /** The Pod's hostname. It's empty if the Pod uses the node's hostname. */
-function hostnameOf({ metadata, spec }: ReadonlyPod): string {
+function hostnameOf(pod: ReadonlyPod): string {
+  const { metadata, spec } = pod;
   if (spec.hostNetwork) return '';
-  const { hostname = metadata.name ?? '', subdomain, setHostnameAsFQDN, hostnameOverride } = spec;
-  const fullName = `${hostname}.${subdomain}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`;
-  return hostnameOverride ?? (subdomain && setHostnameAsFQDN ? fullName : hostname);
+  const hostname = shortHostname(pod);
+  const fullName = `${hostname}.${spec.subdomain}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`;
+  return spec.subdomain && spec.setHostnameAsFQDN ? fullName : hostname;
 }
 
 function dnsOf(

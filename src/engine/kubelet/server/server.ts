@@ -35,8 +35,10 @@ async function answer(context: WorkerContext, request: KubeletRequest): ServerRe
   if (action === 'portForward') return { status: 200, body: await portForwarder(context, worker.pod) };
   const status = context.statuses.get(worker.pod);
   if (action === 'containerLogs') return containerLogs(context, status, name, container, request);
-  const running = statusOf(status, container)?.state?.running && statusOf(status, container);
-  const id = running && idOf(running.containerID);
+  // The runtime knows of a container before the Pod's status does, for example while a postStart hook runs.
+  const labelSelector = { 'io.kubernetes.pod.uid': worker.uid, 'io.kubernetes.container.name': container };
+  const { containers } = await context.cri.poll('ListContainers', { filter: { labelSelector } });
+  const id = containers.find(({ state }) => state === 'CONTAINER_RUNNING')?.id;
   if (!id) return { status: 404, body: `container not found ("${container}")` };
   return stream(context, action === 'exec' ? 'Exec' : 'Attach', id, request);
 }

@@ -1,12 +1,9 @@
 /** Where a container's volumes are on the node, and how they're mounted. Source: kubelet_pods.go (`makeMounts`), 1.36.4. */
 
 import type { ContainerConfig, Mount } from '../../api/types/cri-v1.ts';
-import { errnoOf } from '../../linux/errno.ts';
-import { absolutePath, find, makeDirectories, nodeAt, place } from '../../linux/files.ts';
+import { absolutePath } from '../../linux/files.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { expanded } from '../containers/expansion.ts';
-import { StartError } from '../containers/start-error.ts';
-import { podDirectory, volumePath } from '../pods/pod-paths.ts';
+import { volumePath } from '../pods/pod-paths.ts';
 import { sandboxConfig } from '../pods/sandbox-config.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
@@ -19,34 +16,23 @@ export async function volumeMountsOf(
   { name: container, volumeMounts = [] }: ReadonlyContainer,
   variables: ReadonlyMap<string, string>,
 ): Promise<Mount[]> {
-  const { disk } = context;
   const images = await imageVolumes(context, pod);
-  /**
-   * Mounts the one file or folder that a `subPath` names, and returns the mount's path on the node. If the
-   * file is later replaced in the volume, as in a ConfigMap update, the container still sees the old file.
-   */
-  const mountPart = (volume: string, part: string, index: number): string => {
-    const whole = volumePath(pod, volume);
-    const path = `${podDirectory(pod)}/volume-subpaths/${volume}/${container}/${index}`;
-    const error = errnoOf(() => {
-      const { mode, gid } = makeDirectories(disk, whole);
-      if (!nodeAt(disk, `${whole}/${part}`)) makeDirectories(disk, `${whole}/${part}`, mode).gid = gid;
-      place(disk, path, find(disk, `${whole}/${part}`).node);
-    });
-    if (!error) return path;
-    throw new StartError(
-      'CreateContainerConfigError',
-      `failed to create subPath directory for volumeMount "${volume}" of container "${container}"`,
-    );
-  };
+  const subPaths = volumeMounts.some(({ subPath, subPathExpr }) => subPath || subPathExpr)
+    ? await context.sim.load(() => import('./sub-paths.ts'))
+    : undefined;
   return volumeMounts.map(({ name, mountPath, readOnly, mountPropagation, ...mount }, index): Mount => {
-    const part = mount.subPath ?? expanded(mount.subPathExpr ?? '', variables);
+    const part = subPaths?.subPathOf(mount, variables);
     const image = images.get(name);
     return {
       containerPath: absolutePath(mountPath),
       ...(image
         ? { hostPath: '', image: { image }, ...(part && { imageSubPath: part }) }
-        : { hostPath: part ? mountPart(name, part, index) : volumePath(pod, name) }),
+        : {
+            hostPath:
+              subPaths && part
+                ? subPaths.mountPart(context, pod, { volume: name, container, part, index })
+                : volumePath(pod, name),
+          }),
       ...((readOnly || isAlwaysReadOnly(pod, name)) && { readonly: true }),
       ...(isRecursive(mount) && { recursiveReadOnly: true }),
       ...(mountPropagation === 'HostToContainer' && { propagation: 'PROPAGATION_HOST_TO_CONTAINER' }),

@@ -9,6 +9,7 @@ import { type ProfilePlugin, points } from '../framework/extension-points.ts';
 import {
   availablePlugins,
   checkOrder,
+  checkWeights,
   instance,
   type MakeProfiles,
   type OwnPlugin,
@@ -16,6 +17,7 @@ import {
   type Profile,
   profileError,
 } from '../framework/profile.ts';
+import { asConfigured } from './missing-state.ts';
 import { enabledNames } from './plugin-sets.ts';
 import type { CompleteConfiguration, CompleteProfile } from './scheduler-configuration.ts';
 
@@ -57,10 +59,14 @@ function makeProfile(
   for (const point of points) checkSet(draft, point);
   const order = new Map(points.map((point) => [point[0], orderAt(draft, point)]));
   checkOrder(schedulerName, order);
+  const weighted = [...(sets.score.enabled ?? []), ...(sets.multiPoint.enabled ?? [])];
+  checkWeights(schedulerName, new Set(weighted.flatMap(({ name }) => made.get(name) ?? [])));
   return {
     schedulerName,
     ...(percentageOfNodesToScore !== undefined && { percentageOfNodesToScore }),
-    plugins: [...made.values()],
+    plugins: [...made.values()].map((each) =>
+      each.builtIn ? { ...each, plugin: asConfigured(each.plugin, order) } : each,
+    ),
     order,
   };
 }

@@ -62,6 +62,7 @@ export const defaultProfiles: MakeProfiles = (readers, handleOf, snapshot) => {
   const sorter = available.slice(defaultPlugins().length).find(({ plugin }) => 'less' in plugin);
   if (sorter) order.set('queueSort', [sorter.plugin.name]);
   checkOrder(schedulerName, order);
+  checkWeights(schedulerName, plugins);
   return [{ schedulerName, plugins, order }];
 };
 
@@ -118,6 +119,16 @@ export function checkOrder(schedulerName: string, order: PluginOrder): void {
     throw profileError(schedulerName, `only one queue sort plugin required ${profile}, but got ${sorters}`);
   if (order.get('bind')?.length === 0)
     throw profileError(schedulerName, `at least one bind plugin is needed ${profile}`);
+}
+
+/** kube-scheduler's check for an overflow also fails if the weights before a Score plugin add up to less than 0. */
+export function checkWeights(schedulerName: string, plugins: Iterable<ProfilePlugin>): void {
+  let total = 0;
+  for (const { plugin, weight } of plugins) {
+    if (!plugin.score) continue;
+    if (total < 0) throw profileError(schedulerName, 'total score of Score plugins could overflow');
+    total += weight;
+  }
 }
 
 /**

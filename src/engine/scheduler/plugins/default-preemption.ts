@@ -48,6 +48,8 @@ export const DefaultPreemption = {
       if (why) return Status.unschedulable(`preemption: ${why}`);
       const { candidates: found, rejections } = await findCandidates(pod, nodes, state, handle, args);
       if (found.length === 0) {
+        const error = errorIn(rejections);
+        if (error) return Status.error(`preemption: ${error}`);
         rejections.absent = Status.unresolvable(notHelpful);
         const all = handle.nodes().length;
         const message = `0/${all} nodes are available: ${countReasons(rejections, all).join(', ')}.`;
@@ -65,6 +67,13 @@ export const DefaultPreemption = {
     eventsToRegister: () => [{ resource: 'Pod', actions: ['Delete'], hint: () => 'QueueSkip' }],
   }),
 } satisfies PluginFactory<DefaultPreemptionArgs, AnyPlugin>;
+
+/** The errors that came up on any node, as one message. */
+function errorIn({ nodes }: NodeToStatus): string | undefined {
+  const failed = [...nodes.values()].filter(({ code }) => code === 'Error');
+  const messages = [...new Set(failed.map(({ message }) => message))];
+  return messages.length > 1 ? `[${messages.join(', ')}]` : messages[0];
+}
 
 const priorityOf = (pod: ReadonlyPod): number => pod.spec.priority ?? 0;
 
@@ -126,18 +135,19 @@ async function selectVictims(
 ): Promise<Candidate | Status> {
   const potential = node.podInfos.filter((info) => priorityOf(info.pod) < priorityOf(pod));
   if (potential.length === 0) return Status.unresolvable(noVictims);
+  let error: Status | undefined;
   const remove = async (info: PodInfo): Promise<void> => {
     node.removePod(info.pod);
-    await handle.runRemovePod(pod, info, node, state);
+    error ??= await handle.runRemovePod(pod, info, node, state);
   };
   for (const info of potential) await remove(info);
-  const refusal = await handle.runFilters(pod, node, state);
+  const refusal = error ?? (await handle.runFilters(pod, node, state));
   if (refusal) return refusal;
   potential.sort(byImportance);
   const victims: PodInfo[] = [];
   const reprieve = async (info: PodInfo): Promise<boolean> => {
     node.addPod(info);
-    await handle.runAddPod(pod, info, node, state);
+    error ??= await handle.runAddPod(pod, info, node, state);
     if (!(await handle.runFilters(pod, node, state))) return true;
     await remove(info);
     victims.push(info);
@@ -147,6 +157,9 @@ async function selectVictims(
   let budgetViolations = 0;
   for (const info of violating) if (!(await reprieve(info))) budgetViolations++;
   for (const info of others) await reprieve(info);
+  if (error) return error;
+  // Without a victim, a Filter plugin has given two answers for the same node.
+  if (victims.length === 0) return Status.error(`expected at least one victim pod on node "${node.name}"`);
   return { node: node.name, victims: victims.sort(byImportance).map((info) => info.pod), budgetViolations };
 }
 

@@ -124,7 +124,8 @@ export const ps: Program = (process, args) => {
       'PID   USER     TIME  COMMAND',
       (each) => `${pid(each, 5)} ${user(each)}  0:00 ${each.argv.join(' ')}`,
     );
-  if (args.length === 0)
+  if (/^\w/.test(args[0] ?? '')) process.notSimulated(`ps ${args[0]}`, 'You get the output of ps -ef.');
+  if (args.every((argument) => /^-[eAw]+$/.test(argument)))
     return table(
       '    PID TTY          TIME CMD',
       (each) => `${pid(each, 7)} ?        00:00:00 ${each.command}`,

@@ -11,6 +11,7 @@ import {
   admissionEnvironment,
   variableType,
 } from '../../../cel/kubernetes/admission-environment.ts';
+import { noteNotSimulated } from '../../../cel/note.ts';
 import { CelError, CelMap, type CelValue, shown } from '../../../cel/values.ts';
 import type { Variable } from './policy.ts';
 
@@ -43,6 +44,8 @@ function compileExpression(
   } catch (error) {
     return failed(`compilation failed: ${(error as Error).message}`);
   }
+  if (expression.includes('managedFields'))
+    noteNotSimulated('managedFields in admission', 'Expressions get objects without that field.');
   const { type } = compiled;
   if (returnTypes && !returnTypes.some((wanted) => isSameType(wanted, type))) {
     const [wanted] = returnTypes as readonly [CelType];

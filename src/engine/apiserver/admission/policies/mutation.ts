@@ -115,9 +115,10 @@ function patched(object: KubeObject, value: CelValue): unknown {
       document = applyJsonPatch(document, [operation]);
     } catch (error) {
       if (!(error instanceof PatchError)) throw error;
-      // A failed `test` operation cancels the whole patch.
-      if (operation.op === 'test') return object;
-      throw new MutationFailed(`JSON Patch: ${patchError(operation)}`);
+      const why = patchError(document, operation);
+      // A `test` that finds another value cancels the whole patch. One whose path is missing is an error.
+      if (why.endsWith('test failed')) return object;
+      throw new MutationFailed(`JSON Patch: ${why}`);
     }
   }
   return document;
