@@ -1,4 +1,7 @@
 claims:
+  missed:
+    - { cell: steps/coming-back.ts, whatIf: Delete both while it’s stopped, holds: Running }
+    - { source: pkg/controller/replicaset/replica_set.go, function: ReplicaSetController.addRS }
   program:
     - { cell: steps/coming-back.ts, holds: [web-7887448d46-n87hz, web-7887448d46-rpshk] }
   two-again:

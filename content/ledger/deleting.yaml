@@ -1,9 +1,11 @@
 claims:
+  saves:
+    - { cell: steps/deleting.ts, whatIf: Add the handler, holds: That took 11 s }
   program:
-    - { cell: steps/deleting.ts, holds: exit code 137 }
+    - { cell: steps/deleting.ts, holds: That took 31 s }
   two-pods:
     - { recording: story/scenarios/delete-grace.json, at: e0113, holds: 'ms: 1439.4' }
-    - { cell: steps/deleting.ts, holds: Gone after 31 s }
+    - { cell: steps/deleting.ts, holds: That took 31 s }
   mark:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go, function: BeforeDelete }
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.CheckGracefulDelete }
@@ -16,7 +18,7 @@ claims:
   pid-1:
     - { recording: life/deleting-ignores-term.json, at: [a15, a17], holds: [SIGTERM, SIGKILL] }
     - { ledger: c33 }
-    - { cell: steps/deleting.ts, holds: [31 s, exit code 137] }
+    - { cell: steps/deleting.ts, holds: 31 s }
   kill:
     - { recording: story-variations/delete-ignores-term.json, at: [e0051, e0053, e0060], holds: [StopContainer, '15', '9'] }
     - { recording: life/deleting-ignores-term.json, at: [a17, a20], holds: [SIGKILL, 'exitCode: 137'] }
@@ -54,11 +56,14 @@ claims:
   recorded:
     - { recording: story/scenarios/delete-prestop.json, at: [e0140, e0144, e0214], holds: [sleep, '27', 'gracePeriodSeconds: 0'] }
 waived:
+  comparison:
+    - docker stop works
   said again:
     - The script never finds out
     - The script spends the whole
     - If it's a shell or another wrapper
   direction:
+    - Give it a handler
     - Run kubectl exec NAME
     - In a Dockerfile, write
     - In a start script, put exec

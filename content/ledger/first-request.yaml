@@ -1,8 +1,13 @@
 claims:
+  port-80:
+    - { cell: steps/first-request.ts, holds: web-1 answered 3 }
+  wrong-port:
+    - { cell: steps/first-request.ts, whatIf: Use port 8080, holds: [web-1 answered 0, web-2 answered 0, web-3 answered 0] }
+    - { source: pkg/proxy/iptables/proxier.go, function: Proxier.syncProxyRules }
   program:
-    - { cell: steps/first-request.ts, holds: ['web-1: answered 3×', 'web-2: answered 3×', 'web-3: answered 6×'] }
+    - { cell: steps/first-request.ts, holds: ['web-1 answered 3', 'web-2 answered 3', 'web-3 answered 6'] }
   twelve:
-    - { cell: steps/first-request.ts, holds: [10.108.62.237:80, answered] }
+    - { cell: steps/first-request.ts, holds: web-1 answered 3 }
   dns:
     - { source: plugin/kubernetes/kubernetes.go, function: Kubernetes.findServices, project: CoreDNS }
   slice:
@@ -16,7 +21,7 @@ claims:
     - { source: pkg/proxy/iptables/proxier.go, function: Proxier.writeServiceToEndpointRules }
     - { cell: life/service-rules.ts, holds: [--mode random, DNAT --to-destination] }
   uneven:
-    - { cell: steps/first-request.ts, holds: ['web-3: answered 6×'] }
+    - { cell: steps/first-request.ts, holds: ['web-3 answered 6'] }
   node-port:
     - { source: pkg/proxy/iptables/proxier.go, function: Proxier.syncProxyRules }
   load-balancer:
@@ -58,5 +63,7 @@ waived:
     - The client's first packet meets
     - No machine needs to have
   direction:
+    - In the picture, it leads
+    - If a Service's name resolves
     - Now a client on node-1 sends
     - After you run it

@@ -1,8 +1,12 @@
 claims:
+  cut-off:
+    - { cell: steps/node-dies.ts, whatIf: Pull the cable, holds: [NotReady, Terminating] }
+    - { recording: life/node-dies.json, at: [a24, a26], holds: [stop, answered] }
+  at-most-one:
+    - { source: pkg/controller/statefulset/stateful_set_control.go, function: defaultStatefulSetControl.processReplica }
   program:
-    - { cell: steps/node-dies.ts, holds: ['kubectl: Running', 'really running: 1'] }
+    - { cell: steps/node-dies.ts, holds: [NotReady, Terminating] }
   puzzle:
-    - { cell: steps/node-dies.ts, holds: ['3:00  kubectl: Running, Running'] }
     - { cell: life/lose-a-node.ts, holds: [NotReady, 1/1, Running] }
   last-report:
     - { recording: story/scenarios/kubelet-down-long.json, at: kubectlWatch, holds: [NotReady, Running] }

@@ -1,8 +1,8 @@
 claims:
   program:
-    - { cell: steps/rollout.ts, holds: of 40 requests }
+    - { cell: steps/rollout.ts, holds: Lost requests }
   the-run:
-    - { cell: steps/rollout.ts, holds: Lost 4 of 40 }
+    - { cell: steps/rollout.ts, holds: 'Lost requests: 4' }
     - { recording: life/rollout-plain.json, at: runs.0.requests, holds: ["sent: 536", "lost: 10"] }
   surge:
     - { source: pkg/controller/deployment/rolling.go, function: DeploymentController.rolloutRolling }
@@ -23,7 +23,10 @@ claims:
     - { recording: life/rollout-plain.json, at: [a56, a59, a78], holds: ["14951", "15029", "16090"] }
     - { source: pkg/proxy/runner/bounded_frequency_runner.go, function: BoundedFrequencyRunner.Loop }
     - { source: pkg/controller/deployment/rolling.go, function: DeploymentController.reconcileOldReplicaSets }
+  four-lost:
+    - { cell: steps/rollout.ts, holds: 'Lost requests: 4' }
   pre-stop:
+    - { cell: steps/rollout.ts, whatIf: Add a preStop sleep, holds: 'Lost requests: 0' }
     - { recording: life/rollout-prestop.json, at: runs.0.requests, holds: "lost: 0" }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
     - { cell: life/late-pre-stop.ts, holds: "Second: no loss" }
@@ -61,8 +64,10 @@ claims:
   last-resort:
     - { source: pkg/proxy/topology.go, function: CategorizeEndpoints }
 waived:
+  direction:
+    - Give the container a preStop
   said again:
-    - The failed requests, in red
+    - In this run, they all fail
   guess:
     - There's always a Pod running
     - You might suspect that the old Pods

@@ -1,4 +1,8 @@
 claims:
+  resumed:
+    - { cell: steps/watch-fan-out.ts, whatIf: 'Break the watch, and resume it', holds: [resourceVersion=, 'nginx: Running'] }
+    - { source: staging/src/k8s.io/client-go/tools/cache/reflector.go, function: Reflector.watch }
+    - { cell: handoff/too-late.ts, holds: '410' }
   a-line-of-json:
     - { source: staging/src/k8s.io/client-go/tools/cache/reflector.go, function: Reflector.watch }
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go, function: WatchServer.HandleHTTP }
@@ -45,7 +49,7 @@ waived:
     - But you only talked
     - Once your Pod has a node
     - The message says ADDED
-    - Each change has a higher resourceVersion
   direction:
+    - This program opens your watch
     - This program shows what the scheduler
     - On a real cluster, run the first

@@ -10,9 +10,12 @@ const moveToken =
   "spec.automountServiceAccountToken = false; spec.containers[0].volumeMounts[0].mountPath = '/t';";
 const accountOptsOut = kubectl('patch sa default -p "automountServiceAccountToken: false"');
 const overwriteSecond = "spec.containers[1] = { name: 'log', image: 'busybox' };";
-const deleteNginx = ["await cluster.sleep('2s');", kubectl('delete pod nginx')] as const;
+const deleteNginx = ["await cluster.sleep('10ms');", kubectl('delete pod nginx')] as const;
 const taintNode2 = [/(?=await cluster.kubectl)/, kubectl('taint node node-2 a:PreferNoSchedule')] as const;
-const powerCycle = ['setFaults([])', 'setFaults(second < 400 ? [faults.power] : [])'] as const;
+const powerCycle = [
+  'setFaults([])',
+  "stop('node-1'); await cluster.sleep('20s'); await cluster.setFaults([])",
+] as const;
 
 /** A row without a finding only seems to reach its goal. */
 const rows: [step: string, goal: number, change: Solution, finding?: string][] = [
@@ -46,7 +49,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['created', 0, code({}, [': {}', ": { nodeSelector: { disk: 'none' } }"]), 'stored'],
   ['created', 1, { stopped: ['kube-scheduler', 'kubelet/node-1'], nodeName: 'node-2' }, 'stored Pod'],
   ['watch-fan-out', 0, code({}, deleteNginx)],
-  ['watch-fan-out', 1, code({ breaks: true, resumes: true }, deleteNginx)],
+  ['watch-fan-out', 1, code({ breaks: true, reconnects: 'resume' }, deleteNginx), 'catches up'],
   [
     'filter',
     0,
@@ -99,17 +102,27 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     code({ probe: true }, ['80 },', '80 }, initialDelaySeconds: 4,'], ['= 10', '= 1']),
     'soon',
   ],
-  ['first-request', 0, code({}, [", 'web-2', 'web-3'", '']), 'went to one Pod'],
-  ['first-request', 1, code({ withoutNginx: ['web-1'] }, [/tcp.*?}/, "exec: { command: ['ls'] }"]), 'rule'],
+  ['first-request', 0, code({}, ['seq 12', 'seq 1']), 'went to one Pod'],
+  [
+    'first-request',
+    1,
+    code({ web1Sleeps: true }, [/tcpSocket:\s*port: 80/, "exec: { command: ['ls'] }"]),
+    'rule',
+  ],
   ['deleting', 0, { handler: 'sleep 10; exit 0', preStopSeconds: 35 }, 'extra time'],
   ['deleting', 1, { handler: 'sleep 10; exit 0', preStopSeconds: 25.9, graceSeconds: 35 }, 'just after'],
-  ['coming-back', 0, code({}, [/wanted = .*/, 'wanted = 5;']), 'There are 5 Pods'],
+  ['coming-back', 0, code({}, ['count < wanted', 'count < 5']), 'There are 5 Pods'],
   ['coming-back', 0, { firstPod: 'relabel' }, 'gets replaced'],
   ['coming-back', 1, { firstPod: 'label POD app-', secondPod: 'delete', isPaused: true }, 'doesn’t match'],
-  ['rollout', 0, code({ preStopSeconds: 30 }, ['(4 +', '(3 +'])],
+  ['rollout', 0, code({ preStopSeconds: 30 }, ['seq 65', 'seq 30'])],
   ['rollout', 1, code({ preStopSeconds: 3 }, [/rollout.*web/, 'set image deploy/web *=redis']), 'before it'],
-  ['node-dies', 0, { failure: 'kubelet', downSeconds: 340 }, 'came back'],
-  ['node-dies', 1, code({ failure: 'network', downSeconds: 380 }, powerCycle), 'its machine'],
+  ['node-dies', 0, { failure: 'kubelet', downSeconds: 340, isRepaired: true }, 'came back'],
+  [
+    'node-dies',
+    1,
+    code({ failure: 'network', downSeconds: 380, isRepaired: true }, powerCycle),
+    'its machine',
+  ],
 ];
 
 test('every goal has a row', () => {

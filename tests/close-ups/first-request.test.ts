@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { failedIn } from '../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/first-request.tsx';
-import { draw, play, programOf, runText } from './play.ts';
+import { draw, play, runText } from './play.ts';
+import { code } from './solutions.ts';
 
 test('the book’s run has the numbers in the text', async () => {
   const { facts } = await play(closeUp);
-  expect(facts).toMatchObject({ clusterIP: '10.108.62.237', node: 'node-1', askedFor: 'web' });
+  expect(facts).toMatchObject({ clusterIP: '10.97.19.125', node: 'node-1', askedFor: 'web' });
   const received = facts.backends.map(({ name, address, isInRules }) => [
     name,
     isInRules,
@@ -27,16 +28,16 @@ test('the rules come first, and the packet gets the Service’s address and then
 });
 
 test('a Pod that isn’t ready gets no rule, and the reader gets a hint', async () => {
-  const { facts, hint, text } = await play(closeUp, { withoutNginx: ['web-2'] }, 1);
+  const { facts, hint, text } = await play(closeUp, { web2Sleeps: true }, 1);
   expect(facts.backends.map(({ isInRules }) => isInRules)).toEqual([true, false, true]);
   expect(text.match(/\d+%/g)).toEqual(['50%', '50%']);
   expect(hint).toBe('That Pod got no rule. Who noticed it?');
 });
 
 test.each([
-  [{ withoutNginx: ['web-2'] }, 12, 'A Pod answers.'],
-  [{ withoutNginx: ['web-1', 'web-2', 'web-3'] }, 0, 'own node refuses'],
-  [{ withoutNginx: ['web-1', 'web-2', 'web-3'], hasProbe: false }, 0, '12 of 12 requests fail'],
+  [{ web2Sleeps: true }, 12, 'A Pod answers.'],
+  [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true }, 0, 'own node refuses'],
+  [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true, hasProbe: false }, 0, '12 of 12 requests fail'],
   [{ port: 8080 }, 0, 'No rule matches port 8080'],
 ])('%j misses the goal', async (settings, answered, words) => {
   const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
@@ -47,10 +48,8 @@ test.each([
 });
 
 test('requests that followed older rules are left out', async () => {
-  const run = await runText(`${programOf(closeUp)}
-    await cluster.kubectl('label pod web-3 app-');
-    await cluster.sleep('2s');`);
-  expect(draw(closeUp, run).facts).toMatchObject({
+  const relabel = "await cluster.kubectl('label pod web-3 app-'); await cluster.sleep('2s');\n";
+  expect((await play(closeUp, code({}, [/(?=for \(const pod)/, relabel]))).facts).toMatchObject({
     backends: [{ isInRules: true }, { isInRules: true }],
     requests: [],
   });

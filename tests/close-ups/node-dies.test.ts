@@ -17,7 +17,7 @@ test('the Pod says Running until it’s evicted, and is then replaced', async ()
     ['Before 0:00', true, false, 'Running', 1],
     ['Failure 0:20', true, false, 'Running', 0],
     ['Taint 0:55', false, true, 'Running', 0],
-    ['Wait 3:00', false, true, 'Running', 0],
+    ['Wait 3:25', false, true, 'Running', 0],
     ['Evict 5:55', false, true, 'Terminating', 0],
     ['Replace 6:00', false, true, 'Terminating', 0],
   ]);
@@ -25,7 +25,7 @@ test('the Pod says Running until it’s evicted, and is then replaced', async ()
     pods: [{ status: 'Running' }, { status: 'Running' }],
     running: [2, 3],
   });
-  expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:05 3:00 node-1 NotReady 1 Running taint/);
+  expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:30 3:25 node-1 NotReady 1 Running taint/);
 });
 
 test('the wait is shown at the time when the program looks', async () => {
@@ -45,7 +45,7 @@ test.each([
 test.each(['power', 'network', 'kubelet'])(
   'a node whose %s is back in time keeps its Pod',
   async (failure) => {
-    const { facts, caption } = await play(closeUp, { failure, downSeconds: 240 });
+    const { facts, caption } = await play(closeUp, { failure, downSeconds: 240, isRepaired: true });
     expect(caption).toBe('node-1 is back before the toleration ends, and keeps its Pod.');
     expect(lastIn(facts).nodes[0]).toMatchObject({
       isReady: true,

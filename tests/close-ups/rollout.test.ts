@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { gapsOf, lostIn } from '../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/rollout.tsx';
 import { draw, play, programOf, runText } from './play.ts';
+import { code } from './solutions.ts';
 
 test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', async (settings) => {
   const { facts, caption } = await play(closeUp, settings);
@@ -63,4 +65,25 @@ test.each([
   [{ preStopSeconds: 3 }, 'The old Pod is safe. What about the new?'],
 ])('%j alone doesn’t reach the goal', async (settings, hint) => {
   expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
+});
+
+test('the preStop control writes the block that a reader would type, and reads it', () => {
+  const typed = programOf(closeUp).replace(
+    'image: nginx',
+    `image: nginx
+        lifecycle:
+          preStop:
+            sleep:
+              seconds: 3`,
+  );
+  expect(withSettings(programOf(closeUp), { preStopSeconds: 3 }, closeUp.settings)).toBe(typed);
+  expect(settingsIn(typed, closeUp.settings)).toMatchObject({ preStopSeconds: 3 });
+});
+
+test.each([
+  ['delete pod -l app=web', 'New', 'Only now is a new Pod created.'],
+  ['rollout restart deployment shop', 'End', 'No Pod is replaced in this run, and no request is lost.'],
+])('%s isn’t described as a rollout', async (command, stop, caption) => {
+  const { at } = await play(closeUp, code({}, ['rollout restart deployment web', command]));
+  expect(at(stop).caption).toBe(caption);
 });

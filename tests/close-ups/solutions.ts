@@ -62,7 +62,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   created: [{ stopped: ['kube-scheduler'] }, { stopped: ['kube-scheduler'], nodeName: 'node-1' }],
   'watch-fan-out': [
     { fieldSelector: 'spec.nodeName=' },
-    { fieldSelector: 'status.phase=Pending', breaks: true, resumes: true },
+    { fieldSelector: 'status.phase=Pending', breaks: true, reconnects: 'resume' },
   ],
 
   // The scheduler
@@ -106,12 +106,18 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   'status-patch': [{ probe: true }, { probe: true, periodSeconds: 1 }],
 
   // Part two
-  'first-request': [{ withoutNginx: ['web-1', 'web-2'] }, { withoutNginx: ['web-2'], hasProbe: false }],
+  'first-request': [
+    { web1Sleeps: true, web2Sleeps: true },
+    { web2Sleeps: true, hasProbe: false },
+  ],
   deleting: [
     { handler: 'sleep 10; exit 0', graceSeconds: 5 },
     { handler: 'sleep 10; exit 0', preStopSeconds: 25, graceSeconds: 40 },
   ],
   'coming-back': [{ firstPod: 'relabel' }, { secondPod: 'relabel', isPaused: true }],
   rollout: [{ preStopSeconds: 2 }, { startSeconds: 2, preStopSeconds: 3 }],
-  'node-dies': [{ downSeconds: 240 }, { failure: 'network', downSeconds: 380 }],
+  'node-dies': [
+    { downSeconds: 240, isRepaired: true },
+    { failure: 'network', isRepaired: true },
+  ],
 };

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import { play } from './play.ts';
+import { code } from './solutions.ts';
 
 /** For each watcher, the first letter of each message. It's in brackets if the watch was closed at the time. */
 const heard = async (settings: Settings): Promise<string[]> =>
@@ -15,9 +16,9 @@ test('the scheduler, two kubelets and the reader each hear what matches', async 
 
 test.each([
   ['spec.nodeName=', {}, 'AD---'],
-  ['', { breaks: true }, 'AMM(-)(A)'],
-  ['status.phase=Pending', { breaks: true }, 'AMM(-)(-)'],
-  ['status.phase=Pending', { breaks: true, resumes: true }, 'AMM(M)(D)'],
+  ['', { breaks: true, reconnects: 'restart' }, 'AMM(-)(A)'],
+  ['status.phase=Pending', { breaks: true, reconnects: 'restart' }, 'AMM(-)(-)'],
+  ['status.phase=Pending', { breaks: true, reconnects: 'resume' }, 'AMM(M)(D)'],
 ])('a watch for %j with %j', async (fieldSelector, connection, messages) => {
   expect((await heard({ fieldSelector, ...connection })).at(-1)).toBe(messages);
 });
@@ -30,9 +31,9 @@ test('a kubelet first hears about the Pod when it’s bound', async () => {
 });
 
 test.each([
-  ['spec.nodeName=', { breaks: true, resumes: true }, 'nginx left that filter before the break.'],
-  ['status.phase=Pending', { breaks: true }, 'A new watch skips what you missed.'],
-  ['', { breaks: true, resumes: true }, 'Which filter will nginx stop matching?'],
+  ['spec.nodeName=', { breaks: true, reconnects: 'resume' }, 'nginx left that filter before the break.'],
+  ['status.phase=Pending', { breaks: true, reconnects: 'restart' }, 'A new watch skips what you missed.'],
+  ['', { breaks: true, reconnects: 'resume' }, 'Which filter will nginx stop matching?'],
 ])('a watch for %j with %j is a near miss', async (fieldSelector, connection, hint) => {
   expect((await play(closeUp, { fieldSelector, ...connection }, 1)).hint).toBe(hint);
 });
@@ -42,4 +43,23 @@ test('the messages are spelled out as they arrive', async () => {
   expect(at('Stored').text).not.toMatch(/MODIFIED/);
   expect(text).toContain('not finished scheduler ADDED MODIFIED×4');
   expect(text).toContain('no node you ADDED DELETED');
+});
+
+test.each(['delete pod nginx', 'delete pod nginx --force'])(
+  'after %s, the reader’s watch gets DELETED',
+  async (command) => {
+    const { facts, caption, isGoalMet } = await play(
+      closeUp,
+      code({}, ['display(watch);', `await cluster.kubectl('${command}');`]),
+    );
+    expect(caption).toBe('nginx is gone. Your watch gets DELETED.');
+    expect(facts.watchers.map(({ role }) => role)).toEqual(['scheduler', 'kubelet', 'kubelet', 'reader']);
+    expect(isGoalMet).toBe(false);
+  },
+);
+
+test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
+  const wait = "await cluster.kubectl('wait pod/nginx --for condition=Ready');";
+  const { facts } = await play(closeUp, code({}, [/await cluster.until.*/, wait]));
+  expect(facts.watchers.flatMap(({ selector }) => selector ?? [])).toEqual(['']);
 });

@@ -6,35 +6,14 @@ async function reconcile(set: ReplicaSet, api: ControllerApi) {
     const { labels, deletionTimestamp } = metadata;
     return labels?.app === 'web' && !deletionTimestamp;
   });
-  const wanted = set.spec?.replicas ?? 1;
-  for (let count = pods.length; count < wanted; count++)
-    await api.create(podFor(set), { owner: set });
-}
 
-const firstPod = 'delete'; // What you do to each Pod:
-const secondPod = 'keep'; // keep, delete or relabel
-const isPaused = false; // No controller runs meanwhile
-const isYours = true; // Or the built-in controller
-
-function podFor(set: ReplicaSet) {
-  const { metadata, spec } = set.spec?.template ?? {};
+  const { template, replicas: wanted = 1 } = set.spec ?? {};
   const generateName = `${set.metadata.name}-`;
-  const type = { apiVersion: 'v1', kind: 'Pod' };
-  return {
-    ...type,
-    metadata: { ...metadata, generateName },
-    spec,
-  };
-}
+  const metadata = { ...template?.metadata, generateName };
+  const pod = { apiVersion: 'v1', kind: 'Pod', ...template };
 
-function commandFor(action: string, pod: string) {
-  const commands: Record<string, string> = {
-    keep: `get ${pod}`,
-    delete: `delete ${pod}`,
-    relabel: `label ${pod} app=debug --overwrite`,
-  };
-  // Any kubectl command works, too: 'delete POD --force'.
-  return commands[action] ?? action.replace('POD', pod);
+  for (let count = pods.length; count < wanted; count++)
+    await api.create({ ...pod, metadata }, { owner: set });
 }
 
 const controller: Controller<ReplicaSet> = {
@@ -58,13 +37,12 @@ await cluster.kubectl(
 await cluster.sleep('3s');
 
 // From here on, only one of the two controllers runs.
-const other = isYours ? builtIn : yours;
-await cluster.setFaults([other]);
+const stopped = [builtIn];
+await cluster.setFaults(stopped);
+
 const { stdout } = await cluster.kubectl('get pods -o name');
-const [first = '', second = ''] = stdout.split('\n');
-if (isPaused) await cluster.setFaults([yours, builtIn]);
-await cluster.kubectl(commandFor(firstPod, first));
-await cluster.kubectl(commandFor(secondPod, second));
-await cluster.setFaults([other]);
+const [first, second] = stdout.split('\n');
+await cluster.kubectl(`delete ${first}`);
+await cluster.kubectl(`get ${second}`);
 await cluster.sleep('2s');
 display(await cluster.kubectl('get pods -L app'));

@@ -1,25 +1,12 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
-const pods = '/api/v1/pods';
 
-const fieldSelector = ''; // Empty: all Pods
-const breaks = false;
-const resumes = false; // After it breaks
+// An empty selector matches all Pods.
+const query = { fieldSelector: '' };
+const watch = await cluster.watch('/api/v1/pods', query);
 
-const watch = await cluster.watch(pods, { fieldSelector });
 await cluster.kubectl('run nginx --image nginx');
-if (breaks) await watch.stop();
-await cluster.sleep('2s');
+await cluster.until({ pod: 'nginx', settled: true });
+await cluster.sleep('10ms'); // The last message is on its way.
 display(watch);
-
-const last = watch.events.at(-1)?.object.metadata;
-if (breaks) await reopen(resumes ? last?.resourceVersion : '');
-
-// Without a resourceVersion, a watch starts with what exists.
-async function reopen(resourceVersion = '') {
-  const query = { fieldSelector, resourceVersion };
-  const again = await cluster.watch(pods, query);
-  await cluster.sleep('100ms');
-  display(again);
-}

@@ -47,7 +47,11 @@ const results: Partial<Record<SceneKind, (story: Story) => TimedWords>> = {
     start: targetsOf(interventions, 'stop').includes(SCHEDULER)
       ? "A Pod that already names its node doesn't need the scheduler."
       : `Your Pod has ${code(`nodeName: ${pod?.node}`)} from the start, so the scheduler skips it.`,
-    end: `The kubelet on ${pod?.node} still gets its copy.`,
+    end: sentences(
+      targetsOf(interventions, 'cordon').includes(pod?.node ?? '') &&
+        'That bypasses your cordon, too: a cordon only affects the scheduler.',
+      `The kubelet on ${pod?.node} still gets its copy.`,
+    ),
   }),
   sandbox: (story) => ({
     start: 'The kubelet gets no sandbox.',

@@ -84,6 +84,12 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'watch-fan-out': step({
     defaults: { pods: '/api/v1/pods', fieldSelector: '', breaks: false, resumes: false },
+    settings: ({ fieldSelector, breaks, resumes }) => ({
+      fieldSelector,
+      breaks,
+      reconnects: breaks ? (resumes ? 'resume' : 'restart') : 'no',
+    }),
+    edit: (text, { pods }) => (/^[\w./-]+$/.test(pods) ? text.replaceAll('/api/v1/pods', pods) : text),
   }),
 
   filter: step({
@@ -152,6 +158,12 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'first-request': step({
     defaults: { withoutNginx: [] as string[], hasProbe: true, port: 80 },
+    settings: ({ withoutNginx, ...old }) => ({
+      ...old,
+      web1Sleeps: withoutNginx.includes('web-1'),
+      web2Sleeps: withoutNginx.includes('web-2'),
+      web3Sleeps: withoutNginx.includes('web-3'),
+    }),
   }),
 
   deleting: step({
@@ -180,5 +192,10 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'node-dies': step({
     defaults: { failure: 'power', downSeconds: 3600 },
+    // That program checked every ten seconds, and ended before a repair after seven minutes or more.
+    settings: ({ failure, downSeconds }) =>
+      downSeconds < 420
+        ? { failure, downSeconds: 10 * Math.max(1, Math.ceil(downSeconds / 10)), isRepaired: true }
+        : { failure },
   }),
 };

@@ -3,18 +3,14 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './coming-back/drawing.tsx';
 import { type Facts, isDeleted, read, subjects } from './coming-back/facts.ts';
+import { settings } from './coming-back/settings.ts';
 import { stops } from './coming-back/stops.tsx';
 
 const actions = ['keep', 'delete', 'relabel'].map((action): Option => [action, action]);
-/** The values of the retired settings `left` and `right`, which saved programs and embeds may have. */
-const commands: readonly Option[] = [
-  ['get POD', 'keep'],
-  ['delete POD', 'delete'],
-  ['label POD app=debug --overwrite', 'relabel'],
-];
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/coming-back.ts',
+  settings,
   subject: 'ReplicaSet web-*',
   subjects,
   read,
@@ -25,17 +21,15 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="firstPod" label="Pod 1" options={actions.slice(1)} />
-      <Choice setting="left" label="Pod 1" options={commands.slice(1)} />
-      <Switch setting="isPaused" label="pause" />
+      <Switch setting="isPaused" label="controller stopped" />
       <Choice setting="secondPod" label="Pod 2" options={actions} />
-      <Choice setting="right" label="Pod 2" options={commands} />
       <Switch setting="isYours" label="built-in" inverted />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Get three Pods, with replicas at 2.',
+      text: 'Get three running Pods, although the ReplicaSet asks for two.',
       isMet: (facts) => facts.count?.wanted === 2 && remainingIn(facts) >= 3,
       finding: (facts) =>
         hasRelabeled(facts) && (facts.next ?? facts).count?.found.length === 2
@@ -45,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
         items.filter(isDeleted).length > 1 ? 'Two again. Could a Pod run, but not count?' : undefined,
     },
     {
-      text: 'Make the controller find 0 while an old Pod runs.',
+      text: 'Make the controller count no Pods, although one is still running.',
       isMet: (facts) => facts.count?.found.length === 0 && hasRelabeled(facts),
       finding: 'The relabeled Pod runs, but doesn’t match the selector.',
       hint(facts) {

@@ -3,6 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider } from '../kit/controls.tsx';
 import { Drawing } from './deleting/drawing.tsx';
 import { deletedPods, type Facts, read, secondsOf } from './deleting/facts.ts';
+import { settings } from './deleting/settings.ts';
 import { stops } from './deleting/stops.tsx';
 
 const inSeconds = (...values: readonly number[]): Option[] =>
@@ -19,6 +20,7 @@ const SAVE_MS = 10_000;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/deleting.ts',
+  settings,
   subject: 'app',
   subjects: deletedPods,
   read,
@@ -40,7 +42,7 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get SIGKILL despite a handler.',
+      text: 'Give the script a handler, and make it end with SIGKILL anyway.',
       isMet: ({ stop, killedAt }) => stop?.effect === 'handled' && killedAt !== undefined,
       finding: (facts) =>
         endsLate(facts)
@@ -49,7 +51,7 @@ export const closeUp: CloseUp<Facts> = {
       hint: ({ stop }) => (stop?.effect === 'handled' ? 'It ended in time. What if it had less?' : undefined),
     },
     {
-      text: 'Delay SIGTERM 25\u00a0s. Lose no work.',
+      text: 'Hold SIGTERM back for 25\u00a0seconds, and still give the script time to save its work.',
       isMet: (facts) => isDelayed(facts) && hasSaved(facts),
       finding: (facts) =>
         endsLate(facts)

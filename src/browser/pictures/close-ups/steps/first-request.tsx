@@ -3,6 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './first-request/drawing.tsx';
 import { type Facts, failedIn, read, subjects } from './first-request/facts.ts';
+import { settings } from './first-request/settings.ts';
 import { stops } from './first-request/stops.tsx';
 
 const ports: readonly Option[] = [
@@ -14,6 +15,7 @@ const podsReached = ({ requests }: Facts): number => new Set(requests.map(({ add
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/first-request.ts',
+  settings,
   subject: 'Service web',
   subjects,
   read,
@@ -24,9 +26,9 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Group label="nginx in">
-        {['web-1', 'web-2', 'web-3'].map((pod) => (
-          <Switch key={pod} setting="withoutNginx" item={pod} label={pod} inverted />
-        ))}
+        <Switch setting="web1Sleeps" label="web-1" inverted />
+        <Switch setting="web2Sleeps" label="web-2" inverted />
+        <Switch setting="web3Sleeps" label="web-3" inverted />
       </Group>
       <Switch setting="hasProbe" label="readiness probe" />
       <Choice setting="port" label="request to port" options={ports} />
@@ -44,11 +46,13 @@ export const closeUp: CloseUp<Facts> = {
       hint(facts) {
         if (failedIn(facts) > 0)
           return facts.hasRule ? 'Leave one Pod that’s ready, and only one.' : undefined;
-        return podsReached(facts) < facts.backends.length ? 'That Pod lost its rule. Keep going.' : undefined;
+        return facts.backends.some(({ isInRules }) => !isInRules)
+          ? 'That Pod lost its rule. Keep going.'
+          : undefined;
       },
     },
     {
-      text: 'Make only some requests fail.',
+      text: 'Make some requests fail, while others still get an answer.',
       isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.requests.length,
       finding: 'A rule doesn’t check if its Pod answers.',
       hint(facts) {

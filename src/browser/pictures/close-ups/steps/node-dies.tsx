@@ -1,8 +1,9 @@
 /** Step 28: what the API server believes about a silent node, above what the machines really do. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider } from '../kit/controls.tsx';
+import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './node-dies/drawing.tsx';
 import { clock, type Facts, failedNodes, lastIn, read } from './node-dies/facts.ts';
+import { settings } from './node-dies/settings.ts';
 import { stops } from './node-dies/stops.tsx';
 
 const failures: readonly Option[] = [
@@ -10,13 +11,11 @@ const failures: readonly Option[] = [
   ['network', 'network'],
   ['kubelet', 'kubelet'],
 ];
-const outages: readonly Option[] = [
-  ...[30, 120, 240, 380].map((seconds): Option => [seconds, clock(seconds * 1000)]),
-  [3600, '1 hour'],
-];
+const outages = [30, 120, 180, 240, 360].map((seconds): Option => [seconds, clock(seconds * 1000)]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/node-dies.ts',
+  settings,
   subject: 'node-1',
   subjects: failedNodes,
   read,
@@ -28,22 +27,24 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="failure" label="node-1 loses" options={failures} />
       <Slider setting="downSeconds" label="for" options={outages} />
+      <Switch setting="isRepaired" label="then repair it" />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Get NotReady, but no replacement.',
+      text: 'Let node-1 become NotReady, and repair it before its Pod is replaced.',
       isMet: ({ taintedAt, evictedAt, backAt }) =>
         taintedAt !== undefined && evictedAt === undefined && backAt !== undefined,
       finding: 'The node came back before any eviction.',
-      hint({ taintedAt, backAt }) {
-        if (backAt === undefined) return undefined;
+      hint({ taintedAt, evictedAt, backAt }) {
+        if (backAt === undefined)
+          return evictedAt === undefined ? 'It’s still broken when the run ends.' : undefined;
         return taintedAt === undefined ? 'It came back before it was missed.' : 'It came back too late.';
       },
     },
     {
-      text: 'Run three Pods, but only briefly.',
+      text: 'Get three copies of nginx to run at once, and then get back to two.',
       isMet: (facts) =>
         facts.evictedAt !== undefined && hasExtra(facts) && lastIn(facts).running === facts.wanted,
       finding: ({ snapshots }) =>

@@ -2,7 +2,16 @@
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './rollout/drawing.tsx';
-import { type Backend, type Facts, lostIn, read, stopsTooSoon, subjects } from './rollout/facts.ts';
+import {
+  type Backend,
+  type Facts,
+  hasDeletion,
+  lostIn,
+  read,
+  stopsTooSoon,
+  subjects,
+} from './rollout/facts.ts';
+import { settings } from './rollout/settings.ts';
 import { stops } from './rollout/stops.tsx';
 
 const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
@@ -16,12 +25,11 @@ function lingers({ deletedAt, listening, routed, preStopSeconds }: Backend): boo
 }
 
 const isSafe = (facts: Facts): boolean =>
-  lostIn(facts) === 0 &&
-  facts.backends.some(({ deletedAt }) => deletedAt !== undefined) &&
-  !facts.backends.some(stopsTooSoon);
+  lostIn(facts) === 0 && hasDeletion(facts) && !facts.backends.some(stopsTooSoon);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/rollout.ts',
+  settings,
   subject: 'Service web',
   subjects,
   read,
@@ -39,17 +47,19 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Lose no requests, with the shortest preStop.',
+      text: 'Find the shortest preStop sleep that keeps the old Pod listening until its rule is gone.',
       isMet: (facts) => isSafe(facts) && !facts.backends.some(lingers),
       finding: 'The Pod only has to outlast its rule.',
       hint: (facts) => (isSafe(facts) ? 'None is lost. Would a shorter sleep do?' : undefined),
     },
     {
-      text: 'Lose requests at the new Pod only.',
+      text: 'Keep the old Pod from losing requests, but make the new Pod lose some.',
       isMet: (facts) =>
         facts.lost.early > 0 && facts.lost.early === lostIn(facts) && !facts.backends.some(stopsTooSoon),
       finding: 'A Pod can get its rule before it listens.',
-      hint({ lost, backends }) {
+      hint(facts) {
+        const { lost, backends } = facts;
+        if (!hasDeletion(facts)) return undefined;
         if (lost.early > 0) return 'The old Pod still stops too soon.';
         return backends.some(stopsTooSoon) ? undefined : 'The old Pod is safe. What about the new?';
       },

@@ -1,17 +1,25 @@
 /** Step 12: each watch is a pipe out of the API server. A change enters the pipes whose filters it matches. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './watch-fan-out/drawing.tsx';
-import { type Facts, read, readerOf } from './watch-fan-out/facts.ts';
+import { type Delivery, type Facts, read, readerOf } from './watch-fan-out/facts.ts';
 import { selectorWords } from './watch-fan-out/filters.ts';
+import { settings } from './watch-fan-out/settings.ts';
 import { stops } from './watch-fan-out/stops.tsx';
 
 const selectors = ['', 'spec.nodeName=', 'spec.nodeName=node-2', 'status.phase=Pending'].map(
   (selector): Option => [selector, selectorWords(selector)],
 );
 
+const reconnections: readonly Option[] = [
+  ['no', 'nothing'],
+  ['restart', 'restart'],
+  ['resume', 'resume'],
+];
+
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/watch-fan-out.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -21,37 +29,47 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="fieldSelector" label="Your filter" options={selectors} />
-      <Group label="Your watch">
-        <Switch setting="breaks" label="breaks" />
-        <Switch setting="resumes" label="resumes" />
-      </Group>
+      <Switch setting="breaks" label="disconnect" />
+      <Choice setting="reconnects" label="then" options={reconnections} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Get DELETED for a Pod that still exists.',
-      isMet: (facts) => readerOf(facts)?.deliveries.some(({ type }) => type === 'DELETED') ?? false,
+      text: 'Make your watch get DELETED for a Pod that still exists.',
+      isMet: (facts) => departureIn(facts) !== undefined,
       finding: 'DELETED can mean “no longer matches”.',
-      hint: (facts) =>
-        readerOf(facts)?.deliveries.every(({ type }) => !type) ? 'nginx has to match at first.' : undefined,
+      hint(facts) {
+        if (deletionIn(facts)) return 'That Pod is really gone. Could it leave your filter instead?';
+        return readerOf(facts)?.deliveries.every(({ type }) => !type)
+          ? `${facts.pod} has to match at first.`
+          : undefined;
+      },
     },
     {
-      text: 'Learn late that nginx left your filter.',
-      isMet: (facts) =>
-        readerOf(facts)?.deliveries.some(({ type, wasAway }) => wasAway && type === 'DELETED') ?? false,
+      text: 'Disconnect your watch, then resume it to get a DELETED event that it missed.',
+      isMet: (facts) => deletionIn(facts)?.wasAway ?? false,
       finding: 'A resumed watch catches up.',
       hint,
     },
   ],
 };
 
+const deletionIn = (facts: Facts): Delivery | undefined =>
+  readerOf(facts)?.deliveries.findLast(({ type }) => type === 'DELETED');
+
+/** A DELETED for a Pod that has only left the filter. */
+const departureIn = (facts: Facts): Delivery | undefined =>
+  readerOf(facts)?.deliveries.find(
+    ({ type }, row) => type === 'DELETED' && facts.writes[row]?.phase !== 'Gone',
+  );
+
 function hint(facts: Facts): string | undefined {
-  const { deliveries = [] } = readerOf(facts) ?? {};
+  const { deliveries = [], endsOpen } = readerOf(facts) ?? {};
   const away = deliveries.filter(({ wasAway }) => wasAway);
-  const isDeleted = deliveries.some(({ type }) => type === 'DELETED');
-  if (away.length === 0) return isDeleted ? 'That one came on time. Break your watch.' : undefined;
-  if (isDeleted) return 'nginx left that filter before the break.';
+  if (away.length === 0) return deletionIn(facts) && 'That one came on time. Disconnect your watch.';
+  if (deletionIn(facts)) return `${facts.pod} left that filter before the break.`;
+  if (!endsOpen) return 'Your watch is still closed.';
   const isRestarted = away.some(({ type }) => !type);
-  return isRestarted ? 'A new watch skips what you missed.' : 'Which filter will nginx stop matching?';
+  return isRestarted ? 'A new watch skips what you missed.' : `Which filter will ${facts.pod} stop matching?`;
 }

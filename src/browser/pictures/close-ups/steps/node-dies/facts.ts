@@ -52,6 +52,8 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const SILENCE_MS = 20_000;
 const REPLACEMENT_MS = 5_000;
 const RETURN_MS = 40_000;
+/** A replacement needs about this long to start. */
+const START_MS = 2_000;
 
 type Fault = TraceEvent<'fault.began' | 'fault.ended'>;
 
@@ -101,9 +103,16 @@ export function read(run: Run, node: string): Facts | undefined {
     const until = Math.min(evictedAt ?? Infinity, backAt ?? Infinity);
     // The wait is shown at the time when the program ran `kubectl get`, if that was during it.
     const lookedAt = looks.map(since).findLast((at = 0) => at > taintedAt && at < until);
-    times.push(['Taint', taintedAt], ['Wait', lookedAt ?? (taintedAt + Math.min(until, end)) / 2]);
+    times.push(
+      ['Taint', taintedAt],
+      ['Wait', lookedAt ?? (until === Infinity ? end : (taintedAt + until) / 2)],
+    );
   }
-  if (evictedAt !== undefined) times.push(['Evict', evictedAt], ['Replace', evictedAt + REPLACEMENT_MS]);
+  if (evictedAt !== undefined) {
+    // A repair soon after the eviction belongs to the next snapshot.
+    const latest = backAt !== undefined && backAt > evictedAt + START_MS ? backAt - 1 : Infinity;
+    times.push(['Evict', evictedAt], ['Replace', Math.min(evictedAt + REPLACEMENT_MS, latest)]);
+  }
   if (backAt !== undefined) times.push(['Return', backAt + RETURN_MS]);
 
   const take = snapshotsOf(run, node, fault);

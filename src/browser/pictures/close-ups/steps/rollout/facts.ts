@@ -236,6 +236,9 @@ export function gapsOf({ routed, listening }: Backend): Period[] {
 export const stopsTooSoon = ({ listening, routed }: Backend): boolean =>
   listening.length > 0 && (routed.at(-1)?.to ?? -Infinity) > (listening.at(-1)?.to ?? 0);
 
+export const hasDeletion = ({ backends }: Facts): boolean =>
+  backends.some(({ deletedAt }) => deletedAt !== undefined);
+
 export const lostIn = ({ lost }: Facts): number => Object.values(lost).reduce((sum, count) => sum + count);
 
 export const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)}\u00a0s`;

@@ -3,7 +3,16 @@ import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, gapsOf, inSeconds, isDuring, type LossReason, lostIn, stopsTooSoon } from './facts.ts';
+import {
+  type Facts,
+  gapsOf,
+  hasDeletion,
+  inSeconds,
+  isDuring,
+  type LossReason,
+  lostIn,
+  stopsTooSoon,
+} from './facts.ts';
 
 interface Instant extends Stop {
   readonly at: number;
@@ -37,7 +46,14 @@ function changesOf({ backends }: Facts): Instant[] {
     .toSorted((a, b) => (a.deletedAt ?? 0) - (b.deletedAt ?? 0));
   const changes: Instant[] = [];
   if (fresh)
-    changes.push({ name: 'New', at: fresh.createdAt + 200, caption: 'The rollout creates a new Pod first.' });
+    changes.push({
+      name: 'New',
+      at: fresh.createdAt + 200,
+      caption:
+        fresh.createdAt < (old?.deletedAt ?? Infinity)
+          ? 'The rollout creates a new Pod first.'
+          : 'Only now is a new Pod created.',
+    });
   const [readyAt, listensAt] = [fresh?.ready[0]?.from, fresh?.listening[0]?.from];
   if (fresh && readyAt !== undefined) {
     const isEarly = !isDuring(fresh.listening, readyAt);
@@ -101,6 +117,7 @@ const causes: Readonly<Record<LossReason, string>> = {
 
 function summaryOf(facts: Facts): ComponentChildren {
   const lost = lostIn(facts);
+  if (lost === 0 && !hasDeletion(facts)) return 'No Pod is replaced in this run, and no request is lost.';
   if (lost === 0)
     return facts.backends.some((backend) => gapsOf(backend).length > 0) ? (
       'No request is lost, but that’s luck.'

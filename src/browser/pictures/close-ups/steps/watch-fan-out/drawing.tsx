@@ -69,6 +69,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       {write && (
         <At spot={[x, roof + 4]}>
           <At
+            opacity={write.phase === 'Gone' ? 1 - (shares[row] ?? 0) : 1}
             scale={
               row === 0
                 ? pop(between(shares[0] ?? 0, 0, 0.2))
@@ -92,7 +93,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 /** Each write adds a bar in its author's color. */
 const barsOf = (writes: readonly Write[], row: number): Tone[] => [
   ...POD_BARS.slice(1, 5),
-  ...writes.slice(1, row + 1).map(({ author }) => toneOfRole(author.role)),
+  ...writes
+    .slice(1, row + 1)
+    .slice(-4)
+    .map(({ author }) => toneOfRole(author.role)),
 ];
 
 interface WatchProps {
@@ -122,7 +126,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
     mix(
       Math.min(shares[row] ?? 0, AT_FILTER - 0.03 - 0.07 * Math.min(row - firstAway, 4)),
       1,
-      between(later, 0.15 + 0.04 * row, 0.8 + 0.05 * row),
+      between(later, 0.15 + (0.2 * row) / writes.length, 0.8 + (0.2 * row) / writes.length),
     );
   const messages = deliveries.map(({ type, wasAway }, row) => ({
     type,

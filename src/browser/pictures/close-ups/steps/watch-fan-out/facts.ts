@@ -7,6 +7,7 @@ import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 export interface Write {
   readonly author: Author;
   readonly node?: string;
+  /** `Terminating` once the Pod has a deadline, and `Gone` for its removal. */
   readonly phase: string;
 }
 
@@ -37,7 +38,8 @@ export interface Facts {
 export const readerOf = ({ watchers }: Facts): Watcher | undefined =>
   watchers.findLast(({ role }) => role === 'reader');
 
-const MAX_WRITES = 5;
+/** Of a Pod with more writes, the picture shows the first and the last ones. */
+const MAX_WRITES = 24;
 const MAX_WATCHERS = 4;
 /** With more watches than this, the trace leaves out what the reader's watches get. */
 const MAX_TRACED_WATCHES = 100;
@@ -47,14 +49,19 @@ type Sent = TraceEvent<'watch.sent'>;
 export function read(run: Run, pod: string): Facts | undefined {
   const everyWrite = writesOf(run, pod);
   const all = everyWrite.slice(everyWrite.findLastIndex(({ data }) => data.version === 1));
-  const puts = all.slice(0, MAX_WRITES);
-  if (!puts[0]) return undefined;
+  const last = all.at(-1);
+  if (!last) return undefined;
+  const removals = ofKind(run.events, 'etcd.deleted').filter(
+    ({ id, data }) => id > last.id && data.key === last.data.key,
+  );
+  const changes = [...all, ...removals].toSpliced(MAX_WRITES / 2, all.length - MAX_WRITES);
   const authors = new Map(podVersions(run, pod).map(({ event, author }) => [event, author]));
-  const writes = puts.map(({ id, data }): Write => {
-    const { spec, status } = data.value as Pod;
+  const writes = changes.map((change): Write => {
+    const isRemoval = change.kind === 'etcd.deleted';
+    const { metadata, spec, status } = (isRemoval ? last : change).data.value as Pod;
     return {
-      author: authors.get(id) ?? { name: 'API server', role: 'server' },
-      phase: status?.phase ?? 'Pending',
+      author: authors.get(change.id) ?? { name: 'API server', role: 'server' },
+      phase: isRemoval ? 'Gone' : metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
       ...(spec.nodeName && { node: spec.nodeName }),
     };
   });
@@ -67,7 +74,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     isTo: (message: Sent['data']) => boolean,
     isAway: (event: number) => boolean,
   ): Delivery[] =>
-    puts.map(({ id, data: { revision } }) => {
+    changes.map(({ id, data: { revision } }) => {
       const message = sent.find(
         ({ data }) => isTo(data) && data.object.metadata.resourceVersion === String(revision),
       );
@@ -131,13 +138,11 @@ interface ReadersWatch {
 
 /** The program's watches on Pods. Those with the same selectors count as one that was opened again. */
 function readersWatches({ events }: Run): ReadersWatch[] {
-  // kubectl asks for rows of a table, which don't say which write they're about.
-  const tables = new Set(
-    ofKind(events, 'watch.sent').flatMap(({ data }) => (data.object.kind === 'Table' ? [data.watch] : [])),
-  );
   const opened = ofKind(events, 'watch.opened').filter(
-    ({ data }) =>
-      data.path.endsWith('/pods') && !data.watcher.startsWith('system:') && !tables.has(data.watch),
+    (event) =>
+      event.data.path.endsWith('/pods') &&
+      !event.data.watcher.startsWith('system:') &&
+      !isKubectls(event, events),
   );
   if (opened.length >= MAX_TRACED_WATCHES) return [];
   const closed = new Map(ofKind(events, 'watch.closed').map(({ id, data }) => [data.watch, id]));
@@ -154,4 +159,10 @@ function readersWatches({ events }: Run): ReadersWatch[] {
         ),
     };
   });
+}
+
+/** Commands such as `kubectl delete` and `kubectl wait` open a watch of their own. */
+function isKubectls(event: TraceEvent | undefined, events: readonly TraceEvent[]): boolean {
+  if (event?.kind === 'request.sent') return event.actor === 'kubectl';
+  return event?.cause ? isKubectls(events[event.cause - 1], events) : false;
 }

@@ -71,15 +71,27 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
   if (own.some(({ wasAway }) => wasAway))
     return (
       <>
-        {yours} is closed while {pod} {stop === phase ? `becomes ${phase}` : 'changes'}.
+        {yours} is closed while {pod}{' '}
+        {stop === 'Gone' ? 'is removed' : stop === phase ? `becomes ${phase}` : 'changes'}.
       </>
     );
-  if (own.some(({ type }) => type === 'DELETED'))
+  const getsDeleted = own.some(({ type }) => type === 'DELETED');
+  if (stop === 'Gone')
+    return getsDeleted ? (
+      <>
+        {pod} is gone. {yours} gets DELETED.
+      </>
+    ) : (
+      `${pod} is gone. Only watches that still matched it get DELETED.`
+    );
+  if (getsDeleted)
     return (
       <>
         {pod} still exists, but it leaves <Name tone="reader">your filter</Name>, so you get DELETED.
       </>
     );
+  if (stop === 'Terminating')
+    return `${pod} is being deleted. While it’s stored, matching watches get MODIFIED.`;
   const isTold = watchers.some(
     ({ role, deliveries }) =>
       role === 'scheduler' && rows.some((row) => deliveries[row]?.type && !deliveries[row].wasAway),

@@ -1,0 +1,24 @@
+/** Step 28's controls write the fault, the wait after it, and the repair. */
+import { lines, oneOf } from '../../places/lines.ts';
+import { literal } from '../../places/literal.ts';
+import { mapped, type Places, type Setting } from '../../places/place.ts';
+
+function secondsIn(duration: Setting): number | undefined {
+  const [whole, minutes = 0, seconds = 0] = /^(?:([\d.]+)m)?(?:([\d.]+)s)?$/.exec(`${duration}`) ?? [];
+  return whole ? 60 * Number(minutes) + Number(seconds) : undefined;
+}
+
+const durationOf = (seconds: Setting): string =>
+  Number(seconds) % 60 ? `${seconds}s` : `${Number(seconds) / 60}m`;
+
+export const settings: Places = {
+  failure: oneOf({
+    power: "{ component: 'node-1' }",
+    network: "{ node: 'node-1' }",
+    kubelet: "{ component: 'kubelet/node-1' }",
+  }),
+  downSeconds: mapped(literal('}]); await cluster.sleep('), secondsIn, durationOf),
+  isRepaired: lines("await cluster.setFaults([]);\nawait cluster.sleep('40s');", {
+    after: '}]); await cluster.sleep(',
+  }),
+};
