@@ -1,4 +1,4 @@
-/** What came of an intervention. A sentence has its place from the start, and appears when the picture gets there. */
+/** What came of an intervention. A sentence is pale until the picture gets there. */
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { StoryScene } from '../../../explain/story/story.ts';

@@ -1,10 +1,10 @@
-/** What happened in the run with the reader's intervention. Each sentence waits until the picture shows it. */
+/** What happened in the run with the reader's intervention. Each sentence is pale until the picture shows it. */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, followedKind, list, sentences } from './phrases.ts';
 
-/** Sentences in their order, by when they appear: at the scene's `start`, after a beat of beats.ts, or at its `end`. */
+/** Sentences in their order, by when they happen: at the scene's `start`, after a beat of beats.ts, or at its `end`. */
 export type TimedWords = {
   readonly [when in 'start' | 'copy 0' | 'relist' | 'notice' | 'end']?: string | false | undefined;
 };

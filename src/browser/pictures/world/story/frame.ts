@@ -10,7 +10,7 @@ import type { Direction, Take } from './direction.ts';
 import { report, request } from './last-scenes.ts';
 import { image, process, sandbox } from './node-scenes.ts';
 import { drawNodes, spotsOnNodes } from './on-nodes.ts';
-import { drawOutages, markNodes } from './outages.ts';
+import { cordonLabel, drawOutages, markNodes } from './outages.ts';
 import { poster, title } from './overview.ts';
 import { scoresOf } from './scores.ts';
 import { check, send, store } from './server-scenes.ts';
@@ -43,7 +43,8 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   const state = emptyState();
   drawOutages(state, script, moment);
   drawOriginal(state, script, moment);
-  drawWrites(state, script, moment, ['sandbox', 'image', 'process'].includes(scene?.kind ?? ''));
+  const isOnNode = ['sandbox', 'image', 'process'].includes(scene?.kind ?? '');
+  drawWrites(state, script, moment, isOnNode);
   drawCopies(state, script, moment);
   drawNodes(state, script, moment);
   markNodes(state, script, moment);
@@ -54,7 +55,7 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
     ...direction,
     state,
     moment,
-    labels: direction.labels.flatMap((label) => label || []),
+    labels: [...direction.labels, isOnNode && cordonLabel(script)].flatMap((label) => label || []),
     keepClear: scene ? spotsOnNodes(state, script) : [],
   };
 }

@@ -5,6 +5,8 @@ import {
   SCHEDULER,
   targetsOf,
 } from '../../../../explain/story/interventions/intervention.ts';
+import { inPlot } from '../floor-plan.ts';
+import type { Label } from '../labels.ts';
 import type { WorldState } from '../state.ts';
 import type { Cast } from './cast.ts';
 import type { Instant } from './timeline.ts';
@@ -37,4 +39,15 @@ export function markNodes(state: WorldState, cast: Cast, moment: Instant): void 
     if (isCordoned || isRuntimeDown)
       state.nodes[name] = { open: 0, pods: [], places: 0, ...state.nodes[name], isCordoned, isRuntimeDown };
   }
+}
+
+/** Names the tape around the Pod's own node, which the reader put there some scenes ago. */
+export function cordonLabel({ story, pod, plot }: Cast): Label | undefined {
+  if (!plot || !pod?.node || !targetsOf(story.interventions, 'cordon').includes(pod.node)) return undefined;
+  return {
+    tone: 'reader',
+    text: 'your cordon',
+    at: inPlot(plot, [plot.width * 0.6, plot.depth + 4, 8]),
+    offset: [30, 60],
+  };
 }
