@@ -117,6 +117,11 @@
 - id: discovery
   word: discovery
   text: How kubectl finds out which kinds of objects your API server has; `kubectl api-resources` lists them. kubectl keeps the answer in `~/.kube/cache` for six hours.
+- id: docker-run
+  word: docker run
+  unmarked: true
+  searches: [how is this different from docker run, kubectl run vs docker run, Kubernetes vs Docker]
+  text: Docker’s command starts a container on one machine, while `kubectl run` stores a Pod and lets the cluster pick a machine. By default, Kubernetes also restarts the container when it exits. Both run the same images, usually with containerd and runc.
 - id: dra
   word: DRA
   forms: [Dynamic Resource Allocation]
@@ -130,6 +135,11 @@
   word: EndpointSlice
   forms: [EndpointSlices]
   text: An object that lists the addresses of a Service’s Pods, and says which of them are ready. A controller keeps it up to date.
+- id: environment-variable
+  word: environment variable
+  unmarked: true
+  searches: [give my app environment variables, set environment variables, env vars, envFrom]
+  text: A setting that your program gets when it starts, from its container’s `env` list or from `kubectl run --env NAME=value`. With `envFrom`, it gets each key of a ConfigMap or a Secret. A running container doesn’t see later changes.
 - id: etcd
   word: etcd
   text: The database in which the API server stores the cluster’s objects. Your Pods and Deployments are in there, but kubectl never talks to etcd itself.

@@ -81,11 +81,8 @@ pleg:
 status-patch:
   - Readiness probe failed
 first-request:
-  - Ingress
   - how does a Service work
-  - traffic from outside
   - expose a pod
-  - NodePort vs LoadBalancer
   - DNS
   - service has no endpoints
   - Could not resolve host
@@ -98,12 +95,6 @@ deleting:
   - terminationGracePeriodSeconds
   - FailedPreStopHook
 node-dies:
-  - drain
-  - kubectl drain
-  - drain a node
-  - pod disruption budget
-  - PodDisruptionBudget
-  - PDB
   - node NotReady
   - Kubelet stopped posting node status
   - TaintManagerEviction

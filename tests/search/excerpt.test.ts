@@ -40,3 +40,8 @@ test('nor is a command or what a program printed, and an entry with nothing else
   ]);
   expect(excerptOf(`${TEXT_BEGINS}. ${code}`, ['config'])).toEqual([]);
 });
+
+test('a definition is the first sentence, even if only a later one has the term', () => {
+  const entry = `namespace ${TEXT_BEGINS}. A group of objects. You choose a namespace with -n.`;
+  expect(excerptOf(entry, ['namespace'], true)).toEqual(['A group of objects.']);
+});

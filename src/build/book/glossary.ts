@@ -11,6 +11,8 @@ const entry = z.strictObject({
   id: z.string().regex(/^[a-z][a-z0-9-]*$/),
   word: z.string().min(1),
   forms: z.array(z.string().min(1)).default([]),
+  /** Questions that this entry answers, for the search. */
+  searches: z.array(z.string().min(1)).optional(),
   /** It's very common, or also has an everyday meaning, so it doesn't become a link. */
   unmarked: z.boolean().default(false),
   text: z.string().min(1).max(300),

@@ -61,9 +61,10 @@ export async function writeIndex(root: string): Promise<number> {
   return count;
 }
 
-function kindOf(file: string, { anchor, title }: Entry): Kind {
+function kindOf(file: string, { anchor, title, page, searches }: Entry): Kind {
   if (references.test(file)) return 'reference';
   if (anchor === '') return /^Step \d+, /.test(title) ? 'step' : 'page';
+  if (searches.length > 0 && /^Step \d+, /.test(page)) return 'step';
   if (file.startsWith('errors/')) return 'error';
   return file.startsWith('glossary/') ? 'glossary' : 'page';
 }

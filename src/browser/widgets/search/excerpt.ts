@@ -13,8 +13,9 @@ const isCode = /[{};]|=>/;
 /**
  * Returns the sentence that has the most of these words, or else the first one, in pieces: every second piece is a match.
  * A long sentence is shortened. An entry that's only code has no excerpt.
+ * @param isDefinition the words name a glossary entry, whose first sentence defines the term without repeating it
  */
-export function excerptOf(content: string, words: readonly string[]): string[] {
+export function excerptOf(content: string, words: readonly string[], isDefinition = false): string[] {
   const text = content
     .slice(content.indexOf(TEXT_BEGINS) + 1)
     .replace(code, '\n')
@@ -24,7 +25,7 @@ export function excerptOf(content: string, words: readonly string[]): string[] {
     ({ segment }) => segment.trim(),
   );
   const score = (sentence: string): number =>
-    isCode.test(sentence)
+    isDefinition || isCode.test(sentence)
       ? 0
       : new Set([...sentence.matchAll(marks)].map(([, word = '']) => word.toLowerCase())).size;
   const best = sentences.reduce(

@@ -53,8 +53,9 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
   const words = all.some(isTelling) ? all.filter(isTelling) : all;
   const rankOf = ({ meta }: Result): number => kinds.indexOf(meta.kind);
   const isReference = ({ meta }: Result): boolean => meta.kind === 'reference';
+  const named = await results(index, null, { name: normalizedName(question) });
   const found = [
-    ...(await results(index, null, { name: normalizedName(question) })).sort((a, b) => rankOf(a) - rankOf(b)),
+    ...named.sort((a, b) => rankOf(a) - rankOf(b)),
     ...(await inBook(index, words)),
     ...(await withWords(index, words, { kind: 'reference' })),
   ].filter(({ url }, at, each) => each.findIndex((result) => result.url === url) === at);
@@ -66,7 +67,11 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
       address: url,
       title: meta.title,
       page: meta.page ?? '',
-      excerpt: excerptOf(unescaped(content), words),
+      excerpt: excerptOf(
+        unescaped(content),
+        words,
+        meta.kind === 'glossary' && named.some((each) => each.url === url),
+      ),
     }));
 }
 
