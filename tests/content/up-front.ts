@@ -13,6 +13,8 @@ const seeControllersStart: Readonly<Record<string, string>> = {
   'handoff/binding.ts': "it prints the numbers of events, and the controllers' watches add some",
   'handoff/no-node.ts': 'it creates a Pod in the milliseconds in which its cordoned node gets a taint',
   'life/greeter.ts': 'the garbage collector starts with its ConfigMap, and asks whether the owner exists',
+  'steps/node-dies.ts':
+    "it prints a replacement's age, and the nodes are checked every 5 s from their controller's start",
 };
 
 /** Runs a program with all field checks loaded, no container's program deferred, and all controllers started. */

@@ -174,7 +174,7 @@ test.for([
   ['node-1', true],
   ['node-2', false],
 ] as const)('a Pod that names %s is said to bypass the cordon on node-1: %s', async ([node, bypasses]) => {
-  const story = await tellStory({ ...nginx, interventions: ['cordon node-1', `assign ${node}`] });
+  const story = await tellStory(nginx, { interventions: ['cordon node-1', `assign ${node}`] });
   expect(wordsIn(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
   expect(frameOf(scriptOf(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(bypasses);
 });

@@ -4,7 +4,7 @@ const cluster = new Cluster({ nodes: 2 });
 await cluster.kubectl(
   'create deployment web --image nginx --replicas 2',
 );
-await cluster.until({ time: '35s' });
+await cluster.until({ time: '32s' });
 
 // Break node-1, and wait. An empty list would repair it.
 await cluster.setFaults([{ component: 'node-1' }]);
