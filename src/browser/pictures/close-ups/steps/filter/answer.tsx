@@ -1,5 +1,6 @@
 /** One box of the checklist: what a plugin sees on a node, and whether the node passes. */
 import type { ComponentChildren } from 'preact';
+import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail } from '../../kit/things.tsx';
@@ -68,7 +69,7 @@ function seenBy({ name }: Plugin, lane: Lane): string | undefined {
   if (name !== 'NodeResourcesFit') return undefined;
   // The free CPU would mislead if the node is short of something else.
   if (lane.stoppedBy === name && !lacksCpu(lane))
-    return /^Insufficient (.+)/.exec(lane.reasons[0]?.text ?? '')?.[1] ?? 'full';
+    return insufficientResources(lane.reasons.map(({ text }) => text))[0] ?? 'full';
   if (cpuMillis === undefined || takenMillis === undefined) return undefined;
   return inCpus(Math.max(0, cpuMillis - takenMillis));
 }
