@@ -60,8 +60,8 @@ image-pull:
 create-container:
   - command vs args
   - ENTRYPOINT vs CMD
-  - CreateContainerConfigError
 runc:
+  - what is a container
   - executable file not found in $PATH
   - RunContainerError
   - OOMKilled

@@ -28,10 +28,20 @@ claims:
     - { ledger: c22 }
   out-of-cpu:
     - { source: pkg/kubelet/lifecycle/predicate.go, function: predicateAdmitHandler.Admit }
+  for-good:
+    - { source: pkg/registry/core/pod/storage/storage.go, function: BindingREST.setPodNodeAndMetadata }
+    - { source: pkg/apis/core/validation/validation.go, function: ValidatePodUpdate }
+  no-overbooking:
+    - { cell: steps/bind.ts, whatIf: Create both at once, holds: [nginx is bound, 'redis   <none>'] }
+    - { claim: bind/in-its-own-memory }
 waived:
   said again:
     - Once the scheduler has picked
-    - Storing that decision in etcd
-    - To find out, we created two
-    - For 4 ms
-    - Its only node had enough CPU
+    - So far, that choice
+    - It writes its choice
+    - First, for itself
+    - Then, for the rest
+    - Storing the binding takes
+    - That's why it writes
+  direction:
+    - Suppose that nginx

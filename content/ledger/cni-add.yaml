@@ -52,14 +52,22 @@ claims:
     - { source: plugins/main/ptp/ptp.go, function: cmdCheck, project: CNI plugins }
   first-file:
     - { ledger: c27 }
+  range:
+    - { claim: cni-add/host-local }
+    - { claim: cni-add/cut }
+    - { cell: steps/cni-add.ts, holds: 10.244.1.2 dev }
+  unplugged:
+    - { cell: steps/cni-add.ts, whatIf: Unplug the cable, holds: [Failed to connect, 1/1, Running] }
 waived:
   said again:
     - You can run a plugin by
-    - Less than half a second
     - It only says that
     - When nginx starts
-    - So the address comes before
+    - Your Pod's sandbox came
   direction:
     - The plugin turns on IP forwarding
     - The last two lines undo that
     - Try ssh node-1
+    - To find out, go back
+  comparison:
+    - Other Pods can call

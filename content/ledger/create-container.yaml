@@ -1,6 +1,6 @@
 claims:
   own-args:
-    - { cell: steps/create-container.ts, holds: /docker-entrypoint.sh nginx -v }
+    - { cell: steps/create-container.ts, whatIf: Set args, holds: /docker-entrypoint.sh nginx -v }
   args:
     - { source: internal/cri/opts/spec_opts.go, function: WithProcessArgs, project: containerd }
   args-replace:
@@ -49,10 +49,21 @@ claims:
     - { cell: node/port-80.ts, holds: [ip_unprivileged_port_start = 0, Running] }
   command-keeps:
     - { source: internal/cri/opts/spec_opts.go, function: WithProcessArgs, project: containerd }
+  foreground:
+    - { cell: steps/create-container.ts, holds: '/docker-entrypoint.sh nginx -g daemon off;' }
+    - { source: cmd/containerd-shim-runc-v2/task/service.go, function: service.handleInitExit, project: containerd }
+  env:
+    - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.makeEnvironmentVariables }
+    - { cell: node/config-json.ts, holds: COLOR=blue }
 waived:
   said again:
-    - By now, your Pod's YAML has
     - By default, containerd puts
     - For nginx, ENTRYPOINT is a
+    - The nginx image is unpacked
+    - But the image is full
+    - A Pod has two fields
+    - So if an image stops
+    - The kubelet collects
   direction:
     - On the node itself
+    - Suppose that you just

@@ -19,6 +19,7 @@ claims:
   ten-requests:
     - { cell: node/pull.ts, holds: HEAD }
   reasons:
+    - { cell: steps/image-pull.ts, whatIf: Mistype the tag, holds: ErrImagePull }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.pullImage }
     - { recording: story/scenarios/image-not-found.json, at: e0136, holds: [ImagePullBackOff, ErrImagePull] }
   waits:
@@ -34,8 +35,9 @@ claims:
     - { recording: story/scenarios/image-never.json, at: e0105, holds: [ErrImageNeverPull] }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
   full-name:
-    - { cell: steps/image-pull.ts, holds: docker.io/library/nginx:latest }
+    - { cell: steps/image-pull.ts, holds: docker.io/library/nginx }
   pull-policy:
+    - { claim: image-pull/default-policy }
     - { claim: image-pull/private-images }
     - { source: pkg/kubelet/images/image_manager.go, function: imageManager.imagePullPrecheck }
     - { cell: node/image-names.ts, holds: 'Always        nginx' }
@@ -71,9 +73,10 @@ claims:
 waived:
   said again:
     - kubectl describe pod shows the reason
-    - You typed --image nginx
-    - Still, node-1 knew
-    - The kubelet added the tag
     - The first part of a name
+    - The nginx program and
+    - But all you typed
+    - A tag can point
   direction:
     - The first one asks
+    - To use another

@@ -43,8 +43,9 @@ claims:
     - { recording: story/scenarios/crash-exit1.json, at: e0562, holds: [exited, non-existent] }
   back-off:
     - { ledger: m32 }
+    - { cell: steps/pleg.ts, whatIf: Make nginx crash, holds: [CrashLoopBackOff, 'Last exit code: 1'] }
   script:
-    - { cell: steps/pleg.ts, holds: [CrashLoopBackOff, 'Last exit code: 1'] }
+    - { cell: steps/pleg.ts, holds: [1/1, Running] }
   crash-loop:
     - { ledger: m32 }
     - { cell: first-breath/crash-loop.ts, holds: CrashLoopBackOff }
@@ -52,14 +53,18 @@ claims:
     - { source: pkg/kubelet/kubelet.go, function: NewMainKubelet }
   sandbox-too:
     - { recording: story/nginx.json, at: [e0260, e0262], holds: ContainerStarted }
+  first-check:
+    - { claim: pleg/on-demand }
+    - { claim: pleg/sandbox-too }
+  wakes-sync:
+    - { source: pkg/kubelet/kubelet.go, function: Kubelet.syncLoopIteration }
 waived:
   guess:
     - It checks that, too
   said again:
-    - Sooner or later
-    - Until PLEG's next check
     - The name doesn't tell you
   direction:
     - These commands use your first node
     - PLEG compares what containerd says now
     - And this is how long
+    - Suppose that the container fails

@@ -28,12 +28,16 @@ claims:
     - { ledger: m17 }
     - { source: pkg/kubelet/images/image_gc_manager.go, function: realImageGCManager.imagesInEvictionOrder }
   pid-1:
-    - { cell: steps/run-pod-sandbox.ts, holds: 'PID 1 in the container: nginx' }
+    - { cell: steps/run-pod-sandbox.ts, holds: 'net    6      616 65535 /pause' }
   kill-pause:
     - { cell: node/kill-pause.ts, holds: 'after:  10.244.1.2' }
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: PodSandboxChanged }
   hostname:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, function: kubeGenericRuntimeManager.generatePodSandboxConfig }
+  survives:
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net    6      616 65535 /pause'] }
+  one-machine:
+    - { claim: run-pod-sandbox/three-processes }
 waived:
   said again:
     - pause is containerd's way
@@ -42,11 +46,12 @@ waived:
     - Sandboxes have their own list
     - Each container has its own files
     - The NSFS column shows the file
-    - crictl ps lists the containers on
-    - But the ordinary Linux ps command
-    - You can count on pause
     - That's why crictl ps doesn't
+    - Your Pod's volume is ready
+    - It's called pause
+    - When nginx starts
   direction:
     - On kind, each node
     - The last command lists
-    - If nginx ends
+  comparison:
+    - The answer starts with

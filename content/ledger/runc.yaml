@@ -2,6 +2,7 @@ claims:
   two-commands:
     - { recording: story/runc.json, at: createAndStart, holds: ['runc create', 'runc start', 'exec FIFO'] }
   typo:
+    - { cell: steps/runc.ts, whatIf: Mistype the name, holds: StartError }
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   ordinary-process:
     - { ledger: c32 }
@@ -23,7 +24,7 @@ claims:
     - { recording: story/runc.json, at: createAndStart, holds: [which blocks, writes one byte and calls execve] }
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   only-create:
-    - { cell: steps/runc.ts, holds: ['runc create: exit 1', executable file not found] }
+    - { cell: steps/runc.ts, holds: 'nginx: master process' }
   look-path:
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   four-processes:
@@ -70,10 +71,16 @@ claims:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
   no-filter:
     - { ledger: c36 }
+  becomes-nginx:
+    - { claim: runc/fifo }
+    - { ledger: c39 }
 waived:
-  guess:
-    - If the container's program doesn't exist
   direction:
     - Run these commands as root
     - The second one looks up
     - This is where PID 1 waits
+    - Suppose that your Pod's
+  said again:
+    - Now comes the kubelet's
+  comparison:
+    - Docker uses the same

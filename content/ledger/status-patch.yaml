@@ -2,7 +2,7 @@ claims:
   slow-start:
     - { cell: first-breath/slow-start.ts, holds: ['1.8 s: ready, and the page works'] }
   loads:
-    - { cell: steps/status-patch.ts, holds: ['From 1.8 s: Ready, no answer', 'From 4.8 s: Ready, answers'] }
+    - { cell: steps/status-patch.ts, whatIf: Slow nginx down, holds: [1/1, connection refused] }
   probed:
     - { cell: first-breath/probed.ts, holds: [1/1, 0/1] }
   no-probe:
@@ -34,17 +34,25 @@ claims:
     - { ledger: m29 }
   home-page:
     - { cell: first-breath/home-page.ts, holds: ['Welcome to nginx!', 'GET / HTTP/1.1" 200'] }
+  two-halves:
+    - { claim: status-patch/three-patches }
+  ready-condition:
+    - { ledger: c44 }
+  welcome:
+    - { cell: steps/status-patch.ts, holds: [1/1, 'Welcome to nginx!'] }
+  whole-story:
+    - { ledger: m27 }
+    - { cell: steps/status-patch.ts, holds: [kubernetes-admin, 'system:kube-scheduler', 'PodReadyToStartContainers: True', 'phase: Running'] }
 waived:
   said again:
-    - Two patches have reported progress
-    - The third marks the container
-    - It also sets the whole
-    - Normally, a Service sends
-    - In 1085 ms, your command
-    - kubectl get pods says 1/1
-    - The first 1 means
     - With a readiness probe, the kubelet
-    - But the one in the picture
+    - But if you typed
+    - You wrote the first
+    - The kubelet wrote the other
+    - It had an image
+    - The scheduler and the kubelet never
   direction:
     - They're still watching
     - In scripts, don't look
+    - Suppose that your server
+    - Then it lists

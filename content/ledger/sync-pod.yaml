@@ -10,6 +10,7 @@ claims:
     - { source: pkg/kubelet/pod_workers.go, function: podWorkers.podWorkerLoop }
     - { recording: story/nginx.json, at: [e0045, e0048] }
   reports-first:
+    - { source: pkg/kubelet/kubelet.go, function: Kubelet.HandlePodAdditions }
     - { recording: story/nginx.json, at: e0054, holds: [get, pods] }
     - { recording: story/nginx.json, at: e0060, holds: [hostIP, startTime, ContainerCreating] }
     - { ledger: m11 }
@@ -19,7 +20,8 @@ claims:
     - { ledger: m16 }
     - { recording: story/nginx.json, at: [e0061, e0068, e0075, e0076] }
   longest-part:
-    - { cell: steps/sync-pod.ts, holds: [341 ms, 313 ms] }
+    - { cell: node/where-time-goes.ts, holds: 341 ms }
+    - { recording: story/timings.json, at: results.cached.phases, holds: [204.7, 108.4, 185.4] }
   how-far:
     - { recording: story/timings.json, at: results.uncached.phases, holds: [240.4, 104.8, 162.6, 306.1] }
     - { recording: story/timings.json, at: about, holds: [registry on the same machine, image of 6.4 MB] }
@@ -79,14 +81,21 @@ claims:
     - { source: pkg/kubelet/eviction/helpers.go, function: rankMemoryPressure }
     - { source: pkg/apis/core/v1/helper/qos/qos.go, function: ComputePodQOS }
     - { recording: story/nginx.json, at: e0002, holds: 'qosClass: BestEffort' }
+  fills-volume:
+    - { claim: sync-pod/token }
+    - { ledger: m13 }
 waived:
   said again:
-    - node-1 learns about your Pod
-    - If one of your Pods says
+    - Your Pod now says
+    - It's been 80 ms
+    - This first time
+    - The volumes come first
   direction:
-    - kubectl describe pod tells
     - To try it in a program
     - You can also stop
     - To bring it back
     - This is the request where the
     - This is how long
+    - Steps 17 to 21
+    - So if a Pod of yours
+    - The events in kubectl

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/bind.tsx';
-import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
+import { type Drawn, draw, play, runWith } from './play.ts';
 
 /** The blocks in the wide drawing's two bins. etcd's have the server's tone. */
 const blocksIn = ({ html }: Drawn<unknown>): string[] =>
@@ -8,15 +8,17 @@ const blocksIn = ({ html }: Drawn<unknown>): string[] =>
     ([, tone, pod]) => `${tone} ${pod}`,
   );
 
-test('the book’s run: redis is turned away while etcd still has room', async () => {
-  const { facts, stops, caption, at } = await play(closeUp);
+const race = { cpu: '1200m', redisAfter: '0ms' };
+
+test('redis is turned away while etcd still has room', async () => {
+  const { facts, stops, caption, at } = await play(closeUp, race);
   expect(facts).toMatchObject({
     node: 'node-1',
-    cpuMillis: 1000,
+    cpuMillis: 2000,
     takenMillis: 0,
     attempts: [
-      { pod: 'nginx', cpuMillis: 600, started: 0, decided: 2, stored: expect.closeTo(6, 0) },
-      { pod: 'redis', cpuMillis: 600, started: 2, decided: 4, refusal: 'Insufficient cpu' },
+      { pod: 'nginx', cpuMillis: 1200, started: 0, decided: 2, stored: expect.closeTo(6, 0) },
+      { pod: 'redis', cpuMillis: 1200, started: 2, decided: 4, refusal: 'Insufficient cpu' },
     ],
   });
   expect(stops).toEqual(['Pods', 'Assume', 'Refuse', 'Store']);
@@ -31,14 +33,14 @@ test('the book’s run: redis is turned away while etcd still has room', async (
 });
 
 test('coming later doesn’t help redis', async () => {
-  const { stops, caption, hint } = await play(closeUp, { redisAfter: '10ms' });
+  const { stops, caption, hint } = await play(closeUp, { ...race, redisAfter: '10ms' });
   expect(stops).toEqual(['Pods', 'Assume', 'Store', 'Refuse']);
   expect(caption).toBe('redis doesn’t fit, because the list has too little CPU left.');
   expect(hint).toBe('Waiting isn’t enough: nginx keeps its reservation.');
 });
 
 test('a failed binding frees the spot, but only for the next try', async () => {
-  const { at, hint, isGoalMet } = await play(closeUp, { fails: true }, 1);
+  const { at, hint, isGoalMet } = await play(closeUp, { ...race, fails: true }, 1);
   expect(at('Undo').caption).toBe('The binding fails, so nginx comes off the list.');
   expect(blocksIn(at('Undo'))).toEqual([]);
   expect(at('Assume 2').caption).toBe('redis gets the node on its next try.');
@@ -47,16 +49,15 @@ test('a failed binding frees the spot, but only for the next try', async () => {
 });
 
 test('making room for both Pods doesn’t reach the goal', async () => {
-  const program = programOf(closeUp).replace("'600m'", "'500m'");
-  const drawn = draw(closeUp, await runText(program), { program });
+  const drawn = await play(closeUp, { ...race, cpu: '800m' });
   expect(blocksIn(drawn)).toEqual(['scheduler nginx', 'server nginx', 'scheduler redis', 'server redis']);
   expect(drawn.isGoalMet).toBe(false);
 });
 
-test('the headline run', async () => {
-  expect(draw(closeUp, await runWith('')).caption).toBe(
-    'The scheduler’s list counted nginx 4\u00a0ms before etcd.',
-  );
+test('the book’s run binds nginx as the headline run does', async () => {
+  const { facts, caption } = await play(closeUp);
+  expect(facts).toEqual(draw(closeUp, await runWith('')).facts);
+  expect(caption).toBe('The binding puts nodeName: node-1 into the Pod in etcd, 4\u00a0ms later.');
 });
 
 test('a Pod that waits in Permit keeps its spot', async () => {

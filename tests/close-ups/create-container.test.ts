@@ -19,7 +19,7 @@ test.each<[Settings, string]>([
 });
 
 test.each<[Settings, string]>([
-  [{}, 'with your args in place of its CMD'],
+  [{ args: ['nginx', '-v'] }, 'with your args in place of its CMD'],
   [{ args: [] }, 'ENTRYPOINT, followed by its CMD'],
   [{ command: ['echo'], args: [] }, 'your command alone'],
   [{ image: 'busybox', args: [] }, 'the first word of the image’s CMD'],

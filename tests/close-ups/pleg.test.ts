@@ -4,9 +4,18 @@ import { closeUp } from '../../src/browser/pictures/close-ups/steps/pleg.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/pleg.tsx';
 import { draw, play, runWith } from './play.ts';
 
-test('in the book’s run, the first restart comes right away, and then the waits double', async () => {
-  const { facts, stops, at } = await play(closeUp);
-  expect(stops).toEqual(['Running', 'Crash', 'Notice', 'Restart', 'Wait', 'Loop']);
+const crashing = { script: 'nginx; sleep 5; exit 1' };
+
+test('in the book’s run, PLEG sees nginx before kubectl does', async () => {
+  const { stops, at, text } = await play(closeUp);
+  expect(stops).toEqual(['Running', 'Check', 'Later']);
+  expect(at('Check').text).toContain('STATUS ContainerCreating');
+  expect(text).toContain('READY 1/1 STATUS Running RESTARTS 0');
+});
+
+test('the first restart comes right away, and then the waits double', async () => {
+  const { facts, stops, at } = await play(closeUp, crashing);
+  expect(stops).toEqual(['Running', 'Check', 'Crash', 'Notice', 'Restart', 'Wait', 'Loop']);
   expect(facts.lives[0]?.exit).toMatchObject({ code: 1, wasStopped: false });
   expect(at('Loop').text).toContain('request refused');
   expect(facts.lives.map(({ wait }) => wait?.seconds)).toEqual([undefined, 10, 20, 40]);
@@ -20,7 +29,7 @@ test('a container that succeeds gets no red cross', async () => {
   const { html, caption } = await play(closeUp, { script: 'nginx; sleep 5; exit 0' });
   expect(caption).toMatch(/^Each exit brings a new container/);
   expect(html).not.toContain('<g data-tone="bad" transform');
-  expect((await play(closeUp)).html).toContain('<g data-tone="bad" transform');
+  expect((await play(closeUp, crashing)).html).toContain('<g data-tone="bad" transform');
 });
 
 test('PLEG notices a kill at its next check', async () => {
@@ -46,7 +55,7 @@ test('when nginx hangs, a readiness probe only keeps requests away', async () =>
 
 test('when nginx hangs, a liveness probe restarts it once', async () => {
   const { facts, stops, hint } = await play(version1, { trouble: 'hang', probe: 'liveness' });
-  expect(stops).toEqual(['Running', 'Hang', 'Probes', 'Stop', 'Restart', 'Later']);
+  expect(stops).toEqual(['Running', 'Check', 'Hang', 'Probes', 'Stop', 'Restart', 'Later']);
   expect(facts.lives.map(({ exit }) => exit?.failedProbe)).toEqual(['liveness', undefined]);
   expect(hint).toBe('A restart cured that. What can’t it cure?');
 });
@@ -61,5 +70,7 @@ test('nginx survives two failed liveness probes while it loads, but not three', 
 });
 
 test('without an exit, nginx keeps running', async () => {
-  expect(draw(closeUp, await runWith('')).caption).toBe('nginx keeps running, with no restart.');
+  expect(draw(closeUp, await runWith('')).caption).toBe(
+    'nginx keeps running, and PLEG keeps checking, once a second.',
+  );
 });

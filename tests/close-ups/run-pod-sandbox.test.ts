@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Facts } from '../../src/browser/pictures/close-ups/steps/run-pod-sandbox/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/run-pod-sandbox.tsx';
-import { draw, play, programOf, runText } from './play.ts';
+import { draw, play, runText } from './play.ts';
 
 const ownersOf = ({ sandbox }: Facts): string =>
   sandbox.namespaces.map(({ type, owner }) => `${type}:${owner}`).join(' ');
@@ -14,19 +14,20 @@ test('nginx shares three of pause’s namespaces, unless the Pod asks for someth
 });
 
 test('the sandbox outlives nginx, but not pause', async () => {
-  const restarted = await play(closeUp);
+  const restarted = await play(closeUp, { victim: 'nginx' });
   expect(restarted.caption).toBe(
     'A new nginx joins the same namespaces. containerd started pause to keep them open.',
   );
   expect(restarted.at('Exit').text).toContain('hostname shared memory');
   const { facts, isGoalMet, at } = await play(closeUp, { victim: 'pause' }, 1);
   expect(at('Exit').text).toContain('10.244.1.2');
-  expect(at('Exit').text).not.toMatch(/hostname|shared memory|10\.244\.1\.3/);
+  expect(at('Exit').text).not.toContain('10.244.1.3');
+  expect(at('Again').text).toContain('new sandbox 10.244.1.3');
   expect([facts.previous?.address, facts.sandbox.address]).toEqual(['10.244.1.2', '10.244.1.3']);
   expect(isGoalMet).toBe(false);
 });
 
-test('the sandbox has its outline with hostNetwork, too', async () => {
+test('the sandbox has its label with hostNetwork, too', async () => {
   expect((await play(closeUp, { hostNetwork: true })).html).toContain('>sandbox</text>');
 });
 
@@ -34,7 +35,7 @@ test('a new Pod with the same name doesn’t count as a replaced sandbox', async
   const again = `await cluster.kubectl('delete pod nginx --now');
 await cluster.run('nginx', { image: 'nginx' });
 await cluster.sleep('2s');`;
-  const { facts } = draw(closeUp, await runText(programOf(closeUp) + again));
+  const { facts } = await play(closeUp, (text) => text.replace('// To crictl', `${again}\n$&`));
   expect([facts.sandbox.address, facts.previous]).toEqual(['10.244.1.3', undefined]);
 });
 

@@ -16,7 +16,7 @@ test('nginx’s own command, with a memory limit', async () => {
 });
 
 test('a typo ends runc create at the search', async () => {
-  const { facts, at, stops, text, caption, isGoalMet } = await play(closeUp, {}, 1);
+  const { facts, at, stops, text, caption, isGoalMet } = await play(closeUp, { command: ['ngnix'] }, 1);
   expect(facts.failure).toEqual({
     stage: 'search',
     message: 'exec: "ngnix": executable file not found in $PATH',
@@ -24,11 +24,12 @@ test('a typo ends runc create at the search', async () => {
   expect(stops.slice(-2)).toEqual(['Search', 'Error']);
   expect(caption).toBe('runc create searches $PATH for your program, and finds no ngnix to run.');
   expect([at('Files').text, at('Privileges').text]).toEqual([
-    expect.stringContaining('41 privileges'),
-    expect.stringContaining('14 privileges'),
+    expect.stringContaining('all 41 of root’s'),
+    expect.stringContaining('14 of root’s 41'),
   ]);
   expect(at('Error').text).not.toContain('PID 1');
-  expect(text).toMatch(/ngnix in \$PATH\? \/usr\/local\/sbin .* executable file not found in \$PATH/);
+  expect(at('Search').text).toContain('ngnix in $PATH? /usr/local/sbin');
+  expect(text).toMatch(/the nginx image .* executable file not found in \$PATH/);
   expect(isGoalMet).toBe(false);
 });
 
@@ -39,4 +40,16 @@ test('without the typo, the search ends at the folder that has nginx', async () 
 test('a typo in a script gets past runc', async () => {
   const { facts } = await play(closeUp, { command: ['sh', '-c', 'ngnix'] });
   expect([facts.failure, facts.exitCode]).toEqual([undefined, 127]);
+});
+
+test('in the book’s run, the process becomes nginx at the last stop', async () => {
+  const { at, text } = await play(closeUp);
+  expect(at('Wait').text).toContain('runc waiting');
+  expect(text).toContain('nginx PID 1');
+});
+
+test('a file that can’t be run isn’t called missing', async () => {
+  expect((await play(closeUp, { command: ['/etc/passwd'] })).caption).toBe(
+    'runc create finds /etc/passwd, but it isn’t executable.',
+  );
 });

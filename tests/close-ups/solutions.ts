@@ -83,10 +83,13 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
       return Math.round((50 * node.requested.milliCpu) / node.allocatable.milliCpu) + (isThere ? 0 : 50);`,
     ]),
   ],
-  bind: [{ fails: true }, { fails: true, redisAfter: '8ms' }],
+  bind: [
+    { cpu: '1200m', redisAfter: '0ms', fails: true },
+    { cpu: '1200m', redisAfter: '8ms', fails: true },
+  ],
 
   // The kubelet
-  'sync-pod': [{ automount: false }, { automount: false, dirs: ['scratch'] }],
+  'sync-pod': [{ automount: false }, { automount: false, volume: 'emptyDir' }],
 
   // The runtime
   'run-pod-sandbox': [{ victim: 'pause' }, { victim: 'pause', hostNetwork: true }],
@@ -103,7 +106,10 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
     { script: 'nginx; sleep 5; exit 0', restartPolicy: 'OnFailure' },
     { script: 'sleep 20; nginx; sleep 1h', restartPolicy: 'Always', probe: true },
   ],
-  'status-patch': [{ probe: true }, { probe: true, periodSeconds: 1 }],
+  'status-patch': [
+    { startSeconds: 3, probeSeconds: 10 },
+    { startSeconds: 3, probeSeconds: 1 },
+  ],
 
   // Part two
   'first-request': [

@@ -15,27 +15,28 @@ test('a plain nginx', async () => {
     ],
   );
   expect(facts.versions[3]?.changed).toEqual(['PodReadyToStartContainers']);
-  expect(stops).toEqual(['Stored', 'Patches', 'Start', 'Ready', 'Requests']);
-  expect(at('Start').text).toMatch(/0\/1 ContainerCreating .* Ready False/);
-  expect(at('Ready').text).toMatch(/1\/1 Running .* Ready True/);
-  expect(caption).toBe('It works, but the kubelet never checked.');
+  expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests']);
+  expect(at('Start').text).toMatch(/0\/1 ContainerCreating .* Ready: False/);
+  expect(at('Ready').text).toMatch(/0\/1 ContainerCreating .* Ready: True/);
+  expect(at('kubectl').text).toMatch(/1\/1 Running .* podIP: 10.244.1.2/);
+  expect(caption).toBe('The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.');
 });
 
 test('without a probe, a slow start loses requests', async () => {
-  expect((await play(closeUp)).caption).toBe(
-    'Not at first: without a probe, Ready only means running. 3 requests failed.',
+  expect((await play(closeUp, { startSeconds: 3 })).caption).toBe(
+    'Without a probe, Ready only means running. 3 requests failed.',
   );
 });
 
 test('a probe every ten seconds loses none, but is too late for the second goal', async () => {
-  const { facts, caption, isGoalMet, at } = await play(closeUp, { probe: true }, 1);
-  expect(at('Fail').text).toMatch(/0\/1 Running .* Ready False/);
+  const { facts, caption, isGoalMet, at } = await play(closeUp, { startSeconds: 3, probeSeconds: 10 }, 1);
+  expect(at('Fail').text).toMatch(/0\/1 Running .* Ready: False/);
   expect(((facts.readyAt ?? 0) / 1000).toFixed(1)).toBe('11.6');
-  expect(caption).toBe('Yes, but Ready comes late: nginx could have answered 7 more requests.');
+  expect(caption).toBe('Ready comes late: nginx had already answered 6 requests.');
   expect(isGoalMet).toBe(false);
 });
 
 test('a 404 from nginx is an answer', async () => {
   const { facts } = draw(closeUp, await runText(programOf(closeUp).replace('/proxy/', '/proxy/menu')));
-  expect(facts.answers.map(({ works }) => works)).toEqual([false, true]);
+  expect(facts.answers.map(({ works }) => works)).toEqual([true]);
 });

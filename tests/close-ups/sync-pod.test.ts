@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
-import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { millisOf } from '../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/sync-pod.tsx';
-import { runText } from '../content/run-cell.ts';
-import { draw, play, programOf, runWith } from './play.ts';
+import { draw, play, runWith } from './play.ts';
 
 test('the book’s run has the times of the headline run', async () => {
   const { facts, caption } = await play(closeUp);
@@ -22,13 +20,17 @@ test('the book’s run has the times of the headline run', async () => {
 
 test('at the volumes’ stop, the stopwatch has only counted the wait', async () => {
   const { text, caption } = (await play(closeUp)).at('Volumes');
-  expect(caption).toBe('One loop has mounted the token’s volume by 247 ms. The other notices at 341 ms.');
+  expect(caption).toBe('The volume is ready at 247 ms, but the kubelet doesn’t check again until 341 ms.');
   expect(text).not.toMatch(/229|313|992/);
 });
 
 test.each([
-  [{ cached: ['nginx'] }, 716, 'Close. Which part still takes the longest?'],
-  [{ cached: ['nginx'], automount: false }, 379, 'That’s two changes. One is enough.'],
+  [{ cached: ['nginx'] }, 716, 'The cached image isn’t enough. Which part takes the longest?'],
+  [
+    { cached: ['nginx'], automount: false },
+    379,
+    'That’s fast enough. Does it work without the cached image?',
+  ],
   [{ automount: false }, 655, undefined],
 ])('%j takes %d ms', async (settings, millis, expected) => {
   const { facts, hint } = await play(closeUp, settings);
@@ -60,11 +62,13 @@ test('no kubelet hears of a Pod on a node that doesn’t exist', async () => {
   expect(caption).toBe('There’s no node-9, so no kubelet gets nginx.');
 });
 
-test.each([{}, { automount: false }, { cached: ['nginx'], dirs: ['scratch'] }])(
-  'with %j, the program prints the picture’s times',
-  async (settings) => {
-    const run = await runText(withSettings(programOf(closeUp), settings));
-    const printed = run.shown.join().match(/\d+/g)?.map(Number);
-    expect(printed).toEqual(draw(closeUp, run).facts.phases.map(({ millis }) => millis));
-  },
-);
+test('the program waits for a large image', async () => {
+  const { caption } = await play(closeUp, (text) => text.replace('image: nginx', 'image: redis'));
+  expect(caption).toMatch(/The longest part, .*, is the image/);
+});
+
+test('the control’s ConfigMap doesn’t exist, so the Pod is stuck', async () => {
+  expect((await play(closeUp, { volume: 'configMap' })).caption).toBe(
+    'The Pod is stuck: configmap "pages" not found.',
+  );
+});

@@ -1,16 +1,17 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
-const onNode = (line: string) => cluster.ssh('node-1', line);
+await cluster.kubectl('run nginx --image nginx');
+await cluster.until({ pod: 'nginx', settled: true });
 
-const image = 'nginx';
-const link = 'up'; // The cable
-const tool = 'curl -sSI';
+const script = `
+  # The route to your Pod names the node's end of the cable.
+  ip route | grep veth
+  cable=$(ip route | grep -o 'veth[0-9a-f]*')
 
-await cluster.run('nginx', { image });
-await cluster.sleep('2s');
-const ip = cluster.pod('nginx')?.status.podIP;
-const route = await onNode(`ip route get ${ip}`);
-const [, , cable] = route.stdout.split(' ');
-await onNode(`ip link set ${cable} ${link}`);
-display(await onNode(`${tool} ${ip} | head -n 5`));
+  # Plug it in (up) or unplug it (down), and call the Pod.
+  ip link set $cable up
+  curl -sSI 10.244.1.2 | head -n 2
+`;
+display(await cluster.ssh('node-1', script));
+display(await cluster.kubectl('get pods'));

@@ -1,14 +1,14 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
+await cluster.kubectl('apply -f pod.yaml');
+await cluster.until({ pod: 'nginx', settled: true });
 
-const image = 'nginx';
-const command: string[] = [];
-const args: string[] = ['nginx', '-v'];
-
-await cluster.run('nginx', { image, command, args });
-await cluster.sleep('3s');
-
-// What containerd wrote down
-const config = await cluster.containerSpec('nginx');
-display(config.process.args.join(' '));
+try {
+  // What containerd wrote down
+  const config = await cluster.containerSpec('nginx');
+  display(config.process.args.join(' '));
+} catch {
+  // There's no container, and the Pod's status says why.
+  display(await cluster.kubectl('get pods'));
+}

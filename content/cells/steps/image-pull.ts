@@ -1,14 +1,10 @@
 import { Cluster, display } from '#engine';
 
-const image = 'nginx';
-const onNode: string[] = []; // Cached
+// The list has the images that node-1 starts out with.
+const cluster = new Cluster({ images: { 'node-1': [] } });
 
-const images = { 'node-1': onNode };
-const cluster = new Cluster({ images });
-await cluster.run('nginx', { image });
-await cluster.sleep('2s');
+await cluster.kubectl('run nginx --image nginx');
+await cluster.until({ pod: 'nginx', settled: true });
 
-const pulls = await cluster.pulls(image);
-display(`Full name: ${pulls.image}`);
-display(`Requests: ${pulls.requests.length}`);
+display(await cluster.ssh('node-1', 'crictl images'));
 display(await cluster.kubectl('get pods'));

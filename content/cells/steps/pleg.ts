@@ -1,26 +1,16 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
+await cluster.kubectl('apply -f pod.yaml');
+await cluster.until({ pod: 'nginx', settled: true });
 
-const script = 'nginx; sleep 5; exit 1';
-const restartPolicy = 'Always';
-const probe = false;
-
-const check = { httpGet: { port: 80 }, periodSeconds: 5 };
-const nginx = {
-  image: 'nginx',
-  command: ['sh', '-c', script],
-  ...(probe ? { livenessProbe: check } : {}),
-};
-await cluster.run('nginx', nginx, {
-  restartPolicy,
-  terminationGracePeriodSeconds: 1,
-});
+// PLEG asks containerd for this list once a second.
+display(await cluster.ssh('node-1', 'crictl ps -a'));
 
 // Only a request can tell whether nginx still answers.
 const path = '/api/v1/namespaces/default/pods/nginx/proxy/';
-for (let second = 3; second < 65; second += 5) {
-  await cluster.until({ time: `${second}s` });
+for (let visit = 1; visit <= 16; visit++) {
+  await cluster.sleep('4s');
   await cluster.request({ method: 'GET', path });
 }
 

@@ -1,20 +1,13 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
-const onNode = (line: string) => cluster.ssh('node-1', line);
+await cluster.kubectl('apply -f pod.yaml');
+await cluster.until({ pod: 'nginx', settled: true });
 
-const victim = 'nginx';
-const shareProcessNamespace = false;
-const hostNetwork = false;
+// To crictl, a "pod" is a sandbox.
+display(await cluster.ssh('node-1', 'crictl pods'));
 
-const spec = { shareProcessNamespace, hostNetwork };
-await cluster.run('nginx', { image: 'nginx' }, spec);
-await cluster.sleep('2s');
-await onNode(`pkill ${victim}`);
-await cluster.sleep('3s');
+// The Linux namespaces, apart from the node's own
+display(await cluster.ssh('node-1', 'lsns | grep -v init'));
 
-const inside = 'exec nginx -- cat /proc/1/comm';
-const { stdout, stderr } = await cluster.kubectl(inside);
-display(`PID 1 in the container: ${(stdout + stderr).trim()}`);
-display(`Address: ${cluster.pod('nginx')?.status.podIP}`);
-display(await onNode('crictl pods'));
+display(await cluster.kubectl('describe pods | grep ^IP:'));

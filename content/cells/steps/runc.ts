@@ -1,22 +1,14 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
-const once = { restartPolicy: 'Never' } as const;
+await cluster.kubectl('apply -f pod.yaml');
+await cluster.until({ pod: 'nginx', settled: true });
+display(await cluster.kubectl('get pods'));
 
-const image = 'nginx';
-const command: string[] = ['ngnix', '-v'];
+// In its container, nginx is process number 1.
+// Its cgroup has the memory limit, or "max" for none.
+const files = '/proc/1/comm /sys/fs/cgroup/memory.max';
+display(await cluster.kubectl(`exec nginx -- grep . ${files}`));
 
-await cluster.run('nginx', { image, command }, once);
-await cluster.sleep('3s');
-
-// The first two calls are for pause.
-const calls = cluster.trace.ofKind('runc.answered');
-for (const { data } of calls.slice(2))
-  if (/create|start/.test(data.operation))
-    display(`runc ${data.operation}: exit ${data.exitCode}`);
-
-const [status] =
-  cluster.pod('nginx')?.status.containerStatuses ?? [];
-const end = status?.state?.terminated;
-if (end)
-  display(end.message ?? `Program: exit ${end.exitCode}`);
+// On the node, it's one process among others.
+display(await cluster.ssh('node-1', 'ps -ef | grep nginx'));

@@ -1,30 +1,17 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
+await cluster.kubectl('apply -f pod.yaml');
+await cluster.until({ pod: 'nginx', settled: true });
 
-const startSeconds = 3;
-const probe = false;
-const periodSeconds = 10;
-
-const script = `sleep ${startSeconds}; nginx -g "daemon off;"`;
-const check = { httpGet: { port: 80 }, periodSeconds };
-await cluster.run('nginx', {
-  image: 'nginx',
-  command: ['sh', '-c', script],
-  ...(probe ? { readinessProbe: check } : {}),
-});
-
-// The API server's proxy reaches a Pod, ready or not.
-const path = '/api/v1/namespaces/default/pods/nginx/proxy/';
-let before = '';
-for (let second = 1; second <= 12; second++) {
-  await cluster.until({ time: `${second}.8s` });
-  const page = await cluster.request({ method: 'GET', path });
-  const [nginx] =
-    cluster.pod('nginx')?.status.containerStatuses ?? [];
-  const ready = nginx?.ready ? 'Ready' : 'not Ready';
-  const answer = page.status === 503 ? 'no answer' : 'answers';
-  const news = `${ready}, ${answer}`;
-  if (news !== before) display(`From ${second}.8 s: ${news}`);
-  before = news;
+const home = '/api/v1/namespaces/default/pods/nginx/proxy/';
+const visit = `get --raw ${home} | grep title`;
+for (let tries = 1; tries <= 12; tries++) {
+  const pods = await cluster.kubectl('get pods --no-headers');
+  const page = await cluster.kubectl(visit);
+  display(pods.stdout + (page.stdout || page.stderr));
+  if (pods.stdout.includes('1/1') && !page.stderr) break;
+  await cluster.sleep('1s');
 }
+
+display(await cluster.versions('nginx'));

@@ -14,6 +14,8 @@ export interface ReleasedEmbed<Old = Settings> {
 
 const step = <Old>(embed: ReleasedEmbed<Old>): ReleasedEmbed => embed as ReleasedEmbed;
 
+const doubled = (cpu: string): string => `${Number.parseFloat(cpu) * (cpu.endsWith('m') ? 2 : 2000)}m`;
+
 export const version2: Readonly<Record<string, ReleasedEmbed>> = {
   'command-line': step({
     defaults: { name: 'nginx', image: 'nginx', flags: [] as string[] },
@@ -107,10 +109,19 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       fails: false,
       columns: 'POD:.metadata.name,NODE:.spec.nodeName',
     },
+    // The node had one CPU, and today's has two.
+    settings: ({ cpu, redisAfter, fails }) => ({ cpu: doubled(cpu), redisAfter, fails }),
+    edit: (text, { cpu }) =>
+      text.replace(/(name: redis[\s\S]*cpu: )1200m/, (_, before) => before + doubled(cpu)),
   }),
 
   'sync-pod': step({
     defaults: { cached: [] as string[], automount: true, dirs: [] as string[] },
+    settings: ({ cached, automount, dirs }) => ({
+      cached,
+      automount,
+      volume: dirs.length > 0 ? 'emptyDir' : '',
+    }),
   }),
 
   'run-pod-sandbox': step({
@@ -154,6 +165,10 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       periodSeconds: 10,
       path: '/api/v1/namespaces/default/pods/nginx/proxy/',
     },
+    settings: ({ startSeconds, probe, periodSeconds }) => ({
+      startSeconds,
+      probeSeconds: probe ? periodSeconds : 0,
+    }),
   }),
 
   'first-request': step({

@@ -3,16 +3,23 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
 import { type Attempt, type Facts, read, rivalOf, subjects } from './bind/facts.ts';
+import { settings } from './bind/settings.ts';
 import { stops } from './bind/stops.tsx';
 
 const requests: readonly Option[] = [
-  ['500m', '0.5'],
-  ['600m', '0.6'],
+  ['', 'none'],
+  ['800m', '0.8'],
+  ['1200m', '1.2'],
 ];
-const delays = [0, 2, 4, 6, 8, 10].map((millis): Option => [`${millis}ms`, `${millis} ms`]);
+const delays: readonly Option[] = [
+  ['', 'never'],
+  ['0ms', 'at once'],
+  ...[2, 4, 6, 8, 10].map((millis): Option => [`${millis}ms`, `+${millis} ms`]),
+];
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/bind.ts',
+  settings,
   subject: 'nginx',
   subjects,
   read,
@@ -22,21 +29,21 @@ export const closeUp: CloseUp<Facts> = {
     'A Pod fills part of a node in the scheduler’s list. It only appears in etcd when the API server has received its binding.',
   Controls: () => (
     <>
-      <Choice setting="cpu" label="CPU" options={requests} />
-      <Switch setting="fails" label="nginx’s binding fails" />
-      <Slider setting="redisAfter" label="Delay redis" options={delays} />
+      <Choice setting="cpu" label="nginx’s CPU" options={requests} />
+      <Switch setting="fails" label="binding fails" />
+      <Slider setting="redisAfter" label="redis comes" options={delays} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Give redis the node instead of nginx.',
+      text: 'Create both Pods with 1.2 CPUs, and make redis end up with the room that nginx reserved.',
       isMet: (facts) => facts.attempts.some((attempt) => takesSpot(attempt, facts)),
       finding: 'A failed attempt frees the CPU.',
       hint,
     },
     {
-      text: 'Let redis win on its first try.',
+      text: 'Make redis get that room on its first try, without being turned away.',
       isMet: (facts) => takesSpot(rivalOf(facts), facts),
       finding: 'The CPU was free again when redis came.',
       hint,
@@ -58,7 +65,9 @@ function hint(facts: Facts): string | undefined {
   const [first] = facts.attempts;
   const rival = rivalOf(facts);
   if (!rival) return undefined;
-  if (rival.node !== undefined) return 'Now there’s room for both.';
+  if (first.cpuMillis + rival.cpuMillis <= facts.cpuMillis)
+    return 'There’s room for both, so they don’t compete.';
+  if (rival.node !== undefined) return undefined;
   if (first.forgotten !== undefined) return `The list still had ${first.pod} when ${rival.pod} came.`;
   return rival.created > first.created + 1
     ? `Waiting isn’t enough: ${first.pod} keeps its reservation.`

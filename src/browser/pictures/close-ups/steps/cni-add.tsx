@@ -3,6 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
+import { settings } from './cni-add/settings.ts';
 import { stops } from './cni-add/stops.tsx';
 
 const tools: readonly Option[] = [
@@ -20,6 +21,7 @@ const links: readonly Option[] = [
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/cni-add.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -36,7 +38,7 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get an address, but no container.',
+      text: 'Make a Pod that has an address, although its container isn’t running.',
       isMet: ({ cable, container, hasPause, packet }) =>
         cable !== undefined &&
         container === undefined &&
@@ -45,7 +47,7 @@ export const closeUp: CloseUp<Facts> = {
       hint: ({ packet }) => (packet?.outcome === 'lost' ? 'It’s cut off, but nginx still runs.' : undefined),
     },
     {
-      text: 'Get an answer from a Pod with no container.',
+      text: 'Get an answer from the Pod’s address while its container isn’t running.',
       isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
       finding: 'The address works without any container.',
       hint({ packet }) {

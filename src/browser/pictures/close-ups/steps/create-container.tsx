@@ -3,6 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './create-container/drawing.tsx';
 import { type Facts, read } from './create-container/facts.ts';
+import { settings } from './create-container/settings.ts';
 import { stops } from './create-container/stops.tsx';
 
 const images: readonly Option[] = [
@@ -20,6 +21,7 @@ const saysHello = ({ result }: Facts): boolean => result[0] === 'echo' && result
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/create-container.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -36,7 +38,7 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Run exactly “echo hello”.',
+      text: 'Make the container’s whole command line “echo hello”.',
       isMet: saysHello,
       finding: 'The first word is the program.',
       hint({ command, entrypoint, result }) {
@@ -47,7 +49,7 @@ export const closeUp: CloseUp<Facts> = {
       },
     },
     {
-      text: 'Run “echo hello” without setting command.',
+      text: 'Get the command line “echo hello” without setting command.',
       isMet: (facts) => facts.command.length === 0 && saysHello(facts),
       finding: 'With no ENTRYPOINT, args names the program.',
       hint({ command, entrypoint, result }) {

@@ -3,9 +3,12 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './image-pull/drawing.tsx';
 import { type Facts, read } from './image-pull/facts.ts';
+import { settings } from './image-pull/settings.ts';
 import { stops } from './image-pull/stops.tsx';
 
-const images = ['nginx', 'nginx:1.30', 'example.com/nginx'].map((image): Option => [image, image]);
+const images = ['nginx', 'nginx:1.30', 'nginx:typo', 'example.com/nginx'].map(
+  (image): Option => [image, image],
+);
 const stocks: readonly Option[] = [
   [[], 'nothing'],
   [['nginx:latest'], 'nginx:latest'],
@@ -14,6 +17,7 @@ const stocks: readonly Option[] = [
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/image-pull.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -29,7 +33,7 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get nginx from another server.',
+      text: 'Make the node download nginx from a registry other than Docker Hub.',
       isMet: ({ server, requests, error }) => !/(^|\.)docker\.io$/.test(server) && requests > 0 && !error,
       finding: 'The name’s first part picks the server.',
       hint: ({ name }) =>
@@ -38,7 +42,7 @@ export const closeUp: CloseUp<Facts> = {
           : undefined,
     },
     {
-      text: 'Start nginx without asking a registry.',
+      text: 'Start nginx without the node sending a single request to a registry.',
       isMet: ({ requests, error }) => requests === 0 && !error,
       finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,
       hint({ requests, policy, error }) {

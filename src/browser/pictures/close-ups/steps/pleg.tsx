@@ -3,11 +3,13 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, read } from './pleg/facts.ts';
+import { settings } from './pleg/settings.ts';
 import { stops } from './pleg/stops.tsx';
 
 const scripts: readonly Option[] = [
+  ['', 'runs'],
   ['nginx; sleep 5; exit 1', 'crashes'],
-  ['nginx; sleep 5; exit 0', 'succeeds'],
+  ['nginx; sleep 5; exit 0', 'ends'],
   ['nginx; sleep 5; nginx -s stop; sleep 1h', 'hangs'],
   ['sleep 20; nginx; sleep 1h', 'loads 20 s'],
 ];
@@ -17,6 +19,7 @@ const exitsByItself = ({ lives }: Facts): boolean => lives.some(({ exit }) => ex
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/pleg.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -25,26 +28,26 @@ export const closeUp: CloseUp<Facts> = {
     'The kubelet puts one container after another into the Pod. Each one that dies falls onto a time axis, where arches show the waits between them.',
   Controls: () => (
     <>
-      <Choice setting="script" label="script" options={scripts} />
+      <Choice setting="script" label="nginx" options={scripts} />
       <Choice setting="restartPolicy" label="restart" options={policies} />
-      <Switch setting="probe" label="probe" />
+      <Switch setting="probe" label="liveness" />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Exit for good, without using Never.',
+      text: 'Let the container finish and stay stopped, without restartPolicy: Never.',
       isMet: (facts) =>
         exitsByItself(facts) && facts.lives.at(-1)?.exit?.code === 0 && facts.restartPolicy === 'OnFailure',
-      finding: 'OnFailure lets a success be the end.',
+      finding: 'With OnFailure, a container that exits with 0 isn’t restarted.',
       hint({ lives, restartPolicy }) {
         if (restartPolicy === 'Never') return 'That’s Never. Try the other policy.';
-        if (lives[0]?.exit?.code === 0) return 'Always restarts a success, too.';
+        if (lives.length > 1 && lives[0]?.exit?.code === 0) return 'Always restarts a success, too.';
         return restartPolicy === 'OnFailure' && lives.length > 1 ? 'That exit was a failure.' : undefined;
       },
     },
     {
-      text: 'Get CrashLoopBackOff without exiting.',
+      text: 'Get CrashLoopBackOff with a container that never exits by itself.',
       isMet: (facts) => !exitsByItself(facts) && facts.lives.some(({ wait }) => wait),
       finding: ({ lives }) =>
         lives.some(({ exit }) => exit?.failedProbe)
@@ -53,7 +56,8 @@ export const closeUp: CloseUp<Facts> = {
       hint(facts) {
         if (exitsByItself(facts)) return facts.probe && 'This script exits by itself.';
         if (facts.lives.length > 1) return 'Each restart helps for a while. When wouldn’t it?';
-        return facts.probe ? undefined : 'Nothing ended the container. What could?';
+        const isSilent = facts.lives[0]?.answers.some(({ works }) => !works);
+        return facts.probe || !isSilent ? undefined : 'Nothing ended the container. What could?';
       },
     },
   ],

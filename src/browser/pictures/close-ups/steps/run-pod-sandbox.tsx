@@ -1,20 +1,22 @@
-/** Step 17: pause holds up the Linux namespaces that a Pod's containers share. */
+/** Step 17: pause keeps open the Linux namespaces that a Pod's containers share. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './run-pod-sandbox/drawing.tsx';
-import { type Facts, hasOwnNetwork, read } from './run-pod-sandbox/facts.ts';
+import { type Facts, hasExited, hasOwnNetwork, read } from './run-pod-sandbox/facts.ts';
+import { settings } from './run-pod-sandbox/settings.ts';
 import { stops } from './run-pod-sandbox/stops.tsx';
 
-const victims = ['nginx', 'pause'].map((name): Option => [name, name]);
+const victims = ['', 'nginx', 'pause'].map((name): Option => [name, name || 'nothing']);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/run-pod-sandbox.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
   ground: 'runtime',
   description:
-    'Each Linux namespace is a tray. The shared ones hang from pause on ropes, and the containers sit in them. The network’s tray stands on a file.',
+    'The sandbox is a stack of trays, one for each Linux namespace that the Pod shares. pause sleeps in them, and the containers sit next to it.',
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />
@@ -25,14 +27,16 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get a new sandbox without deleting the Pod.',
+      text: 'Make containerd build a second sandbox, without deleting the Pod.',
       isMet: ({ previous }) => previous !== undefined,
       finding: 'When pause ends, so does the sandbox.',
       hint: ({ sandbox }) =>
-        hasOwnNetwork(sandbox) ? undefined : 'It’s still the first sandbox. What keeps it open?',
+        sandbox.isReady && sandbox.containers.some(hasExited)
+          ? 'It’s still the first sandbox. What keeps it open?'
+          : undefined,
     },
     {
-      text: 'Get a new sandbox with the same address.',
+      text: 'Get a second sandbox that has the same IP address as the first.',
       isMet: ({ sandbox, previous }) => previous?.address === sandbox.address,
       finding: 'The node’s network outlives any sandbox.',
       hint({ sandbox, previous }) {

@@ -3,6 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, read } from './runc/facts.ts';
+import { settings } from './runc/settings.ts';
 import { stops } from './runc/stops.tsx';
 
 const images: readonly Option[] = [
@@ -10,8 +11,9 @@ const images: readonly Option[] = [
   ['busybox', 'busybox'],
 ];
 const commands: readonly Option[] = [
-  [['ngnix', '-v'], 'ngnix (typo)'],
-  [['nginx', '-v'], 'nginx'],
+  [[], 'unset'],
+  [['ngnix'], 'ngnix'],
+  [['nginx', '-v'], 'nginx -v'],
   [['sh', '-c', 'ngnix'], 'sh -c ngnix'],
 ];
 
@@ -22,12 +24,13 @@ const realPrograms = ['nginx', 'bash', 'curl'];
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/runc.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
   ground: 'runtime',
   description:
-    'A process is put into a glass, its cgroup. The glass stands on the image, in six trays: its Linux namespaces. Then it looks for the program in a list of folders.',
+    'A process is put into a glass, its cgroup. The glass stands on the image, in six trays: its Linux namespaces. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />
@@ -37,13 +40,16 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get the typo past runc create.',
+      text: 'Mistype nginx in a way that runc doesn’t notice, so that the container starts and then fails.',
       isMet: ({ exitCode }) => exitCode === NOT_FOUND,
-      finding: 'runc only looks for the first word.',
-      hint: ({ exitCode }) => (exitCode === 0 ? 'It runs, but the typo is gone.' : undefined),
+      finding: 'runc only looks for the command’s first word.',
+      hint({ failure, exitCode }) {
+        if (failure) return 'runc noticed. Could another program look for nginx instead?';
+        return exitCode === 0 ? 'It runs, but there’s no typo.' : undefined;
+      },
     },
     {
-      text: 'Make runc create fail without a typo.',
+      text: 'Make runc create fail with a command that’s spelled correctly.',
       isMet: ({ failure, program }) =>
         failure !== undefined && (failure.stage !== 'search' || realPrograms.includes(program)),
       finding: ({ failure }) =>

@@ -1,47 +1,53 @@
-/** Step 23: the kubelet's patches turn the Pod Ready, which lets requests in, whether nginx can answer or not. */
+/** Step 23: the kubelet's patch turns the Pod Ready, and kubectl says so, whether nginx can answer or not. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider, Switch } from '../kit/controls.tsx';
+import { type Option, Slider } from '../kit/controls.tsx';
 import { Drawing } from './status-patch/drawing.tsx';
 import { type Facts, lostOf, read } from './status-patch/facts.ts';
+import { settings } from './status-patch/settings.ts';
 import { stops } from './status-patch/stops.tsx';
 
 const inSeconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value} s`]);
+
+const probes = [0, 10, 5, 2, 1].map((seconds): Option => [seconds, seconds ? `every ${seconds} s` : 'none']);
 
 const SOON_MS = 6000;
 
 /** nginx was slow, and Ready still waited for it. */
 const isReadyWhenItWorks = (facts: Facts): boolean =>
-  facts.answers[0]?.works === false && facts.readyAt !== undefined && lostOf(facts).length === 0;
+  facts.answers[0]?.works === false &&
+  facts.visits.some(({ works, wasReady }) => works && wasReady) &&
+  lostOf(facts).length === 0;
 
-const tooQuick = ({ answers }: Facts): string | undefined =>
-  answers[0]?.works ? 'nginx is so quick that none would fail. Slow it down.' : undefined;
+const tooQuick = ({ answers, hasProbe }: Facts): string | undefined =>
+  hasProbe && answers[0]?.works ? 'nginx is so quick that no request would fail. Slow it down.' : undefined;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/status-patch.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
   ground: 'server',
   description:
-    'The kubelet’s patches land on the stored Pod. Its Ready condition is a winch that lifts a gate between a Service’s requests and nginx.',
+    'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it.',
   Controls: () => (
     <>
       <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />
-      <Switch setting="probe" label="probe" />
-      <Slider setting="periodSeconds" label="probe every" options={inSeconds(1, 2, 5, 10)} />
+      <Slider setting="probeSeconds" label="readiness probe" options={probes} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Make Ready wait until nginx can answer.',
+      text: 'Make nginx load slowly, and keep the Pod from being Ready until nginx can answer.',
       isMet: isReadyWhenItWorks,
       finding: ({ hasProbe }) =>
         hasProbe ? 'Ready waited for the probe.' : 'Ready waited, even without a readiness probe.',
-      hint: tooQuick,
+      hint: (facts) =>
+        lostOf(facts).length > 0 ? 'Ready came too early. What could check on nginx?' : tooQuick(facts),
     },
     {
-      text: 'Make Ready wait, but under 6 seconds.',
+      text: 'Make a slow nginx Ready within 6 seconds, but not before it can answer.',
       isMet: (facts) => isReadyWhenItWorks(facts) && (facts.readyAt ?? 0) < SOON_MS,
       finding: 'Ready came soon after nginx could answer.',
       hint: (facts) =>

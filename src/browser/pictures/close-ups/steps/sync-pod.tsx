@@ -1,16 +1,24 @@
 /** Step 16: a stopwatch shows where the kubelet's time goes. */
 import type { CloseUp } from '../close-up.ts';
-import { Group, Switch } from '../kit/controls.tsx';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing, GOAL_MILLIS } from './sync-pod/drawing.tsx';
 import { type Facts, gapOf, isToken, read } from './sync-pod/facts.ts';
 import { millisOf } from './sync-pod/phases.ts';
+import { settings } from './sync-pod/settings.ts';
 import { stops } from './sync-pod/stops.tsx';
+
+const volumeKinds: readonly Option[] = [
+  ['', 'none'],
+  ['emptyDir', 'emptyDir'],
+  ['configMap', 'ConfigMap'],
+];
 
 const isFast = (facts: Facts): boolean =>
   facts.isHeard && !gapOf(facts) && millisOf(facts.phases) < GOAL_MILLIS;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/sync-pod.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -20,29 +28,29 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Switch setting="cached" item="nginx" label="image cached" />
-      <Group label="Volumes">
-        <Switch setting="automount" label="token" />
-        <Switch setting="dirs" item="scratch" label="emptyDir" />
-      </Group>
+      <Switch setting="automount" label="token" />
+      <Choice setting="volume" label="add volume" options={volumeKinds} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: `Beat ${GOAL_MILLIS} ms with one change.`,
+      text: `Start nginx in less than ${GOAL_MILLIS} ms, on a node that has to download the image.`,
       isMet: (facts) => isFast(facts) && facts.hasDownloaded,
       finding: ({ mountedAfter }) =>
-        mountedAfter === undefined ? 'No mount, no wait.' : 'It’s faster, but still waits for a volume.',
+        mountedAfter === undefined
+          ? 'With no volume to mount, the kubelet doesn’t wait.'
+          : 'It’s faster, but still waits for a volume.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
         if (gapOf(facts) || facts.hasDownloaded) return undefined;
         return isFast(facts)
-          ? 'That’s two changes. One is enough.'
-          : 'Close. Which part still takes the longest?';
+          ? 'That’s fast enough. Does it work without the cached image?'
+          : 'The cached image isn’t enough. Which part takes the longest?';
       },
     },
     {
-      text: 'Remove the token, but still wait for a volume.',
+      text: 'Start nginx without the token, but make the kubelet wait for another volume.',
       isMet: ({ volumes, mountedAfter }) => mountedAfter !== undefined && !volumes.some(isToken),
       finding: 'The kubelet waits for other volumes, too.',
       hint: ({ volumes }) => (volumes.length === 0 ? 'Is it only the token that’s slow?' : undefined),

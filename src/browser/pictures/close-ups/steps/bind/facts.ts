@@ -3,6 +3,7 @@ import type { Node, Pod } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
+import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
 import { allocatableOf, podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
 
 /** One attempt to place a Pod. Times are milliseconds since the first attempt started. */
@@ -110,7 +111,8 @@ export const rivalOf = ({ attempts }: Facts): Attempt | undefined =>
 export const isRetry = (attempt: Attempt, { attempts }: Facts): boolean =>
   attempts.find(({ pod }) => pod === attempt.pod) !== attempt;
 
-export const lacksCpu = ({ refusal }: Attempt): boolean => refusal?.includes('Insufficient cpu') ?? false;
+export const lacksCpu = ({ refusal }: Attempt): boolean =>
+  insufficientResources(refusal?.split(', ') ?? []).includes('cpu');
 
 /** Something that happened to an attempt. Each one is a stop. */
 export interface Milestone {

@@ -17,7 +17,7 @@ export function stops(facts: Facts): Stop[] {
       caption:
         rival && rival.created <= first.created + 1
           ? `${first.pod} and ${rival.pod} both need a node.`
-          : `The scheduler looks for a node for ${first.pod}.`,
+          : `The scheduler picks ${facts.node} for ${first.pod}. Nothing else knows that yet.`,
     },
     ...moments.map((moment, index) => {
       const { kind, at, attempt } = moment;
@@ -47,6 +47,13 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
     return (
       <>
         {etcd} has {pod} on {storedNode} instead.
+      </>
+    );
+  if (kind === 'Store' && attempts.length === 1)
+    return (
+      <>
+        The binding puts <code>nodeName: {storedNode}</code> into the Pod in {etcd}, {inMs(at - decided)}{' '}
+        later.
       </>
     );
   if (kind === 'Store')

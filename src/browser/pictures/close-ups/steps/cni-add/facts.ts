@@ -9,6 +9,7 @@ import {
   nodeOf,
 } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { untilDeleted } from '../node/deletion.ts';
 
 export interface Packet {
   /** Undefined for a ping. */
@@ -19,6 +20,8 @@ export interface Packet {
 
 export interface Facts {
   readonly node: string;
+  /** The Pod was deleted after everything that's drawn. */
+  readonly isDeleted: boolean;
   /** Undefined if the Pod uses the node's network, or a plugin failed. */
   readonly cable?: Cable | undefined;
   readonly failure?: { readonly plugin: string; readonly message: string } | undefined;
@@ -29,7 +32,8 @@ export interface Facts {
   readonly container?: string | undefined;
 }
 
-export function read(run: Run, pod: string): Facts | undefined {
+export function read(whole: Run, pod: string): Facts | undefined {
+  const run = untilDeleted(whole, pod);
   const call = criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? cableOf(each));
   if (!call) return undefined;
   const answers = ofKind(call.events, 'cni.answered')
@@ -45,6 +49,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const isRunning = (id: string): boolean => containerStateOf(run, id, sent?.id)?.state === 'running';
   return {
     node,
+    isDeleted: run !== whole,
     cable,
     failure: failed && { plugin: failed.plugin, message: failed.error ?? '' },
     packet: sent && {

@@ -3,12 +3,12 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Facts, Packet } from './facts.ts';
 
-export function stops({ cable, failure, packet, hasPause, container }: Facts): Stop[] {
+export function stops({ cable, failure, packet, hasPause, container, isDeleted }: Facts): Stop[] {
   const empty: Stop = { name: 'Empty', caption: 'The Pod’s new network is empty, and cut off.' };
   const start: Stop = {
     name: 'Start',
     caption: container
-      ? `Only now do pause and ${container} start.`
+      ? `Only now do pause and ${container} start.${isDeleted ? ' Deleting the Pod later removes all this.' : ''}`
       : `${hasPause ? 'Only pause runs, without the Pod’s container' : 'No process is running in it'}.`,
     shows: container,
     seconds: 1.3,

@@ -28,7 +28,7 @@ function podCaption({ command, args }: Facts): string {
       : 'command replaces ENTRYPOINT, and drops CMD, too.';
   return args.length > 0
     ? 'Your args take the place of CMD.'
-    : 'command or args would replace them. Neither is set.';
+    : 'Your Pod sets neither command nor args, so nothing changes.';
 }
 
 function resultCaption({ entrypoint, command, args }: Facts): string {

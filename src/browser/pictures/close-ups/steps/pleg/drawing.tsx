@@ -11,8 +11,8 @@ import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
-import { Gate } from '../pod-status/gate.tsx';
 import { type Facts, type Report, STRIKES } from './facts.ts';
+import { Gate } from './gate.tsx';
 import { AXIS, endOfWait, History, placeOf } from './history.tsx';
 import { type Happening, stops } from './stops.tsx';
 
@@ -45,7 +45,10 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const [before, report] = [reports.at(-2), reports.at(-1)];
   const reported = report?.share ?? 1;
   const open = mix(Number(before?.isReady ?? 0), Number(report?.isReady ?? 0), eased(reported, 0.6, 1));
-  const looks = eased(shareOf('notice', newest), 0, 0.7) * (1 - dropped(newest));
+  const isUneventful = played.every(({ kind }) => kind !== 'exit' && kind !== 'probe');
+  const looks = isUneventful
+    ? eased(only(played, 'check')[0]?.share ?? 0, 0, 1)
+    : eased(shareOf('notice', newest), 0, 0.7) * (1 - dropped(newest));
   const exit = facts.lives[newest]?.exit;
 
   return (
@@ -70,7 +73,9 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <At spot={[middle, FLOOR]}>
         <Tray name="Pod" width={122} height={58} isPale />
       </At>
-      <Request x={middle + 66} open={open} works={!isDead(newest) && answers(newest)} />
+      <At opacity={between(time, 1, 1.2)}>
+        <Request x={middle + 66} open={open} works={!isDead(newest) && answers(newest)} />
+      </At>
 
       {facts.lives.slice(0, newest + 1).map((life, index) => {
         const [arrived, fallen] = [eased(shareOf('start', index), 0.3, 1), dropped(index)];

@@ -5,6 +5,7 @@ import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { isReady } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { wasDeleted } from '../node/deletion.ts';
 import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-status/attempts.ts';
 import { msOf } from '../pod-status/spans.ts';
 
@@ -45,8 +46,11 @@ export interface Facts {
   readonly restartPolicy: string | undefined;
   /** Of several probes, the one that matters most in this run. */
   readonly probe: Probe['probe'] | undefined;
+  /** When PLEG first found the container running. */
+  readonly seenAt: number | undefined;
   readonly lives: readonly Life[];
   readonly reports: readonly Report[];
+  readonly isDeleted: boolean;
   readonly end: number;
 }
 
@@ -93,7 +97,19 @@ export function read(run: Run, pod: string): Facts | undefined {
     .map((write) => reportOf(write, spec.name))
     .filter((report, index, all) => report.at <= end && columnsIn(report) !== columnsIn(all[index - 1]))
     .slice(0, MAX_REPORTS);
-  return { container: spec.name, restartPolicy: stored?.spec.restartPolicy, probe, lives, reports, end };
+  const seen = ofKind(run.events, 'pleg.event').find(
+    ({ data }) => data.container === first.data.id && data.type === 'ContainerStarted',
+  );
+  return {
+    isDeleted: wasDeleted(run, pod),
+    seenAt: seen && msOf(seen),
+    container: spec.name,
+    restartPolicy: stored?.spec.restartPolicy,
+    probe,
+    lives,
+    reports,
+    end,
+  };
 }
 
 function exitOf(

@@ -10,10 +10,10 @@ export type Happening = Beat &
     | { readonly kind: 'start' | 'exit' | 'notice' | 'wait'; readonly life: number }
     | { readonly kind: 'answer' | 'probe'; readonly life: number; readonly works: boolean }
     | ({ readonly kind: 'report' } & Report)
-    | { readonly kind: 'time' }
+    | { readonly kind: 'check' | 'time' }
   );
 
-function happenings({ lives, reports, end }: Facts): Happening[] {
+function happenings({ seenAt, lives, reports, end }: Facts): Happening[] {
   const all: Happening[] = [];
   for (const [life, { startedAt, answers, probes, exit, wait }] of lives.entries()) {
     const seconds = life === 0 ? 0.9 : 0.4;
@@ -25,6 +25,7 @@ function happenings({ lives, reports, end }: Facts): Happening[] {
     if (wait) all.push({ kind: 'wait', at: wait.at, seconds: 0.6, life });
     if (lives[life - 1]?.wait) all.push({ kind: 'time', at: startedAt - 1, seconds: 0.01 });
   }
+  if (seenAt !== undefined) all.push({ kind: 'check', at: seenAt, seconds: 1.4 });
   for (const report of reports) all.push({ kind: 'report', ...report, seconds: report.restarts ? 0.3 : 0.7 });
   all.push({ kind: 'time', at: end, seconds: 0.01 });
   return all.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at);
@@ -50,8 +51,17 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
   const cuts: Cut<Happening>[] = [
     {
       name: 'Running',
-      last: withReport(start),
-      caption: `${container} is running${lives[0]?.answers[0]?.works === false ? ', but can’t answer yet' : ''}.`,
+      last: start,
+      caption: `${container} is running${lives[0]?.answers[0]?.works === false ? ', but can’t answer yet' : ', but the kubelet hasn’t seen that yet'}.`,
+    },
+    {
+      name: 'Check',
+      last: only(beats, 'check')[0],
+      caption: (
+        <>
+          The {kubelet}’s check, PLEG, finds {container} on containerd’s list.
+        </>
+      ),
     },
     change?.works
       ? { name: 'Loaded', last: withReport(change), caption: `${container} has begun to answer.` }
@@ -97,7 +107,8 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
   return scenesOf(beats, cuts);
 }
 
-function outcome({ container, restartPolicy, probe, lives, reports }: Facts): ComponentChildren {
+function outcome({ container, restartPolicy, probe, lives, reports, isDeleted }: Facts): ComponentChildren {
+  if (isDeleted) return 'The Pod was deleted, so the kubelet starts no new container.';
   const { exit, answers = [], probes = [] } = lives.at(-1) ?? {};
   const failedProbe = lives[0]?.exit?.failedProbe;
   if (failedProbe && lives[1]?.exit)
@@ -120,9 +131,11 @@ function outcome({ container, restartPolicy, probe, lives, reports }: Facts): Co
   if (exit) return `${container} has exited, and hasn’t been restarted.`;
   if (probe === 'readiness' && probes.at(-1)?.works === false)
     return 'A readiness probe never restarts anything.';
-  if (answers.at(-1)?.works === false) return `${container} doesn’t answer, and the kubelet can’t tell.`;
+  if (answers.at(-1)?.works === false)
+    return `${container} doesn’t answer web requests, and the kubelet can’t tell.`;
   if (lives.length > 1) return 'The new container keeps running.';
-  if (answers[0]?.works !== false) return `${container} keeps running, with no restart.`;
+  if (answers[0]?.works !== false)
+    return `${container} keeps running, and PLEG keeps checking, once a second.`;
   if (probe === 'readiness') return `The Pod got no requests until ${container} had loaded.`;
   return probe ? `${container} loaded just in time.` : `Requests failed until ${container} had loaded.`;
 }

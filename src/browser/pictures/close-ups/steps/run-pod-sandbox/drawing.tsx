@@ -1,129 +1,83 @@
-/** Step 17's drawing: containerd builds a sandbox. If pause ends, the trays fall, and containerd builds another. */
+/** Step 17's drawing: the kubelet asks, and containerd builds a sandbox below. If pause ends, containerd builds another. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix } from '../../../clock/motion.ts';
-import type { DrawingProps } from '../../close-up.ts';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { between, eased } from '../../../clock/motion.ts';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { At, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Tag, Tower } from '../../kit/things.tsx';
-import { Containerd, FLOOR, Floor } from '../node/scenery.tsx';
-import { type Facts, hasExited, hasOwnNetwork } from './facts.ts';
-import { Container, Network, Pause } from './sandbox.tsx';
+import { Containerd, Floor, Missing } from '../node/scenery.tsx';
+import type { Facts } from './facts.ts';
+import { SandboxTrays } from './sandbox.tsx';
 
-export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const { sandbox, previous } = facts;
-  const first = previous ?? sandbox;
-  const [exit, again] = [progress('Exit'), progress('Again')];
-  const hasFallen = previous !== undefined || !sandbox.isReady;
-  const trayWidth = Math.min(390, width - 24);
-  const [before, after] = [
-    { sandbox: first, width: trayWidth },
-    { sandbox, width: trayWidth },
-  ];
-  return (
-    <>
-      <Floor width={width} />
-      <Builders width={width} aside={eased(progress('Network'), 0, 0.5)} turns={time} />
-      <At spot={[width / 2, FLOOR]}>
-        <Network
-          {...before}
-          made={between(progress('Network'), 0.4, 1)}
-          ended={previous ? between(again, 0, 0.3) : hasFallen ? between(exit, 0.6, 1) : 0}
-        />
-        <Pause {...before} made={progress('pause')} ended={hasFallen ? exit : 0} replaced={again} />
-        {first.containers.map((container, index) => (
-          <Container
-            key={container.name}
-            {...before}
-            index={index}
-            made={progress('Join')}
-            ended={hasFallen || hasExited(container) ? exit : 0}
-            replaced={previous || container.isRunning ? again : 0}
-          />
-        ))}
-        {previous && hasOwnNetwork(sandbox) && (
-          <Network {...after} made={between(again, 0.25, 0.5)} ended={0} />
-        )}
-        {previous && <Pause {...after} made={between(again, 0.45, 0.8)} ended={0} />}
-        {sandbox.containers.map(
-          ({ name, isRunning, isReplacement }, index) =>
-            isRunning &&
-            (previous || isReplacement) && (
-              <Container
-                key={name}
-                {...after}
-                index={index}
-                made={between(again, previous ? 0.78 : 0, 1)}
-                ended={0}
-              />
-            ),
-        )}
-        {previous && previous.address !== sandbox.address && (
-          <At
-            spot={[trayWidth / 2 - 62, mix(-19, -73, eased(again, 0, 0.25))]}
-            opacity={between(again, 0, 0.1)}
-          >
-            <Text isCode>{previous.address}</Text>
-            <Wire
-              way={[
-                [-46, 0],
-                [46, 0],
-              ]}
-              tone="bad"
-              drawn={between(again, 0.15, 0.3)}
-            />
-          </At>
-        )}
-        {sandbox.moreContainers > 0 && progress('Join') === 1 && (
-          <Text x={trayWidth / 2 - 30} y={-204}>{`${sandbox.moreContainers} more`}</Text>
-        )}
-      </At>
-    </>
-  );
-}
+const FLOOR = 300;
+const BUILDERS = 84;
 
-/** The kubelet and containerd start in the middle, and then make room for the sandbox. */
-function Builders({
+export function Drawing({
+  facts: { sandbox, previous },
+  time,
+  progress,
   width,
-  aside,
-  turns,
-}: {
-  width: number;
-  aside: number;
-  turns: number;
-}): ComponentChildren {
-  const reach = Math.min(150, width * 0.31);
-  const kubelet: Spot = thrown([width / 2 - reach, 215], [46, 68], aside);
-  const containerd: Spot = thrown([width / 2 + reach, 215], [width - 50, 68], aside);
-  const scale = mix(1.35, 0.66, aside);
-  const below = 30 * scale + 10;
+}: DrawingProps<Facts>): ComponentChildren {
+  const [again, network] = [progress('Again'), progress('Network')];
+  const [trayWidth, reach] = width === WIDE ? [340, 160] : [290, 128];
   return (
     <>
-      <At opacity={1 - between(aside, 0.3, 0.8)}>
+      <Floor width={width} y={FLOOR} />
+      <At spot={[width / 2, BUILDERS]}>
         <Wire
-          way={[thrown(kubelet, containerd, 0.26), thrown(kubelet, containerd, 0.73)]}
+          way={[
+            [38 - reach, -16],
+            [reach - 42, -16],
+          ]}
           tone="kubelet"
-          width={4}
+          width={3}
           hasArrow
         />
-      </At>
-      <At spot={kubelet}>
-        <At scale={scale}>
+        <At spot={[-4, -16]}>
+          <Tag tone="kubelet">
+            {progress('Join') > 0 && !(previous && again > 0) ? 'StartContainer' : 'RunPodSandbox'}
+          </Tag>
+        </At>
+        <At spot={[-reach, 0]} scale={0.75}>
           <Tower tone="kubelet" />
         </At>
-        <Text y={below} tone="kubelet">
+        <Text x={-reach} y={30} tone="kubelet">
           kubelet
         </Text>
-      </At>
-      <At spot={containerd}>
-        <At scale={scale}>
-          <Containerd turns={turns} />
+        <At spot={[reach, 0]} scale={0.85}>
+          <Containerd turns={time} />
         </At>
-        <Text y={below} tone="runtime">
+        <Text x={reach} y={30} tone="runtime">
           containerd
         </Text>
       </At>
-      <At spot={thrown([width / 2, 186], containerd, aside, 20)} opacity={1 - between(aside, 0.2, 0.6)}>
-        <Tag tone="kubelet">RunPodSandbox</Tag>
+      <At spot={[width / 2, FLOOR]} scale={1.15}>
+        <At opacity={1 - eased(network, 0, 0.4)}>
+          <Missing d={`M${-trayWidth / 2}-112V-2h${trayWidth}V-112`} />
+          <Text y={-56}>no sandbox yet</Text>
+        </At>
+        <At opacity={previous ? 1 - eased(again, 0, 0.2) : 1}>
+          <SandboxTrays
+            title="sandbox"
+            sandbox={previous ?? sandbox}
+            width={trayWidth}
+            network={network}
+            pause={progress('pause')}
+            joined={progress('Join')}
+            exited={progress('Exit')}
+            restarted={again}
+          />
+        </At>
+        {previous && (
+          <SandboxTrays
+            title="new sandbox"
+            sandbox={sandbox}
+            width={trayWidth}
+            network={between(again, 0.2, 0.45)}
+            pause={between(again, 0.45, 0.8)}
+            joined={between(again, 0.8, 1)}
+          />
+        )}
       </At>
     </>
   );

@@ -11,6 +11,7 @@ import {
 } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { wasDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 /** Whose namespace the processes are in: the node's, one for the whole Pod, or one each. */
@@ -37,6 +38,7 @@ export interface Facts {
   /** The newest sandbox, and the one that it replaced. */
   readonly sandbox: Sandbox;
   readonly previous?: Sandbox;
+  readonly isDeleted: boolean;
 }
 
 const TYPES: readonly NamespaceType[] = ['network', 'uts', 'ipc', 'pid', 'mount'];
@@ -49,7 +51,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const calls = made.filter((_, index) => uids[index] === uids.at(-1)).slice(-2);
   const [sandbox, previous] = calls.flatMap((call) => sandboxOf(run, pod, call) ?? []).reverse();
   if (!sandbox) return undefined;
-  return { sandbox, ...(previous && { previous }) };
+  return { sandbox, isDeleted: wasDeleted(run, pod), ...(previous && { previous }) };
 }
 
 function sandboxOf(run: Run, pod: string, call: CriCall): Sandbox | undefined {

@@ -18,7 +18,7 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Network',
       caption: hasOwnNetwork(first)
-        ? 'The sandbox gets its own network, kept open by a file.'
+        ? 'containerd makes a network namespace, which gets the Pod’s address.'
         : 'This Pod uses the node’s own network.',
       shows: first.address,
       seconds: 1.5,
@@ -31,7 +31,7 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Join',
-      caption: `${containers.length === 1 ? `${containers[0]?.name} joins` : 'The containers join'} the namespaces that containerd’s pause keeps open.`,
+      caption: `Later, ${containers.length === 1 ? `${containers[0]?.name} joins` : 'the containers join'} the namespaces that containerd’s pause keeps open.`,
       shows: containers.map(({ name }) => name),
       isMissed: containers.length === 0,
       seconds: 1.2,
@@ -40,10 +40,13 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function laterStops({ sandbox, previous }: Facts): Stop[] {
+function laterStops({ sandbox, previous, isDeleted }: Facts): Stop[] {
   const fall: Stop = {
     name: 'Exit',
-    caption: 'pause ends, so the whole sandbox is removed.',
+    caption:
+      isDeleted && !previous
+        ? 'The Pod is deleted, so the kubelet stops its containers and its sandbox.'
+        : 'pause ends, and so does the whole sandbox.',
     shows: 'pause',
     seconds: 2.2,
   };
@@ -55,7 +58,11 @@ function laterStops({ sandbox, previous }: Facts): Stop[] {
   if (!sandbox.isReady) return [fall];
   const exited = sandbox.containers.find(hasExited);
   if (!exited) return [];
-  const exit = { ...fall, caption: `${exited.name} ends, but pause holds on.`, shows: exited.name };
+  const exit = {
+    ...fall,
+    caption: `${exited.name} ends, but pause keeps the namespaces open.`,
+    shows: exited.name,
+  };
   const again = {
     name: 'Again',
     caption: `A new ${exited.name} joins the same namespaces. containerd started pause to keep them open.`,

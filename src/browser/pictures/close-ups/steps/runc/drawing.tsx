@@ -1,160 +1,145 @@
-/** Step 21's drawing: a ball gets a glass, trays and an image to stand on, and then waits at a gate. */
+/** Step 21's drawing: a process gets a glass, trays and an image to stand on, and then becomes the Pod's program. */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { Ball, Glass, Slabs, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Reason, Station, Tag } from '../../kit/things.tsx';
+import { PassOrFail, Reason, Station, Tag } from '../../kit/things.tsx';
 import { namespaceNames } from '../node/namespaces.ts';
-import { Floor } from '../node/scenery.tsx';
+import { FLOOR, Floor } from '../node/scenery.tsx';
+import { Changes } from './changes.tsx';
 import type { Facts, Stage } from './facts.ts';
 import { SEARCH_WIDTH, Search } from './search.tsx';
-import { ALL_CAPABILITIES, shortName, stopNames } from './stops.tsx';
+import { ALL_CAPABILITIES, programNameOf, shortName, stopNames } from './stops.tsx';
 
-const FLOOR = HEIGHT - 10;
-const IMAGE_HEIGHT = 44;
+const IMAGE_HEIGHT = 34;
+const GLASS_HEIGHT = 144;
+const RADIUS = 42;
+const CALLS = 22;
+const LIST_TOP = 48;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { joined, created, failure, program, exitCode, done } = facts;
   /** How far a stage has come. One that fails builds nothing. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
-  const middle = width / 2;
-  const gone = eased(progress('Error'), 0, 0.8);
+  const [x, listWidth, margin] = width === WIDE ? [176, 180, 36] : [112, 146, 4];
+  const listX = width - margin - listWidth / 2;
   const [shared, own] = [eased(built('namespaces'), 0, 0.5), eased(built('namespaces'), 0.5, 1)];
   const rooted = eased(built('root'), 0, 1);
   const ownFloor = FLOOR - shared * joined.length * TRAY_FLOOR;
   const imageFloor = ownFloor - own * created.length * TRAY_FLOOR - 2;
   const glassFloor = imageFloor - rooted * IMAGE_HEIGHT;
-  const zoom = mix(width === WIDE ? 1.3 : 1.1, 1, shared);
-  const ball: Spot = [middle, glassFloor - zoom * 89];
-  const failed = failure ? eased(progress(stopNames[failure.stage]), 0.8, 0.9) : 0;
-  const [waits, starts] = [built('wait'), built('execve')];
-  const hasBecome = starts > 0.75;
-  const tone: Tone = failed > 0 || (hasBecome && exitCode) ? 'bad' : hasBecome ? 'good' : 'runtime';
-  const search = progress(stopNames.search);
-  const imageEdge: Spot = [middle, glassFloor + IMAGE_HEIGHT / 2];
-  const [create, start]: [Spot, Spot] = [
-    [52, 26],
-    [width - 52, 26],
+  const sharedWidth = mix(listWidth + 14, width - 2 * margin, shared);
+  const [search, waits, starts] = [progress(stopNames.search), built('wait'), built('execve')];
+  const failed = failure ? eased(progress(stopNames[failure.stage]), 0.8, 1) : 0;
+  const error = eased(progress('Error'), 0, 1);
+  const searching = eased(search, 0, 0.15) - eased(waits, 0, 0.3) - error;
+  const isListing = facts.folders.length > 0;
+  const hasBecome = starts > 0.6;
+  const hasEnded = hasBecome && exitCode !== undefined;
+  const tone: Tone = failed > 0 || (hasEnded && exitCode) ? 'bad' : hasBecome ? 'good' : 'runtime';
+  const pid = own > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
+  const note = hasEnded
+    ? `exit ${exitCode}`
+    : error > 0
+      ? 'ended'
+      : waits > 0.5 && !hasBecome
+        ? 'waiting'
+        : pid;
+  const callWay = (side: number): Spot[] => [
+    [x + 40 * side, CALLS + 14],
+    [x + 40 * side, glassFloor - 108],
   ];
-  const gate: Spot = [middle + 110, ball[1]];
-  const list: Spot = width === WIDE ? [width - SEARCH_WIDTH / 2 - 8, 72] : [middle, 180];
-  const sharedWidth = mix(92, 336, shared * (1 - gone));
-  const sharedMiddle = mix(52, middle, shared * (1 - gone));
-  const pause = mix(52, middle - 123, shared * (1 - gone));
 
   return (
     <>
-      <Floor width={width} y={FLOOR} />
+      <Floor width={width} />
       {joined.toReversed().map((type, index) => (
-        <At key={type} spot={[sharedMiddle, FLOOR - index * TRAY_FLOOR]}>
+        <At key={type} spot={[width - margin - sharedWidth / 2, FLOOR - index * TRAY_FLOOR]}>
           <Tray
-            name={shared === 1 && gone === 0 ? namespaceNames[type] : undefined}
+            name={error > 0.5 ? undefined : namespaceNames[type]}
             width={sharedWidth - 14 * index}
-            height={84 - 12 * index}
+            height={88 - TRAY_FLOOR * index}
             isPale
           />
         </At>
       ))}
-      <At spot={[pause, FLOOR - joined.length * TRAY_FLOOR - 1]}>
+      <At spot={[listX - 7, FLOOR - joined.length * TRAY_FLOOR]}>
         <Ball tone="quiet" radius={23} name="pause" />
       </At>
-
-      <At opacity={1 - gone} spot={[0, 30 * gone]}>
-        {created.map((type, index) => (
-          <At key={type} spot={[middle, ownFloor - own * index * TRAY_FLOOR]} opacity={own}>
-            <Tray
-              name={own === 1 ? namespaceNames[type] : undefined}
-              width={196 - 14 * index}
-              height={own * (120 - 12 * index)}
-            />
-          </At>
-        ))}
-        <At spot={[middle - (1 - rooted) * width * 0.4, imageFloor]} opacity={rooted}>
-          <Slabs layerBytes={facts.layerBytes} width={150} height={IMAGE_HEIGHT - 3} />
-          <At spot={[0, -IMAGE_HEIGHT / 2]} opacity={1 - eased(search, 0.3, 0.5) + eased(starts, 0.6, 0.9)}>
-            <Tag tone="runtime" width={140}>{`${shortName(facts.image).replace(/:latest$/, '')} image`}</Tag>
-          </At>
-        </At>
-        <At spot={[middle, glassFloor]} opacity={eased(built('cgroup'), 0, 0.3)}>
-          <Glass
-            width={zoom * 146}
-            height={eased(built('cgroup'), 0, 1) * zoom * 176}
-            hasLid={Boolean(facts.memoryLimitBytes)}
+      {created.map((type, index) => (
+        <At key={type} spot={[x, ownFloor - own * index * TRAY_FLOOR]} opacity={own}>
+          <Tray
+            name={own === 1 ? namespaceNames[type] : undefined}
+            width={172 - 14 * index}
+            height={own * (88 - TRAY_FLOOR * index)}
           />
-          <At opacity={eased(built('cgroup'), 0.8, 1)}>
-            <Text y={16 - zoom * 176} tone="runtime" isBold>
-              cgroup
-            </Text>
-          </At>
         </At>
-        <Wire
-          way={[create, [create[0], ball[1]], ball]}
-          tone={failed > 0 ? 'bad' : 'runtime'}
-          drawn={1 - eased(waits, 0.5, 1)}
+      ))}
+      <At spot={[x - (1 - rooted) * 120, imageFloor]} opacity={rooted}>
+        <Slabs layerBytes={facts.layerBytes} width={128} height={IMAGE_HEIGHT - 2} />
+        <At spot={[0, 1 - IMAGE_HEIGHT / 2]}>
+          <Tag tone="runtime">image</Tag>
+        </At>
+      </At>
+      <At spot={[x, glassFloor]} opacity={eased(built('cgroup'), 0, 0.3)}>
+        <Glass
+          width={130}
+          height={eased(built('cgroup'), 0, 1) * GLASS_HEIGHT}
+          hasLid={Boolean(facts.memoryLimitBytes)}
         />
-        <At opacity={1 - eased(starts, 0.8, 1)}>
-          <Wire
-            way={[ball, [start[0], ball[1]], [start[0], start[1] + 20]]}
-            tone="runtime"
-            width={12}
-            isPale
-            drawn={eased(waits, 0, 0.5)}
-          />
-          <At spot={[gate[0], gate[1] - 34 * eased(starts, 0.1, 0.4)]} opacity={eased(waits, 0.3, 0.5)}>
-            <Box width={10} height={40} radius={3} fill="var(--ink)" />
-            <Line d="M-4-8 4-14M-4 3 4-3M-4 14 4 8" color="var(--paper)" width={3} />
-          </At>
+        <At opacity={eased(built('cgroup'), 0.8, 1)}>
+          <Text y={14 - GLASS_HEIGHT} tone="runtime" isBold>
+            cgroup
+          </Text>
         </At>
-        <At spot={ball} scale={zoom * (1 + 0.12 * pulse(eased(starts, 0.6, 0.9)))}>
-          <Capabilities kept={facts.capabilities} dropped={built('privileges')} />
-          <At spot={[0, 42]}>
-            <Ball
-              tone={tone}
-              radius={42}
-              name={hasBecome ? programNameOf(facts) : 'runc'}
-              note={own > 0.5 ? 'PID 1 inside' : undefined}
-            />
-          </At>
-        </At>
-        <Text x={middle} y={glassFloor - 15} tone="runtime">
-          {`${Math.round(mix(ALL_CAPABILITIES, facts.capabilities, built('privileges')))} privileges`}
-        </Text>
-        <At
-          spot={thrown(thrown(ball, imageEdge, eased(search, 0, 0.5)), ball, eased(starts, 0.4, 0.75))}
-          opacity={eased(search, 0, 0.15) - eased(starts, 0.65, 0.75)}
-        >
-          <Tag tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'} width={146}>
-            {`${failure && search >= 0.8 ? 'no ' : ''}${shortName(program)}`}
-          </Tag>
+      </At>
+      <Wire way={callWay(-1)} tone="runtime" drawn={1 - eased(waits, 0, 1) - failed} hasArrow />
+      <Wire way={callWay(1)} tone="runtime" drawn={eased(starts, 0, 0.5) - eased(starts, 0.8, 1)} hasArrow />
+      <At spot={[x, glassFloor - 61]} scale={1 + 0.12 * pulse(eased(starts, 0.4, 0.9))}>
+        <Capabilities kept={facts.uid === 0 ? facts.capabilities : 0} dropped={built('privileges')} />
+        <At spot={[0, RADIUS]}>
+          <Ball tone={tone} radius={RADIUS} name={hasBecome ? programNameOf(facts) : 'runc'} note={note} />
         </At>
       </At>
 
-      {facts.folders.length > 0 && (
-        <At spot={thrown(list, [middle, 56], gone)} opacity={eased(search, 0, 0.15) - eased(waits, 0, 0.3)}>
+      <At spot={[listX, LIST_TOP]} opacity={isListing ? 1 - searching : 1}>
+        <Changes facts={facts} width={listWidth} built={built} />
+      </At>
+      {isListing ? (
+        <At spot={[width - margin - SEARCH_WIDTH / 2, LIST_TOP]} opacity={searching}>
           <Search facts={facts} searched={between(search, 0.2, 0.8)} />
+        </At>
+      ) : (
+        <At
+          spot={[x, mix(glassFloor - 30, glassFloor + IMAGE_HEIGHT / 2, eased(search, 0, 0.8))]}
+          opacity={searching}
+        >
+          <Tag tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'} width={180}>
+            {shortName(program)}
+          </Tag>
         </At>
       )}
       {failure && (
-        <At spot={[middle + 50, FLOOR - 30]} opacity={eased(progress('Error'), 0.6, 1)}>
-          <Reason width={width - 116}>{failure.message}</Reason>
+        <At spot={[width / 2, FLOOR + 6]} opacity={error}>
+          <Reason width={width - 2 * margin}>{failure.message}</Reason>
         </At>
       )}
 
       <Call
         name="runc create"
-        spot={create}
-        isBusy={waits < 0.8 && failed < 1}
-        ended={failure ? eased(progress(stopNames[failure.stage]), 0.9, 1) : eased(waits, 0.8, 1)}
+        spot={[x - 54, CALLS]}
+        isBusy={waits < 0.8 && failed === 0}
+        ended={failed + eased(waits, 0.8, 1)}
         isGood={!failure}
       />
       <Call
         name="runc start"
-        spot={start}
+        spot={[x + 54, CALLS]}
         isBusy={starts > 0 && starts < 0.8}
         ended={eased(starts, 0.8, 1)}
         isGood
@@ -162,10 +147,6 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     </>
   );
 }
-
-/** An image's start script hands over to the real program, so the process gets the image's name. */
-const programNameOf = ({ program, image }: Facts): string =>
-  shortName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
 
 interface CallProps {
   readonly name: string;
@@ -185,7 +166,7 @@ const Call = ({ name, spot, isBusy, ended, isGood }: CallProps): ComponentChildr
       isBusy={isBusy}
       isOff={!isBusy && ended === 0}
     />
-    <At spot={[0, 24]}>
+    <At spot={[45, -11]} scale={0.75}>
       <PassOrFail isGood={isGood} shown={ended} />
     </At>
   </At>

@@ -7,6 +7,7 @@ import {
   specOf,
 } from '../../../../../explain/questions/containers.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { untilDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', 'wait', 'execve'] as const;
@@ -45,7 +46,8 @@ export interface Facts {
   readonly exitCode?: number | undefined;
 }
 
-export function read(run: Run, pod: string): Facts | undefined {
+export function read(whole: Run, pod: string): Facts | undefined {
+  const run = untilDeleted(whole, pod);
   const answers = ofKind(run.events, 'runc.answered').filter(({ data }) => data.operation === 'create');
   const answerFor = (id: string) => answers.find(({ data }) => data.container === id);
   const container = containersOf(run, pod).findLast(({ data }) => answerFor(data.id));

@@ -19,6 +19,10 @@ export const stopNames: Readonly<Record<Stage, string>> = {
 /** `nginx` for `/usr/sbin/nginx`. */
 export const shortName = (program: string): string => program.slice(program.lastIndexOf('/') + 1);
 
+/** An image's start script hands over to the real program, so the process gets the image's name. */
+export const programNameOf = ({ program, image }: Facts): string =>
+  shortName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
+
 export function stops(facts: Facts): Stop[] {
   const { done, failure, program, exitCode, joined, created, image, memoryLimitBytes, capabilities } = facts;
   const name = <code>{shortName(program)}</code>;
@@ -37,7 +41,7 @@ export function stops(facts: Facts): Stop[] {
     wait: ['runc create exits, and the process waits.', undefined],
     execve: [
       exitCode === undefined ? (
-        `runc start lets it ${program.includes('entrypoint') ? 'run the script, which starts' : 'become'} your program.`
+        `runc start lets the same process become ${programNameOf(facts)}. The four changes stay.`
       ) : (
         <>
           runc create found {name}
@@ -76,7 +80,13 @@ function privilegesCaption(kept: number): string {
 
 function errorCaption({ failure, folders, program }: Facts): ComponentChildren {
   const create = <Name tone="bad">runc create</Name>;
-  if (failure?.stage !== 'search') return <>{create} fails, so only pause is left.</>;
+  if (failure?.stage !== 'search') return <>{create} fails, so the process ends.</>;
+  if (/permission denied|is a directory/.test(failure.message))
+    return (
+      <>
+        {create} finds <code>{program}</code>, but it isn’t executable.
+      </>
+    );
   return (
     <>
       {create} searches {folders.length > 0 && '$PATH '}for your program, and finds no{' '}

@@ -1,214 +1,190 @@
-/** Step 23's drawing: the kubelet's patches turn the Pod's Ready condition true, which lifts the gate for requests. */
+/** Step 23's drawing: the way back from nginx to your laptop, with the stored status and kubectl's output above it. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
-import { Line } from '../../../shapes/block.tsx';
-import { Envelope, Slip } from '../../../shapes/document.tsx';
-import { rounded } from '../../../shapes/projection.ts';
+import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
+import { facing, mixPoints } from '../../../shapes/projection.ts';
+import { LAPTOP } from '../../../world/layout.ts';
+import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Tag, Tower } from '../../kit/things.tsx';
-import { only, type Played, playedAt } from '../pod-status/beats.ts';
-import { GATE_HEIGHT, GATE_LIFT, Gate } from '../pod-status/gate.tsx';
-import { type Span, spansOf } from '../pod-status/spans.ts';
+import { PassOrFail, Tower } from '../../kit/things.tsx';
+import { only, playedAt } from '../pod-status/beats.ts';
 import type { Facts } from './facts.ts';
-import { ROPE, SHEET_WIDTH, StatusSheet, slipAt } from './status-sheet.tsx';
-import { type Happening, stops } from './stops.tsx';
+import { PANEL_HEIGHT, Requests, StoredStatus, Terminal } from './panels.tsx';
+import { stops } from './stops.tsx';
 
 const TOP = 8;
-const FLOOR = 266;
-const RADIUS = 38;
-const TOWER_FLOOR = 110;
-/** The rows of the time axis. */
-const [ANSWER_ROW, READY_ROW, REQUEST_ROW] = [281, 297, 335];
-const SHORTEST_AXIS_MS = 13_500;
+const GROUND = 236;
+const TABLE = 286;
+/** A patch has reached etcd after this share of its beat. */
+const STORED = 0.85;
+
+const layouts = {
+  wide: { laptop: 76, server: 236, etcd: 318, kubelet: 394, nginx: 484, scale: 0.9, panel: 220, margin: 24 },
+  narrow: {
+    laptop: 44,
+    server: 146,
+    etcd: 204,
+    kubelet: 248,
+    nginx: 318,
+    scale: 0.66,
+    panel: 170,
+    margin: 6,
+  },
+};
 
 export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
-  const { now, played } = playedAt(stops(facts), time);
-  const node = width === WIDE ? 96 : 54;
-  const sheet: Spot = [width === WIDE ? 220 : width - SHEET_WIDTH - 8, TOP];
-  const gate = sheet[0] + ROPE[0];
+  const { laptop, server, etcd, kubelet, nginx, scale, panel, margin } =
+    width === WIDE ? layouts.wide : layouts.narrow;
+  const { played } = playedAt(stops(facts), time);
   const versions = only(played, 'version');
-  const [before, version] = [versions.at(-2), versions.at(-1)];
-  const patched = version?.share ?? 1;
-  const readiness = (share: number): number =>
-    mix(Number(before?.conditions['Ready'] ?? 0), Number(version?.conditions['Ready'] ?? 0), share);
-  const open = readiness(eased(patched, 0.55, 1));
+  const isGone = facts.isDeleted && only(played, 'end').length > 0;
+  const stored = isGone ? [] : versions.filter(({ share }) => share >= STORED);
+  const read = only(played, 'read')[0]?.share ?? 0;
+  const printed = stored.findLast(({ at }) => at !== facts.readyAt || read > 0.9);
+  const [patch, probe, visits] = [versions.at(-1), only(played, 'probe').at(-1), only(played, 'visit')];
+  const visit = visits.at(-1);
   const works = only(played, 'answer').at(-1)?.works ?? facts.answers[0]?.works ?? true;
-  const hasCrashed = /Error|BackOff|Killed/.test(version?.status ?? '');
-  const probe = only(played, 'probe').at(-1);
-  const visits = only(played, 'visit');
-  const from = facts.versions[0]?.at ?? 0;
-  const x = (at: number): number =>
-    rounded(mix(74, width - 8, (at - from) / Math.max(SHORTEST_AXIS_MS, facts.end - from)));
-  const spans = spansOf(
-    facts.versions.map(({ at, conditions }) => ({ at, state: conditions['Ready'] ? 'good' : 'quiet' })),
-    { from, to: now },
-  );
-  const answering = spansOf(
-    facts.answers.map((answer) => ({ at: answer.at, state: answer.works ? 'good' : 'quiet' })),
-    { from, to: now },
-  );
-  const written = patched < 0.5 ? versions.slice(0, -1) : versions;
-  const slip = slipAt(written.filter(({ tone }) => tone === 'kubelet').length);
-  const probeWay: [Spot, Spot] = [
-    [node, TOWER_FLOOR + 52],
-    [node, FLOOR - 2 * RADIUS],
-  ];
+  const hasEnded = /Error|BackOff|Killed|Completed/.test(patch?.status ?? '');
+  const radius = width === WIDE ? 42 : 37;
+  const disks: Spot = [etcd, 156];
+  const door: Spot = [server, GROUND];
+  const aboveNginx: Spot = [nginx, GROUND + 8 - 2 * radius];
+  const roads = [
+    [
+      'kubelet',
+      kubelet - 30 * scale,
+      server + 52 * scale,
+      stored.findLast(({ at }) => at > (facts.startedAt ?? 0)) ? 1 : 0,
+    ],
+    ['server', server - 46 * scale, laptop + 58 * scale, eased(read, 0.4, 0.9)],
+  ] as const;
+  const labels = [
+    [laptop, 'kubectl', 'kubectl'],
+    [server, 'server', 'API server'],
+    [kubelet, 'kubelet', 'kubelet'],
+  ] as const;
 
   return (
     <>
-      <rect
-        x={-width}
-        y={FLOOR}
-        width={3 * width}
-        height="5"
-        data-tone="quiet"
-        fill="var(--mid)"
-        opacity=".6"
+      <Wire
+        way={[
+          [laptop, GROUND],
+          [kubelet, GROUND],
+        ]}
+        tone="quiet"
+        width={16}
+        isPale
       />
-      <At spot={[node, TOWER_FLOOR - 8]}>
+      <Wire way={[door, disks]} tone="server" width={12} isPale />
+      {roads.map(([tone, from, to, drawn]) => (
+        <Wire
+          key={tone}
+          way={[
+            [from, GROUND],
+            [to, GROUND],
+          ]}
+          tone={tone}
+          width={3}
+          drawn={drawn}
+          hasArrow
+        />
+      ))}
+      <Wire
+        way={[
+          [laptop, TOP + PANEL_HEIGHT],
+          [laptop, GROUND - 30],
+        ]}
+        tone="kubectl"
+        isDashed
+      />
+      <Wire way={[[etcd, TOP + PANEL_HEIGHT], disks]} tone="server" isDashed />
+      <At spot={[margin, TOP]}>
+        <Terminal version={printed} width={panel} />
+      </At>
+      <At spot={[width - margin - panel, TOP]}>
+        <StoredStatus version={stored.at(-1)} width={panel} gate={facts.gate} />
+      </At>
+
+      <At spot={disks} scale={0.8 * scale}>
+        <Disks />
+      </At>
+      <At spot={[laptop, GROUND - 4]} scale={0.6 * scale}>
+        <g transform={`${facing([-70, -46, 0])} ${facing(mixPoints([0, 0, 0], LAPTOP, -1))}`}>
+          <Laptop />
+        </g>
+      </At>
+      <At spot={door} scale={scale}>
+        <ApiServer />
+      </At>
+      <At spot={[kubelet, GROUND]} scale={scale}>
         <Tower tone="kubelet" />
       </At>
-      <Text x={node} y={TOWER_FLOOR + 29} tone="kubelet" isBold>
-        kubelet
-      </Text>
-      <At spot={[node, FLOOR]} scale={pop(only(played, 'start')[0]?.share ?? 0)}>
+      {labels.map(([x, tone, name]) => (
+        <Text key={name} x={x} y={GROUND + 12 + 26 * scale} tone={tone}>
+          {name}
+        </Text>
+      ))}
+      <At spot={[nginx, GROUND + 14]} scale={isGone ? 0 : pop(only(played, 'start')[0]?.share ?? 0)}>
         <Ball
-          tone={hasCrashed ? 'bad' : works ? 'good' : facts.answers[0]?.works ? 'quiet' : 'runtime'}
-          radius={RADIUS}
+          tone={hasEnded ? 'bad' : works ? 'good' : 'runtime'}
+          radius={radius}
           name={facts.pod}
-          note={works ? undefined : 'no answer'}
+          note={hasEnded ? 'exited' : works ? undefined : 'silent'}
         />
       </At>
+
+      {patch && patch.share < STORED && (
+        <At
+          spot={along(
+            [patch.tone === 'kubelet' ? [kubelet, GROUND] : door, door, disks],
+            eased(patch.share, 0, STORED),
+          )}
+        >
+          <Slip tone={patch.tone} />
+        </At>
+      )}
+      {read > 0 && read < 0.9 && (
+        <At spot={along([disks, door, [laptop, GROUND]], eased(read, 0, 0.9))} scale={0.8}>
+          <Document bars={[...POD_BARS, 'scheduler', 'kubelet']} isCopy />
+        </At>
+      )}
       {probe && (
         <>
-          <Wire way={probeWay} tone="kubelet" isDashed />
-          <Text x={node + 14} y={TOWER_FLOOR + 53} anchor="start" tone="kubelet">
+          <Text x={kubelet + 15} y={GROUND - 104 * scale} anchor="start" tone="kubelet">
             probe
           </Text>
-          <At spot={thrown(...probeWay, eased(probe.share, 0, 0.45) - eased(probe.share, 0.55, 1))}>
+          <At
+            spot={thrown(
+              [kubelet, GROUND - 104 * scale],
+              [nginx, GROUND - radius],
+              eased(probe.share, 0, 0.45) - eased(probe.share, 0.55, 1),
+            )}
+          >
             <circle r="8" data-tone="kubelet" fill="var(--solid)" />
             <PassOrFail isGood={probe.works} shown={between(probe.share, 0.45, 0.6)} />
           </At>
         </>
       )}
-
-      <At spot={[gate, FLOOR]}>
-        <Gate open={open} />
-      </At>
-      <At spot={sheet}>
-        <StatusSheet gate={facts.gate} versions={written} on={open} />
-      </At>
-      {written.at(-1)?.conditions['Ready'] !== undefined && (
-        <Line
-          d={`M${gate} ${TOP + ROPE[1]}V${rounded(FLOOR - GATE_HEIGHT - open * GATE_LIFT)}`}
-          color="var(--ink)"
-          width={2}
-        />
-      )}
-      {version && patched < 0.5 && (
+      {visit && !isGone && (
         <At
-          spot={thrown(
-            version.tone === 'kubelet' ? [node, TOWER_FLOOR - 74] : [width + 30, TOP + 40],
-            [sheet[0] + slip[0], TOP + slip[1]],
-            eased(patched, 0, 0.5),
-            14,
+          spot={along(
+            [[laptop, GROUND], door, [mix(server, nginx, 0.5), 140], aboveNginx],
+            eased(visit.share, 0, 0.7),
           )}
-          scale={mix(1, 0.7, eased(patched, 0.2, 0.5))}
+          opacity={probe && visit.share === 1 ? 0 : 1}
         >
-          <Slip tone={version.tone} />
+          <Envelope tone={visit.share < 0.7 ? 'kubectl' : visit.works ? 'good' : 'bad'} />
         </At>
       )}
-
-      <At spot={[width - 40, FLOOR - 46]}>
-        <Tag tone="kubectl">Service</Tag>
-      </At>
-      {facts.answers.length > 0 && <Row name="answers" y={ANSWER_ROW} spans={answering} x={x} />}
-      <Row name="Ready" y={READY_ROW} spans={spans} x={x} />
-      {only(played, 'probe').map(({ at }) => (
-        <g key={at} data-tone="kubelet">
-          <Line d={`M${x(at)} ${ANSWER_ROW - 6}v12`} color="var(--accent)" width={2.5} />
-        </g>
-      ))}
-      {facts.visits.length > 0 && (
-        <Text x={66} y={REQUEST_ROW - 12} anchor="end">
-          requests
-        </Text>
+      {visit && (
+        <At spot={[margin, TABLE]}>
+          <Requests visits={visits} count={facts.visits.length} width={width - 2 * margin} />
+        </At>
       )}
-      {visits.map((visit) => (
-        <Request
-          key={visit.at}
-          visit={visit}
-          from={width - 24}
-          to={visit.wasReady ? node + RADIUS + 18 : gate + 24}
-          place={x(visit.at)}
-          size={width === WIDE ? 0.8 : 0.54}
-        />
-      ))}
     </>
-  );
-}
-
-interface RowProps {
-  readonly name: string;
-  readonly y: number;
-  readonly spans: readonly Span[];
-  x(at: number): number;
-}
-
-/** A row of the time axis. Its bar is thick while the answer is yes. */
-const Row = ({ name, y, spans, x }: RowProps): ComponentChildren => (
-  <>
-    <Text x={66} y={y} anchor="end">
-      {name}
-    </Text>
-    {spans.map(({ from, to, state }) => (
-      <rect
-        key={from}
-        data-tone={state}
-        x={x(from)}
-        y={y - (state === 'good' ? 5 : 1.5)}
-        width={rounded(x(to) - x(from))}
-        height={state === 'good' ? 10 : 3}
-        rx="3"
-        fill="var(--solid)"
-      />
-    ))}
-  </>
-);
-
-interface RequestProps {
-  readonly visit: Played<Happening> & { readonly kind: 'visit' };
-  readonly from: number;
-  /** The program, or the closed gate. */
-  readonly to: number;
-  /** Where it ends up on the time axis. */
-  readonly place: number;
-  /** Its scale there. */
-  readonly size: number;
-}
-
-/** It reaches the program if the gate is open. Otherwise, it's refused, and turns gray. */
-function Request({
-  visit: { share, works, wasReady },
-  from,
-  to,
-  place,
-  size,
-}: RequestProps): ComponentChildren {
-  const reached: Spot = [mix(from, to, eased(share, 0, 0.5)), FLOOR - 2];
-  const filed = eased(share, 0.6, 1);
-  const tone = share < 0.5 ? 'kubectl' : !wasReady ? 'quiet' : works ? 'good' : 'bad';
-  return (
-    <At spot={thrown(reached, [place, REQUEST_ROW], filed)} scale={mix(1, size, filed)}>
-      <Envelope tone={tone} />
-      {wasReady && !works && (
-        <At spot={[0, -27]}>
-          <PassOrFail isGood={false} shown={between(share, 0.5, 0.7)} />
-        </At>
-      )}
-    </At>
   );
 }

@@ -6,6 +6,7 @@ import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/quest
 import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
+import { removalOf, untilDeleted } from '../node/deletion.ts';
 import { type Attempt, changesOf, probesOf, visitsTo } from '../pod-status/attempts.ts';
 import { msOf } from '../pod-status/spans.ts';
 
@@ -17,6 +18,8 @@ export interface Version {
   readonly conditions: Readonly<Record<string, boolean>>;
   /** The conditions that this version added or changed. */
   readonly changed: readonly string[];
+  readonly phase: string;
+  readonly podIP: string | undefined;
   /** kubectl's columns. */
   readonly ready: string;
   readonly status: string;
@@ -40,6 +43,8 @@ export interface Facts {
   readonly answers: readonly Attempt[];
   readonly probes: readonly Attempt[];
   readonly visits: readonly Visit[];
+  /** The Pod is gone from etcd at the end of the run. */
+  readonly isDeleted: boolean;
   readonly end: number;
 }
 
@@ -57,8 +62,11 @@ export function read(run: Run, key: string): Facts | undefined {
       conditionsIn(writes[index - 1]?.data.value),
     ];
     const author = write.data.version === 1 ? undefined : authors.get(write.id);
+    const { phase = 'Pending', podIP } = (write.data.value as Pod).status;
     return {
       at: msOf(write),
+      phase,
+      podIP,
       author: author?.name ?? 'created',
       tone: toneOfRole(author?.role ?? 'server'),
       conditions,
@@ -74,7 +82,7 @@ export function read(run: Run, key: string): Facts | undefined {
   const probes = probesOf(run, key)
     .filter(({ probe }) => probe === 'readiness')
     .map(({ at, works }) => ({ at, works }));
-  const visits = visitsTo(run, key);
+  const visits = visitsTo(untilDeleted(run, key), key);
   const gates = (pod.spec.readinessGates ?? []).map(({ conditionType }) => conditionType);
   const gate = gates.find((type) => !versions.at(-1)?.conditions[type]) ?? gates[0];
   return {
@@ -89,6 +97,7 @@ export function read(run: Run, key: string): Facts | undefined {
     answers: started ? changesOf(msOf(started), visits, probes).slice(0, MAX_ATTEMPTS) : [],
     probes: thinned(probes),
     visits: thinned(visits).map((visit) => ({ ...visit, wasReady: isReadyAt(visit.at) })),
+    isDeleted: removalOf(run, key) !== undefined,
     end: msOf(run.events.at(-1) ?? { at: 0 }),
   };
 }

@@ -1,4 +1,4 @@
-/** Step 23's stops: the patches up to Ready, and the requests before and after it. */
+/** Step 23's stops: the news goes from the node to etcd and on to kubectl, and requests show whether it's true. */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import { Name } from '../../kit/text.tsx';
@@ -11,16 +11,17 @@ export type Happening = Beat &
     | ({ readonly kind: 'version' } & Version)
     | ({ readonly kind: 'answer' | 'probe' } & Attempt)
     | ({ readonly kind: 'visit' } & Visit)
-    | { readonly kind: 'start' | 'end' }
+    | { readonly kind: 'start' | 'read' | 'end' }
   );
 
-function happenings({ versions, startedAt, answers, probes, visits, end }: Facts): Happening[] {
+function happenings({ versions, startedAt, readyAt, answers, probes, visits, end }: Facts): Happening[] {
   const all: Happening[] = [
     ...versions.map((version): Happening => {
       const seconds = version.changed.includes('Ready') && version.conditions['Ready'] ? 1.8 : 1;
       return { kind: 'version', ...version, seconds };
     }),
     ...(startedAt === undefined ? [] : [{ kind: 'start', at: startedAt, seconds: 1 } as const]),
+    ...(readyAt === undefined ? [] : [{ kind: 'read', at: readyAt, seconds: 1.6 } as const]),
     ...answers.slice(1).map((answer): Happening => ({ kind: 'answer', ...answer, seconds: 0.2 })),
     ...probes.map((probe): Happening => ({ kind: 'probe', ...probe, seconds: 0.7 })),
     ...visits.map(
@@ -34,75 +35,87 @@ function happenings({ versions, startedAt, answers, probes, visits, end }: Facts
 const ready = <Name tone="good">Ready</Name>;
 
 export function stops(facts: Facts): StopWithBeats<Happening>[] {
-  const { pod, hasProbe, startedAt = Number.POSITIVE_INFINITY, answers } = facts;
+  const { pod, hasProbe, startedAt = Number.POSITIVE_INFINITY } = facts;
   const beats = happenings(facts);
   const versions = only(beats, 'version');
   const early = versions.filter(({ at, tone }) => tone === 'kubelet' && at < startedAt);
   const turnsReady = versions.find(({ conditions }) => conditions['Ready']);
   const passed = only(beats, 'probe').find(({ works }) => works);
   const failed = only(beats, 'probe').findLast(({ works, at }) => !works && at < (passed?.at ?? facts.end));
+  const [start] = only(beats, 'start');
+  const kubelet = <Name tone="kubelet">kubelet</Name>;
   return scenesOf(beats, [
     {
       name: 'Stored',
-      last: versions.findLast(({ at }) => at < (early[0]?.at ?? startedAt)),
+      last: start ? undefined : versions.findLast(({ at }) => at < (early[0]?.at ?? startedAt)),
       caption: 'The Pod’s status is almost empty.',
     },
     {
       name: 'Patches',
-      last: early.at(-1),
-      caption: (
-        <>
-          The <Name tone="kubelet">kubelet</Name> sends patches: only what has changed.
-        </>
-      ),
+      last: start ? undefined : early.at(-1),
+      caption: <>The {kubelet} sends patches: only what has changed.</>,
     },
     {
       name: 'Start',
-      last: only(beats, 'start')[0],
-      caption: `${pod} starts${answers[0]?.works === false ? ', but can’t answer yet' : ', but isn’t Ready yet'}.`,
+      last: start,
+      caption: `${pod} has started, but the stored status doesn’t say so yet.`,
     },
     {
       name: 'Fail',
       last: failed,
-      caption: 'The probe fails, so the Pod isn’t Ready, and a Service refuses requests.',
+      caption: 'The probe fails, so the Pod isn’t Ready, and a Service would skip it.',
     },
     { name: 'Pass', last: passed, caption: 'The kubelet’s probe gets an answer.' },
     {
       name: 'Ready',
       last: turnsReady,
-      caption: hasProbe ? <>Only now is the Pod {ready}.</> : <>With no probe, running counts as {ready}.</>,
+      caption: hasProbe ? (
+        <>Only now is the Pod {ready}.</>
+      ) : (
+        <>
+          The {kubelet} sends a patch, and the stored Pod is {ready}.
+        </>
+      ),
+    },
+    {
+      name: 'kubectl',
+      last: only(beats, 'read')[0],
+      caption: 'kubectl gets the stored Pod from the API server, and prints its status.',
     },
     { name: 'Requests', last: beats.at(-1), caption: outcome(facts) },
   ]);
 }
 
 function outcome(facts: Facts): ComponentChildren {
+  const { pod, versions, visits, readyAt, hasProbe, isDeleted } = facts;
   const [lost, unused] = [lostOf(facts).length, unusedOf(facts).length];
-  if (facts.readyAt === undefined) return 'The Pod never turns Ready, so it gets no requests.';
+  if (isDeleted) return `${pod} has been deleted, so kubectl has no status to show.`;
+  if (readyAt === undefined) return 'The Pod doesn’t turn Ready, so a Service would send it no requests.';
   if (lost > 0)
     return (
       <>
-        {facts.hasProbe ? (
-          <>The Pod was {ready}, but</>
-        ) : (
-          <>
-            {facts.answers[0]?.works ? 'Not for long' : 'Not at first'}: without a probe, {ready} only means
-            running.
-          </>
-        )}{' '}
+        {hasProbe ? <>The Pod was {ready}, but</> : <>Without a probe, {ready} only means running.</>}{' '}
         <Name tone="bad">{counted(lost, 'request')} failed</Name>.
       </>
     );
   if (unused > 0)
     return (
       <>
-        Yes, but {ready} comes late: {facts.pod} could have answered {counted(unused, 'more request')}.
+        {ready} comes late: {pod} had already answered {counted(unused, 'request')}.
       </>
     );
-  if (!facts.versions.at(-1)?.conditions['Ready'])
-    return 'The Pod isn’t Ready anymore, so it gets no requests.';
-  if (facts.hasProbe) return <>Yes: with a probe, {ready} means that it has answered.</>;
-  return facts.visits.length > 0
-    ? 'It works, but the kubelet never checked.'
-    : 'The kubelet never checks whether it works.';
+  if (!versions.at(-1)?.conditions['Ready'])
+    return 'The Pod isn’t Ready anymore, so a Service would send it no requests.';
+  if (hasProbe)
+    return (
+      <>
+        With a probe, {ready} means that {pod} has answered.
+      </>
+    );
+  return (
+    <>
+      The kubelet wrote the status, and kubectl read it. {pod} is {ready}
+      {visits.length > 0 && ', and it answers'}.
+    </>
+  );
 }

@@ -5,6 +5,7 @@ import { criCallsFor } from '../../../../../explain/questions/containers.ts';
 import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
+import { untilDeleted } from '../node/deletion.ts';
 import { type Phase, phasesOf } from './phases.ts';
 
 /** A volume or a container. */
@@ -93,15 +94,6 @@ export function waitOf({
   if (!wait || wait.isOpen || mountedAfter === undefined) return undefined;
   const isPlain = mountedAfter <= wait.millis && wait.millis <= PLAIN_WAIT_MILLIS;
   return isPlain ? { mounted: mountedAfter, noticed: wait.millis } : undefined;
-}
-
-/** The run up to the moment when the last Pod with this name is deleted. */
-function untilDeleted(run: Run, key: string): Run {
-  const writes = writesOf(run, key);
-  const deleted = writes
-    .slice(writes.findLastIndex(({ data }) => data.version === 1))
-    .find(({ data }) => (data.value as Pod).metadata.deletionTimestamp);
-  return deleted ? { ...run, events: run.events.slice(0, deleted.id - 1) } : run;
 }
 
 interface KubeletEvent extends KubeObject {

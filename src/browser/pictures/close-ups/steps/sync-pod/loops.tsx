@@ -29,8 +29,8 @@ export function Loops({ mounted, noticed, now, width }: LoopsProps): ComponentCh
   const xOf = (millis: number): number => mix(100 - width / 2, width / 2 - 22, millis / noticed);
   const shownAt = (millis: number): number => between(now, millis - 15, millis);
   const loops = [
-    ['mount loop', MOUNT_PERIOD_MILLIS, -ROW, mounted],
-    ['check loop', CHECK_PERIOD_MILLIS, ROW, noticed],
+    ['mounting', MOUNT_PERIOD_MILLIS, -ROW, mounted],
+    ['done yet?', CHECK_PERIOD_MILLIS, ROW, noticed],
   ] as const;
   return (
     <g data-tone="kubelet">

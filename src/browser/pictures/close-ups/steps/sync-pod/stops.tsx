@@ -50,7 +50,7 @@ function phaseCaption(facts: Facts, name: Phase['name']): string {
   const waitedFor = volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
   const wait = waitOf(facts);
   if (name === 'volumes' && wait)
-    return `One loop has mounted ${waitedFor} by ${timeOf(wait.mounted)}. The other notices at ${time}.`;
+    return `The ${volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${timeOf(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
   if (name === 'volumes')
     return volumes.some(({ state }) => state === 'there')
       ? `First, it waits ${time} for ${waitedFor}.`

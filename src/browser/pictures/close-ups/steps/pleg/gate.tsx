@@ -4,8 +4,8 @@ import { Line } from '../../../shapes/block.tsx';
 import { At } from '../../kit/place.tsx';
 import { Box } from '../../kit/things.tsx';
 
-export const GATE_HEIGHT = 44;
-export const GATE_LIFT = 40;
+const GATE_HEIGHT = 44;
+const GATE_LIFT = 40;
 
 export const Gate = ({ open }: { open: number }): ComponentChildren => (
   <g data-tone="quiet">

@@ -1,0 +1,10 @@
+/** Where step 18's controls write their values. */
+import { between, flag } from '../../places/command.ts';
+import { oneOf } from '../../places/lines.ts';
+import type { Places } from '../../places/place.ts';
+
+export const settings: Places = {
+  image: flag('run nginx', '--image'),
+  link: between('ip link set $cable ', '\n'),
+  tool: oneOf({ 'curl -sSI': 'curl -sSI', 'ping -c 1': 'ping -c 1' }),
+};

@@ -1,0 +1,9 @@
+/** Where step 20's controls write their values. */
+import { field } from '../../places/field.ts';
+import type { Places } from '../../places/place.ts';
+
+export const settings: Places = {
+  image: field('pod.yaml', 'spec.containers.0.image'),
+  command: field('pod.yaml', 'spec.containers.0.command', { absent: [] }),
+  args: field('pod.yaml', 'spec.containers.0.args', { absent: [] }),
+};

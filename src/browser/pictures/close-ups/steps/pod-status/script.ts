@@ -1,0 +1,13 @@
+import { field } from '../../places/field.ts';
+import { mapped, type Place } from '../../places/place.ts';
+
+/** The script in a container's `command: [sh, -c, SCRIPT]`. With '', the container has no command. */
+export const script: Place = mapped(
+  field('pod.yaml', 'spec.containers.0.command', { absent: [] }),
+  (command) => {
+    if (!Array.isArray(command)) return undefined;
+    if (command.length === 0) return '';
+    return command.slice(0, -1).join(' ') === 'sh -c' ? command.at(-1) : undefined;
+  },
+  (text) => (text === '' ? [] : ['sh', '-c', `${text}`]),
+);

@@ -1,0 +1,128 @@
+/** What step 23 shows close up: kubectl's output, the stored status, and the requests. Each has its top left corner at the origin. */
+import type { ComponentChildren } from 'preact';
+import { between } from '../../../clock/motion.ts';
+import type { Tone } from '../../../shapes/tone.ts';
+import { At } from '../../kit/place.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
+import type { Version, Visit } from './facts.ts';
+
+export const PANEL_HEIGHT = 92;
+
+interface PanelProps {
+  /** Undefined if there's no such Pod. */
+  readonly version: Version | undefined;
+  readonly width: number;
+}
+
+export function Terminal({ version, width }: PanelProps): ComponentChildren {
+  const line = version ? `${version.ready} ${version.status}` : 'not found';
+  const fitsLarge = widthOf(line, { size: 22, isCode: true }) < width - 16;
+  const tone: Tone = version?.conditions['Ready']
+    ? 'good'
+    : /Err|BackOff|Killed/.test(line)
+      ? 'bad'
+      : 'kubectl';
+  return (
+    <>
+      <At spot={[width / 2, PANEL_HEIGHT / 2]}>
+        <Box tone="kubectl" width={width} height={PANEL_HEIGHT} fill="var(--card)" stroke="var(--solid)" />
+      </At>
+      <Text x={10} y={17} anchor="start" isCode>
+        $ kubectl get pods
+      </Text>
+      {(fitsLarge ? [line] : line.split(' ')).map((words, row) => (
+        <Text
+          key={row}
+          x={10}
+          y={fitsLarge ? 55 : 46 + 20 * row}
+          anchor="start"
+          tone={tone}
+          size={fitsLarge ? 22 : 14}
+          width={width - 14}
+          isCode
+          isBold
+        >
+          {words}
+        </Text>
+      ))}
+    </>
+  );
+}
+
+export function StoredStatus({
+  version,
+  width,
+  gate,
+}: PanelProps & { gate: string | undefined }): ComponentChildren {
+  const condition = (type: string): string =>
+    `${type.replace(/.*\//, '')}: ${version?.conditions[type] ? 'True' : 'False'}`;
+  const rows = version
+    ? [
+        `phase: ${version.phase}`,
+        'Ready' in version.conditions ? condition('Ready') : '',
+        gate ? condition(gate) : version.podIP ? `podIP: ${version.podIP}` : '',
+      ]
+    : ['deleted'];
+  return (
+    <>
+      <Sheet width={width} height={PANEL_HEIGHT} />
+      <Text x={10} y={17} anchor="start" color="var(--ink)" isBold>
+        status in etcd
+      </Text>
+      {rows.map((words, row) => (
+        <Text
+          key={row}
+          x={10}
+          y={39 + 18 * row}
+          anchor="start"
+          tone={version?.tone}
+          width={width - 14}
+          isCode
+        >
+          {words}
+        </Text>
+      ))}
+    </>
+  );
+}
+
+interface RequestsProps {
+  readonly visits: readonly (Visit & { readonly share: number })[];
+  /** How many there will be. */
+  readonly count: number;
+  readonly width: number;
+}
+
+const LABELS = 80;
+
+/** A column for each request. It has a red frame if the Pod was Ready, but didn't answer. */
+export function Requests({ visits, count, width }: RequestsProps): ComponentChildren {
+  const pitch = Math.min(40, (width - LABELS) / count);
+  return (
+    <At spot={[(width + LABELS - count * pitch) / 2, 0]}>
+      {['Ready?', 'Answers?'].map((label, row) => (
+        <Text key={label} x={-6} y={13 + 23 * row} anchor="end" isBold>
+          {label}
+        </Text>
+      ))}
+      {visits.map(({ at, wasReady, works, share }, column) => (
+        <At key={at} spot={[(column + 0.5) * pitch, 25]} opacity={between(share, 0.7, 1)}>
+          <Box
+            tone="bad"
+            width={pitch - 3}
+            height={50}
+            radius={7}
+            fill="var(--card)"
+            stroke={wasReady && !works ? 'var(--solid)' : undefined}
+          />
+          {[wasReady, works].map((isGood, row) => (
+            <At key={row} spot={[0, 23 * row - 12]} scale={0.75}>
+              <PassOrFail isGood={isGood} />
+            </At>
+          ))}
+        </At>
+      ))}
+    </At>
+  );
+}
