@@ -1,5 +1,7 @@
 claims:
-  yours-first:
+  busy-day:
+    - { cell: steps/filter.ts, busyDay: true, holds: 'Every Pod fits on 14 of 30 days' }
+  yours-last:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:
     - { recording: story/nginx.json, at: [e0012, e0043], holds: [control-plane, 'evaluatedNodes: 4', 'feasibleNodes: 3'] }

@@ -31,7 +31,7 @@ claims:
   called-for-each-node:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
   busy-day:
-    - { source: pkg/scheduler/framework/plugins/podtopologyspread/common.go, function: PodTopologySpread.buildDefaultConstraints }
+    - { cell: steps/score.ts, busyDay: true, holds: ['of 30 days', 'without your plugin'] }
   plugin-of-your-own:
     - { cell: handoff/prefer-quiet-nodes.ts, holds: [PreferQuietNodes, "500"] }
   single-node:
@@ -71,6 +71,12 @@ waived:
   said again:
     - If only one node is left
   direction:
+    - Open the program's tab
+    - The page keeps the fields
+    - To see what a day costs
+    - Put a KubeSchedulerConfiguration
+    - To count something of your own
+    - A figure turns green
     - Remove --v=10
     - The one-pod command runs
     - Replace MY_IP with

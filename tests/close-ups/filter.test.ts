@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { failureWords } from '../../src/browser/base/words/refusal-words.ts';
+import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { type Facts, read as readFilter } from '../../src/browser/pictures/close-ups/steps/filter/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { read as readScore } from '../../src/browser/pictures/close-ups/steps/score/facts.ts';
@@ -11,7 +12,7 @@ import { draw, play, programOf, runText, runWith } from './play.ts';
 const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);
 
 test('a plain Pod leaves the nodes that the next step scores', async () => {
-  const { facts, caption, stops } = await play(closeUp, { isCordoned: false, disk: '', cpu: '0' });
+  const { facts, caption, stops } = await play(closeUp);
   const scored = (await play(score)).facts.nodes;
   expect(fatesOf(facts)).toEqual([
     ['control-plane', 'TaintToleration'],
@@ -22,7 +23,7 @@ test('a plain Pod leaves the nodes that the next step scores', async () => {
     ['none', 'ssd', 1000],
     ['soft', 'hdd', 2000],
   ]);
-  expect(stops).toEqual(['Nodes', 'Yours', 'Cordon', 'Taint', 'Labels', 'Room', 'Result']);
+  expect(stops).toEqual(['Nodes', 'Cordon', 'Taint', 'Labels', 'Room', 'Yours', 'Result']);
   expect(facts.plugins.filter(({ isSkipped }) => isSkipped).map(({ name }) => name)).toEqual([
     'NodeAffinity',
   ]);
@@ -30,7 +31,7 @@ test('a plain Pod leaves the nodes that the next step scores', async () => {
 });
 
 test('the event in the step’s text', async () => {
-  const { facts, text, caption, at } = await play(closeUp);
+  const { facts, text, caption, at } = await play(closeUp, { isCordoned: true, disk: 'ssd', cpu: '1500m' });
   expect(fatesOf(facts)).toEqual([
     ['control-plane', 'TaintToleration'],
     ['node-1', 'NodeUnschedulable'],
@@ -48,24 +49,24 @@ test('the event in the step’s text', async () => {
 });
 
 test('uncordoning node-1 shows its next reason', async () => {
-  const { facts, caption, hint } = await play(closeUp, { isCordoned: false });
+  const { facts, caption } = await play(closeUp, { disk: 'ssd', cpu: '1500m' });
   expect(fatesOf(facts)).toContainEqual(['node-1', 'NodeAffinity']);
   expect(caption).toBe('No node is left for nginx. Only each one’s first failure counts.');
-  expect(hint).toBe('node-1’s first reason hid another one.');
 });
 
 test('typing in the plugin changes a node’s reason, and each call plays', async () => {
   const reason = 'node(s) had a disk that was much too slow for a web server with this many visitors';
-  const program = programOf(closeUp).replace("'floppy'", "'hdd'").replace('node(s) had a slow disk', reason);
-  const { facts, text, at } = draw(closeUp, await runText(program), { program });
+  const program = programOf(closeUp).replace("'broken'", "'hdd'").replace('node(s) had a bad disk', reason);
+  const { facts, at } = draw(closeUp, await runText(program), { program });
   expect(fatesOf(facts)).toContainEqual(['node-3', 'Yours']);
-  expect([0.1, 0.4, 0.6, 1].map((time) => /\S+ → \w+/.exec(at(time).text)?.[0])).toEqual([
-    'control-plane → passes',
+  expect([4.1, 4.5, 5].map((time) => /\S+ → \w+/.exec(at(time).text)?.[0])).toEqual([
     'node-1 → passes',
     'node-2 → passes',
     'node-3 → no',
   ]);
-  expect(text).toContain(reason);
+  expect(at('Yours').caption).toBe('Your plugin stops node-3.');
+  const alone = withSettings(program, { disk: 'hdd' }, closeUp.settings);
+  expect(draw(closeUp, await runText(alone), { program: alone }).text).toContain(reason);
 });
 
 test('the CPU that’s left counts a Pod that’s only assumed', async () => {

@@ -50,20 +50,14 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['created', 1, { stopped: ['kube-scheduler', 'kubelet/node-1'], nodeName: 'node-2' }, 'stored Pod'],
   ['watch-fan-out', 0, code({}, deleteNginx)],
   ['watch-fan-out', 1, code({ breaks: true, reconnects: 'resume' }, deleteNginx), 'catches up'],
-  [
-    'filter',
-    0,
-    code({}, ['filter: first', "filter: { disabled: [{ name: 'NodeResourcesFit' }] }"]),
-    'passes',
-  ],
-  [
-    'filter',
-    1,
-    code({ busyDay: true }, ["['disk'] !== 'floppy'", ".price !== '1'"], ['ml: 4', 'ml: 1']),
-    '5 nodes',
-  ],
+  ['filter', 0, code({}, ["=== 'broken'", "!== 'hdd'"]), 'Only node-3'],
+  ['filter', 1, code({ busyDay: true }, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
   ['score', 0, code({ favorite: 'node-2', yourWeight: 4 }, taintNode2)],
-  ['score', 1, code({ busyDay: true }, ['=== favorite', '.match(/[135]/)'], ['ml: 4', 'ml: 1']), '3 nodes'],
+  [
+    'score',
+    1,
+    code({ busyDay: true }, ["=== 'none'", '.match(/[135]/)'], ['cpu: 6, memory: 12Gi', 'cpu: 1']),
+  ],
   [
     'bind',
     0,

@@ -1,4 +1,5 @@
 import { type Places, type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from './scheduler-answers.ts';
 
 /** What a reader does to a step's program: set its controls, in this order, or edit its text. */
 export type Solution = Settings | ((program: string, places?: Places) => string);
@@ -66,23 +67,8 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   ],
 
   // The scheduler
-  filter: [
-    { cpu: '1' },
-    code({ busyDay: true }, [
-      "node.labels['disk'] !== 'floppy'",
-      "(pod.metadata.labels?.['app'] === 'ml') === /[46]/.test(node.name)",
-    ]),
-  ],
-  score: [
-    { favorite: 'node-3', yourWeight: 4 },
-    code({ busyDay: true, yourWeight: 3 }, [
-      'return 0;',
-      `const zone = 'topology.kubernetes.io/zone';
-      const inZone = allNodes().flatMap((each) => (each.labels[zone] === node.labels[zone] ? each.pods : []));
-      const isThere = inZone.some((each) => each.metadata.labels?.app === pod.metadata.labels?.app);
-      return Math.round((50 * node.requested.milliCpu) / node.allocatable.milliCpu) + (isThere ? 0 : 50);`,
-    ]),
-  ],
+  filter: [{ isCordoned: true, cpu: '1500m' }, code({ busyDay: true }, [PLUGIN_FUNCTION, filterAnswers[0]])],
+  score: [{ favorite: 'node-3', yourWeight: 4 }, code({ busyDay: true }, [PLUGIN_FUNCTION, scoreAnswers[0]])],
   bind: [
     { cpu: '1200m', redisAfter: '0ms', fails: true },
     { cpu: '1200m', redisAfter: '8ms', fails: true },

@@ -15,7 +15,7 @@ import { readText } from './read-text.ts';
 import { placeIn, textsOf } from './recorded-places.ts';
 import { recordedText } from './recorded-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
-import { programOfWhatIf } from './what-ifs.ts';
+import { programOfWhatIf, programWithSettings } from './what-ifs.ts';
 
 const texts = z.union([z.string(), z.number(), z.array(z.union([z.string(), z.number()]))]);
 
@@ -32,8 +32,13 @@ const evidence = z.union([
     function: z.string().min(1),
     project: z.enum(Object.keys(releases) as [Project, ...Project[]]).optional(),
   }),
-  /** What a cell of the book shows. `whatIf` names a button in its step that's pressed first. */
-  z.strictObject({ cell: z.string(), whatIf: z.string().optional(), holds: texts }),
+  /** What a cell of the book shows. `whatIf` names a button in its step that's pressed first, and `busyDay` flips that switch. */
+  z.strictObject({
+    cell: z.string(),
+    whatIf: z.string().optional(),
+    busyDay: z.literal(true).optional(),
+    holds: texts,
+  }),
   /** Another claim, such as `post/one-request`, whose evidence counts here too. */
   z.strictObject({ claim: z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/) }),
   /** An entry of the recorded ledger, which has evidence of its own. */
@@ -106,7 +111,9 @@ async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found
     return { words: said, name: `claims.json, ${piece.ledger}` };
   }
   if ('cell' in piece) {
-    const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
+    const text = piece.busyDay
+      ? programWithSettings(piece.cell, { busyDay: true })
+      : piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
     const { outputs } = await runAtBuild(join('content/cells', piece.cell), { text });
     refuseMissing(textsOf(outputs), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };

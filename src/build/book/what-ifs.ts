@@ -23,8 +23,14 @@ export function programOfWhatIf(program: string, button: string): string {
   const step = basename(program, '.ts');
   const whatIf = whatIfsIn(readText(`content/steps/${step}.mdx`)).find((each) => each.button === button);
   if (!whatIf) throw new Error(`content/steps/${step}.mdx has no <WhatIf button="${button}">`);
+  return programWithSettings(program, whatIf.set);
+}
+
+/** The text of a step's card with its controls set to these values. */
+export function programWithSettings(program: string, set: WhatIf['set']): string {
+  const step = basename(program, '.ts');
   // `npm run prose` runs without a bundler, so it can load a close-up's settings, but not its JSX.
   const file = resolve(`src/browser/pictures/close-ups/steps/${step}/settings.ts`);
   const { settings } = createRequire(file)(file) as { settings: Places };
-  return withSettings(readCardText(program), whatIf.set, settings);
+  return withSettings(readCardText(program), set, settings);
 }

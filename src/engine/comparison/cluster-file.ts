@@ -75,11 +75,15 @@ const kinds: Kinds = new Map(
 
 /** A mistake in the cluster file. */
 export class ClusterFileError extends InputError {
+  /** Where the object with the mistake starts. */
   readonly line: number;
+  /** The path of the field with the mistake, if there is one. */
+  readonly path: readonly string[];
 
-  constructor(line: number, message: string) {
+  constructor(line: number, message: string, path: readonly string[] = []) {
     super(message);
     this.line = line;
+    this.path = path;
   }
 }
 
@@ -115,6 +119,7 @@ export class ClusterFile implements ObjectSink {
       throw new ClusterFileError(
         line,
         `In the ${kind} ${name}, \`${error.path.join('.')}\` ${error.message}.`,
+        error.path,
       );
     }
   }

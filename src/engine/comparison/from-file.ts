@@ -15,9 +15,12 @@ export function fromFile<T>(text: unknown, read: () => T): T {
 
 /** kube-scheduler's messages have a line for bad YAML. Otherwise, they quote the field or the value. */
 function lineOf(error: Error, text: string): number {
-  if (error instanceof ClusterFileError) return error.line;
+  const lines = text.split('\n');
+  const nextWith = (from: number, key: string): number =>
+    1 + lines.findIndex((each, at) => at + 1 >= from && each.includes(`${key}:`)) || from;
+  if (error instanceof ClusterFileError) return error.path.reduce(nextWith, error.line);
   const line = /\bline (\d+)/.exec(error.message)?.[1];
-  const word = /"[^"]*?(\w+)"/.exec(error.message)?.[1] ?? '';
+  const word = /"[^"\s]*?(\w+)"/.exec(error.message)?.[1] ?? '';
   const hasWord = (each: string): boolean => each.replace(/#.*/, '').split(/\W+/).includes(word);
-  return line ? Number(line) : Math.max(1, 1 + text.split('\n').findIndex(hasWord));
+  return line ? Number(line) : Math.max(1, 1 + lines.findIndex(hasWord));
 }

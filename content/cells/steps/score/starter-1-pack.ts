@@ -1,8 +1,7 @@
 // Starter: Pack tightly
+// Sets: {"busyDay":true}
 import type { NodeInfo, ReadonlyPod } from '#engine';
 
-export const busyDay = true;
-export const yourWeight = 3;
 export function score(pod: ReadonlyPod, node: NodeInfo) {
   const used = node.requested.milliCpu;
   const share = used / node.allocatable.milliCpu;

@@ -14,6 +14,9 @@ export const WIDE = 540;
 /** The subject that stands for all of a run's Pods. If `subjects` lists it, the picture opens with it. */
 export const BUSY_DAY = 'Busy day';
 
+/** In what's picked, this comes before a scene's `view`. With nothing in front of it, the subject stays. */
+export const VIEW = '\n#';
+
 export interface CloseUp<Facts = unknown> {
   /** The picture's program, below content/cells. The controls change its settings. */
   readonly program: string;
@@ -22,12 +25,14 @@ export interface CloseUp<Facts = unknown> {
   /** What the picture is about: a Pod's name or a command, in which `*` stands for any text. */
   readonly subject: string;
   /** The Pods or commands that it could draw. By default, the run's Pods. */
-  subjects?(run: Run): readonly string[];
+  subjects?(run: Run, view?: string): readonly string[];
+  /** The calls of the reader's functions. By default, all of the run's. */
+  calls?(run: Run, view?: string): readonly Call[];
   /**
    * What the trace says about the step, as plain JSON. Undefined if the subject never got there.
    * @param isEdited the reader has changed code, so the caption should say why it had no effect
    */
-  read(run: Run, subject: string, isEdited?: boolean): Facts | undefined;
+  read(run: Run, subject: string, isEdited?: boolean, view?: string): Facts | undefined;
   /** The moments of this run that matter, in order. The first one is how things start. */
   stops(facts: Facts): readonly Stop[];
   /** The color behind the drawing, which says where in the cluster it is. */
@@ -47,6 +52,8 @@ export interface Stop extends ClockStop {
   readonly caption: ComponentChildren;
   /** The facts that first appear at this stop. A new run replays from the first stop where they differ. */
   readonly shows?: unknown;
+  /** More facts may arrive while the program runs. They only cause a replay if a stop `shows` them. */
+  readonly fillsIn?: boolean;
   /** Picks the calls of the reader's function that play on the way to this stop, one after the other. */
   plays?(call: Call): boolean;
 }

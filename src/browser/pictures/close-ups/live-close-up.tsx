@@ -3,7 +3,7 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { browserDisplay } from '../clock/clock.ts';
-import { BUSY_DAY } from './close-up.ts';
+import { BUSY_DAY, VIEW } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
 import { type Actions, Frame } from './frame.tsx';
 import { createPlayback, type Playback } from './playback.ts';
@@ -30,8 +30,11 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
     set: (name, value) => void state.set({ [name]: value }).then(playback.finish),
     reset: () => void state.reset(),
     run: () => void state.run(),
-    async pick(subject) {
-      await state.pick(subject);
+    async pick(picked) {
+      const scene = state.scene.peek();
+      const [named, view = scene.view] = picked.split(VIEW);
+      const subject = named || (scene.subject ?? '');
+      await state.pick(view ? subject + VIEW + view : subject);
       // The reader has already watched the day play.
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },

@@ -33,6 +33,7 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
     scene.value = next;
     if (isSame(before.facts, next.facts)) return;
     const stops = stopsOf(closeUp, next);
+    if (stops.at(-1)?.fillsIn && isSame(stops.map(gist), stopsOf(closeUp, before).map(gist))) return;
     hasEnded.value = false;
     clock.load(stops, forkOf(stopsOf(closeUp, before), stops) - 1);
     clock.goTo(clock.end.peek());
@@ -61,9 +62,10 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
+const gist = (stop: Stop | undefined): unknown => [stop?.name, stop?.isMissed ?? false, stop?.shows];
+
 /** The first stop that differs between two runs. If the stops don't say, it's the very first. */
 function forkOf(before: readonly Stop[], after: readonly Stop[]): number {
-  const gist = (stop: Stop | undefined): unknown => [stop?.name, stop?.isMissed ?? false, stop?.shows];
   const fork = after.findIndex((stop, index) => !isSame(gist(stop), gist(before[index])));
   return Math.max(
     0,

@@ -3,13 +3,15 @@
 import { type Call, callsOf } from '../../../explain/questions/calls.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
-import { BUSY_DAY, type CloseUp, type Goal, type Stop } from './close-up.ts';
+import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW } from './close-up.ts';
 import { whereItStopped } from './where-it-stopped.ts';
 
 export interface Scene {
   readonly subjects: readonly string[];
   /** Undefined if there are several that it could be, so the reader has to pick. */
   readonly subject?: string;
+  /** Which part of the run the reader has picked, such as one of 30 days. Only the close-up knows what it means. */
+  readonly view?: string;
   /** Undefined if the subject never reached the step. */
   readonly facts?: unknown;
   /** What happened instead. */
@@ -30,14 +32,16 @@ export function sceneOf(
   named = closeUp.subject,
   isEdited = false,
 ): Scene {
-  const subjects = (closeUp.subjects ?? podsOf)(run);
-  const subject = subjects.find((each) => each === picked) ?? onlyMatch(subjects, named);
-  const calls = callsOf(run);
+  const [wanted, view] = picked?.split(VIEW) ?? [];
+  const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
+  const subject = subjects.find((each) => each === wanted) ?? onlyMatch(subjects, named);
+  const calls = closeUp.calls?.(run, view) ?? callsOf(run);
   if (subject === undefined) return { subjects, calls };
-  const facts = closeUp.read(run, subject, isEdited);
+  const facts = closeUp.read(run, subject, isEdited, view);
   return {
     subjects,
     subject,
+    ...(view && { view }),
     calls,
     ...(facts === undefined ? { stopped: whereItStopped(run, subject) } : { facts }),
   };

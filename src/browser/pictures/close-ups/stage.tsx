@@ -6,7 +6,7 @@ import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
 import { withMarkedNames } from './caption-names.tsx';
-import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, WIDE } from './close-up.ts';
+import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, VIEW, WIDE } from './close-up.ts';
 import { openablesIn, PickContext } from './kit/openable.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
@@ -33,7 +33,7 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
   // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.
   const leftSubject = useRef<string | undefined>(undefined);
   const open = (subject: string): void => {
-    leftSubject.current = scene.subject;
+    if (!subject.startsWith(VIEW)) leftSubject.current = scene.subject;
     pick?.(subject);
   };
   useLayoutEffect(() => {

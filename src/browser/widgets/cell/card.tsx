@@ -11,6 +11,7 @@ import { EditorPane } from './editor-pane.tsx';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
+import { clusterHandlers } from './own-cluster.ts';
 import { PrintedCode } from './printed-code.tsx';
 import { isStepProgram, linesInView, type Starter } from './source.ts';
 
@@ -41,7 +42,7 @@ export function Card({ cell, colors }: Props): VNode {
           {cell.smallPicture.value}
         </div>
       )}
-      <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`}>
+      <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`} {...clusterHandlers(cell)}>
         {!isVeiled && <FileTabs cell={cell} />}
         {createEditor ? (
           <EditorPane cell={cell} createEditor={createEditor} onLeave={() => runButton.current?.focus()} />

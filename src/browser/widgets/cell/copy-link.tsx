@@ -2,17 +2,19 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { fileIn } from '../../../runtime/card-text.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { encodeLink, type Link, LinkError } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
 import type { Cell } from './cell.ts';
+import { CLUSTER_FILE } from './own-cluster.ts';
 import { isStepProgram } from './source.ts';
 
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
   const [{ words, address }, setState] = useState<{ words?: string; address?: string }>({});
   // A layout effect still runs during the click.
-  useLayoutEffect(() => void copy(linkOf(cell)).then(setState), []);
+  useLayoutEffect(() => void copy(linkOf(cell), hasOwnCluster(cell)).then(setState), []);
   useEffect(() => {
     field.current?.focus();
     field.current?.select();
@@ -47,18 +49,24 @@ function linkOf({ source, store, text, seed }: Cell): Link {
   };
 }
 
-async function copy(link: Link): Promise<{ words: string; address?: string }> {
+const hasOwnCluster = ({ text, source }: Cell): boolean =>
+  ![undefined, fileIn(source.original, CLUSTER_FILE)].includes(fileIn(text.value, CLUSTER_FILE));
+
+async function copy(link: Link, hasCluster: boolean): Promise<{ words: string; address?: string }> {
   try {
     const encoding = encodeLink(link).then((hash) => location.origin + location.pathname + hash);
     const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
     const words = [
       isCopied ? 'Copied the link.' : 'Copy the selected link.',
       link.place ? 'It contains your program and the moment on the map.' : 'It contains your program.',
+      hasCluster
+        ? `That includes ${CLUSTER_FILE}, with the names, labels and requests of your nodes and Pods.`
+        : '',
       address.startsWith('file:')
         ? 'It only works on this computer, because you opened the book from a file.'
         : '',
     ];
-    return { address, words: words.join(' ').trim() };
+    return { address, words: words.filter(Boolean).join(' ') };
   } catch (error) {
     if (!(error instanceof LinkError)) throw error;
     return { words: error.message };

@@ -22,7 +22,8 @@ export function explainMistakes(
   { outputs, events }: { readonly outputs: readonly Output[]; readonly events: readonly TraceEvent[] },
   settings?: Places,
 ): Explained {
-  if (!outputs.some(({ kind }) => kind === 'error')) return { outputs, advice: admissionHint(events) };
+  if (!outputs.some(({ kind }) => kind === 'error'))
+    return { outputs, advice: quantityHint(code) ?? admissionHint(events) };
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
       ? 'A webhook can’t change `object`. Return a patch instead: `patched(object, (pod) => { … })` makes one from your changes to `pod`.'
@@ -45,7 +46,7 @@ export function explainMistakes(
     outputs: outputs
       .filter(isNew)
       .map((output) => (output.kind === 'error' ? { ...output, error: explain(output.error) } : output)),
-    advice: consequenceIn(events),
+    advice: quantityHint(code) ?? consequenceIn(events),
   };
 }
 
@@ -70,6 +71,14 @@ function placeInView(
   const quoted = /^ \| +(\S.*)/m.exec(message)?.[1];
   const suspect = suspects.find((number) => quoted && textOf(number).includes(quoted)) ?? suspects[0];
   return suspect ? { line: suspect, column: 1 } : {};
+}
+
+/** In a filter, the NaN causes no error, so this looks at the code instead of the run. */
+function quantityHint(code: string): string | undefined {
+  const parsesQuantity = /\b(?:Number|parseFloat|parseInt)\([^;()]*\b(?:cpu|memory)\b/;
+  return code.includes('NodeInfo') && parsesQuantity.test(code.replace(/\/\/.*/g, ''))
+    ? "A request is a text such as `500m` or `2Gi`, which JavaScript can't read as a number. Use `podRequests(pod).get('cpu')`, which counts thousandths of a CPU, or `.get('memory')` for bytes."
+    : undefined;
 }
 
 function consequenceIn(events: readonly TraceEvent[]): string | undefined {

@@ -1,6 +1,5 @@
 /** Saves a program's text as it's typed, and brings it back on the next visit. If two tabs edit it, the later edit shows. */
 import { computed, type Signal, signal } from '@preact/signals';
-import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import { askToKeep } from '../../state/saved-work/persistence.ts';
@@ -21,12 +20,6 @@ interface Saveable {
   readonly isForeign: Signal<boolean>;
   readonly notices: Notices;
 }
-
-/** A program saved in an earlier release has settings such as `taintWeight`, but no `busyDay`. */
-const lacksBusyDay = (text: string, original: string): boolean =>
-  original.includes('busyDay') &&
-  !text.includes('busyDay') &&
-  Object.keys(settingsIn(text)).some((name) => name in settingsIn(original));
 
 /** These put one text in the place of another, and one press takes them back. */
 const replacing: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
@@ -58,8 +51,6 @@ export class SavedText {
     });
     const isProgram = computed(() => cell.source.yaml && !yamlOf(cell.source, cell.text.value));
     isProgram.subscribe((is) => cell.notices.show('yaml', is ? this.#offerOfYaml() : undefined));
-    const lacksDay = computed(() => lacksBusyDay(cell.text.value, cell.source.original));
-    lacksDay.subscribe((lacks) => cell.notices.show('day', lacks ? this.#offerOfBusyDay() : undefined));
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.#read());
   }
@@ -109,16 +100,6 @@ export class SavedText {
       tone: 'plain',
       words: 'This exercise is now in YAML. The TypeScript below still runs, and still counts.',
       actions: [{ label: 'Switch to YAML', press: () => this.write(this.#cell.source.original, 'reset') }],
-    };
-  }
-
-  #offerOfBusyDay(): Notice {
-    return {
-      tone: 'plain',
-      words: 'This version of the program has no busy day. If you switch, yours stays in the history.',
-      actions: [
-        { label: 'Switch to the book’s', press: () => this.write(this.#cell.source.original, 'reset') },
-      ],
     };
   }
 

@@ -89,7 +89,8 @@ export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean => key.
 
 /** The lines of the first file that stay in view. Lines that the reader has changed are never folded away. */
 export function linesInView({ original, lines }: CellSource, cardText: string): LineRange {
-  const text = splitFiles(cardText).first;
+  // The Busy day switch changes a program's last line, which shouldn't unfold it.
+  const text = splitFiles(cardText).first.replace(/await busyDay\(\);$/, 'await onePod();');
   const [book, count] = [splitFiles(original).first.split('\n'), text.split('\n').length];
   const [first, last] = lines ?? [1, book.length];
   const head = text.startsWith(`${book.slice(0, first - 1).join('\n')}\n`) ? first - 1 : 0;

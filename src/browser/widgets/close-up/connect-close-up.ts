@@ -75,7 +75,22 @@ function offerNewerProgram(cell: Cell): void {
       'Some of the picture’s controls don’t fit this version of the program. If you switch, yours stays in the history.',
     actions: [{ label: 'Switch to the book’s', press: () => void cell.write(original, 'reset') }],
   };
-  isOlder.subscribe((is) => cell.notices.show('older', is ? offer : undefined));
+  isOlder.subscribe(async (is) => {
+    cell.notices.show('older', is ? offer : undefined);
+    const module = is && (await import('./move-plugin.ts').catch(() => undefined));
+    if (!module || !isOlder.peek()) return;
+    const moved = (): string | undefined =>
+      module.withMovedPlugin(cell.text.peek(), original, cell.places.peek());
+    if (moved())
+      cell.notices.show('older', {
+        tone: 'plain',
+        words:
+          'The book’s program now tries your plugin on 30 days, with the nodes and Pods of cluster.yaml. If you move over, this version stays in the history.',
+        actions: [
+          { label: 'Move my function over', press: () => void cell.write(moved() ?? original, 'solution') },
+        ],
+      });
+  });
 }
 
 /** The picture shows what the card's text does, also if that text is from an earlier visit. */

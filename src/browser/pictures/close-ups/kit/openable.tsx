@@ -1,6 +1,7 @@
 /** A Pod or a request in a busy day's drawing. Pressing it makes it the picture's subject. */
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { VIEW } from '../close-up.ts';
 
 /** Undefined in a picture that can't be used, such as the small one in a card. */
 export const PickContext = createContext<((subject: string) => void) | undefined>(undefined);
@@ -41,6 +42,34 @@ export function Openable({ subject, label, isFirst, children }: Props): Componen
         if (move) all.at((all.indexOf(event.currentTarget) + move) % all.length)?.focus();
         else if (event.key === 'Enter' || event.key === ' ') pick(subject);
         else return;
+        event.preventDefault();
+        event.stopPropagation();
+      }}
+    >
+      <title>{label}</title>
+      {children}
+    </g>
+  );
+}
+
+/** A button in a drawing that picks another view of the same subject, such as the next day. */
+export function ViewButton({
+  view,
+  label,
+  children,
+}: { readonly view: string } & Pick<Props, 'label' | 'children'>): ComponentChildren {
+  const pick = useContext(PickContext);
+  if (!pick) return children;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no button element.
+    <g
+      role="button"
+      tabindex={0}
+      data-view={view}
+      onClick={() => pick(VIEW + view)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' && event.key !== ' ') return;
+        pick(VIEW + view);
         event.preventDefault();
         event.stopPropagation();
       }}

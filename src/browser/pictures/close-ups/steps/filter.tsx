@@ -1,11 +1,14 @@
 /** Step 13: the nodes fall through a stack of Filter plugins, and each stays on the first one that says no. */
+
+import { isSafeDay } from '../../../../explain/questions/comparison.ts';
 import type { CloseUp } from '../close-up.ts';
 import { BusyDaySwitch, Choice, type Option, Slider, Switch, useSettings } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
+import { settings } from './filter/settings.ts';
 import { stops } from './filter/stops.tsx';
+import { dayGoal } from './scheduling/day/goal.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
-import { dayGoal } from './scheduling/day/words.tsx';
 
 const disks = ['', 'ssd', 'hdd'].map((disk): Option => [disk, disk || 'any']);
 const requests: readonly Option[] = [
@@ -17,14 +20,19 @@ const requests: readonly Option[] = [
   ['3', '3'],
 ];
 
+const passes = (node: string, { lanes }: Facts): boolean =>
+  lanes.some(({ name, result }) => name === node && result === 'passes');
+const isOnlyNode3 = (facts: Facts): boolean => passes('node-3', facts) && countNodes(facts, 'passes') === 1;
+
 const onePod: CloseUp<Facts> = {
   program: 'steps/filter.ts',
   subject: 'nginx',
+  settings,
   read,
   stops,
   ground: 'scheduler',
   description:
-    'Each plugin is a shelf with a trapdoor for each node. A node falls until a trapdoor stays shut.',
+    'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',
   Controls: () => (
     <>
       <BusyDaySwitch />
@@ -40,28 +48,20 @@ const onePod: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get nginx onto node-2 with one change.',
-      isMet: (facts) =>
-        fateOf('node-2', facts) === 'passes' &&
-        fateOf('node-1', facts) === 'NodeUnschedulable' &&
-        facts.selects === 'ssd',
-      finding: 'node-2 passes every filter now.',
+      text: 'Rule out every node but node-3, without asking for a disk.',
+      isMet: (facts) => !facts.day && isOnlyNode3(facts) && facts.selects === '',
+      finding: 'Only node-3 passes every filter, so it gets nginx without any scoring.',
       hint(facts) {
         if (facts.day) return undefined;
-        if (fateOf('node-2', facts) === 'passes') return 'That’s more than one change.';
-        if (fateOf('node-1', facts) === 'NodeAffinity') return 'node-1’s first reason hid another one.';
-        return countNodes(facts, 'passes') > 0 ? 'That’s another node. What stops node-2?' : undefined;
+        if (facts.selects !== '') return 'Set the disk to “any”, and look for other obstacles.';
+        if (!passes('node-3', facts)) return 'Now node-3 is out, too.';
+        if (!passes('node-2', facts)) return 'node-1 has plenty of room. What else keeps Pods away?';
+        return passes('node-1', facts) ? undefined : 'node-2 still passes. How much room does it have?';
       },
     },
-    dayGoal('On a busy day, fit every Pod and survive losing a zone.', 0),
+    dayGoal('fit every Pod, with each app in two zones', isSafeDay),
   ],
 };
 
 const noPod: Facts = { pod: '', selects: '', requestMillis: 0, plugins: [], lanes: [] };
 export const closeUp = withBusyDay('filter', noPod, onePod);
-
-/** The plugin that stopped a node, or else its result. */
-function fateOf(node: string, { lanes }: Facts): string | undefined {
-  const lane = lanes.find(({ name }) => name === node);
-  return lane?.stoppedBy ?? lane?.result;
-}

@@ -1,10 +1,13 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
+
+import { isLeanDay } from '../../../../explain/questions/comparison.ts';
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, type Option, Slider } from '../kit/controls.tsx';
+import { BusyDaySwitch, type Option, Slider, useSettings } from '../kit/controls.tsx';
+import { dayGoal } from './scheduling/day/goal.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
-import { dayGoal } from './scheduling/day/words.tsx';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
+import { settings } from './score/settings.ts';
 import { stops } from './score/stops.tsx';
 
 const weights = [1, 2, 3, 4].map((weight): Option => [weight, `×${weight}`]);
@@ -23,6 +26,7 @@ function gapOf({ plugins, nodes }: Facts): number | undefined {
 const onePod: CloseUp<Facts> = {
   program: 'steps/score.ts',
   subject: 'nginx',
+  settings,
   read,
   stops,
   ground: 'scheduler',
@@ -30,20 +34,24 @@ const onePod: CloseUp<Facts> = {
   Controls: () => (
     <>
       <BusyDaySwitch />
-      <Slider setting="taintWeight" label="Taint" options={weights} />
       <Slider setting="yourWeight" label="Yours" options={weights} />
-      <Slider setting="favorite" label="Favorite" options={favorites} />
+      {!useSettings()['busyDay'] && (
+        <>
+          <Slider setting="taintWeight" label="Taint" options={weights} />
+          <Slider setting="favorite" label="Favorite" options={favorites} />
+        </>
+      )}
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Make node-3 win.',
+      text: 'Make node-3 win, despite its soft taint.',
       isMet: (facts) => facts.winner === 'node-3' && taintedWins(facts),
       finding: ({ winner }) => `${winner} wins despite its soft taint.`,
       hint: (facts) => (gapOf(facts) ? `It’s ${gapOf(facts)} points behind. Try another weight.` : undefined),
     },
-    dayGoal('On a busy day, leave two nodes empty and survive losing a zone.', 2),
+    dayGoal('fit every Pod on four nodes, with each app in two zones', isLeanDay),
   ],
 };
 

@@ -66,7 +66,7 @@ export function stops(facts: Facts): Stop[] {
 const REASON_LENGTH = 50;
 
 function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): ComponentChildren {
-  const name = <Name tone={toneOf(plugin)}>{plugin.name}</Name>;
+  const name = <Name tone={toneOf(plugin)}>{plugin.name === 'Yours' ? 'Your plugin' : plugin.name}</Name>;
   const [first] = stopped;
   if (plugin.isSkipped && plugin.name === 'NodeAffinity') return 'This Pod doesn’t ask for any node labels.';
   if (plugin.isSkipped) return <>{name} has nothing to check for this Pod.</>;

@@ -3,8 +3,10 @@ import type { Cycle } from '../../../../../explain/questions/scheduling.ts';
 
 export type ScoreEffect =
   | { readonly kind: 'equal'; readonly points: number }
-  /** `agreed`: the winner would also have won without these points. */
-  | { readonly kind: 'decided' | 'agreed' }
+  /** Without these points, `rival` would have been ahead of the winner, or level with it. Now it's `lead` behind. */
+  | { readonly kind: 'decided' | 'broke a tie'; readonly rival: string; readonly lead: number }
+  /** The winner would also have won without these points. */
+  | { readonly kind: 'agreed' }
   | { readonly kind: 'outweighed'; readonly favorite: string };
 
 /** Undefined if none of the reader's plugins gave scores. */
@@ -19,8 +21,15 @@ export function scoreEffectOf({ started, scored, selected }: Cycle): ScoreEffect
   );
   const winner = nodes.indexOf(selected.data.node);
   const ownLead = (at: number): number => (points[winner] ?? 0) - (points[at] ?? 0);
-  if (totals.some((total, at) => ownLead(at) > 0 && ownLead(at) >= (totals[winner] ?? 0) - total))
-    return { kind: 'decided' };
+  const others = totals.map((total, at) => total - (points[at] ?? 0));
+  const best = Math.max(...others);
+  const [rival] = [...nodes.keys()]
+    .filter((at) => at !== winner && others[at] === best)
+    .sort((a, b) => ownLead(a) - ownLead(b));
+  if (rival !== undefined) {
+    const lead = (totals[winner] ?? 0) - (totals[rival] ?? 0);
+    return { kind: others[winner] === best ? 'broke a tie' : 'decided', rival: nodes[rival] ?? '', lead };
+  }
   const favorite = points.indexOf(Math.max(...points));
   return ownLead(favorite) === 0
     ? { kind: 'agreed' }

@@ -4,7 +4,7 @@ import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { cyclesOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { allocatableOf, podsBefore, requestOf } from '../scheduling/cpu.ts';
-import { type Day, isBusyDay } from '../scheduling/day/facts.ts';
+import type { Day } from '../scheduling/day/facts.ts';
 import { type ScoreEffect, scoreEffectOf } from '../scheduling/effect.ts';
 
 export interface Plugin {
@@ -32,6 +32,8 @@ export interface Facts {
   readonly nodes: readonly ScoredNode[];
   readonly moreNodes: number;
   readonly winner?: string;
+  /** The other nodes that have the winner's total. */
+  readonly tied?: readonly string[];
   /** Left out while the plugin is still the book's, and prefers no node. */
   readonly effect?: ScoreEffect;
   readonly areNodesEmpty?: boolean;
@@ -53,7 +55,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
     const message = failed?.data.message ?? '';
     const plugin = /Score plugins?:? .*?"([^"]+)"/.exec(message)?.[1];
     if (plugin !== undefined) return { ...nothing, failure: { plugin, message } };
-    return isBusyDay(run) ? { ...nothing, failure: { message } } : undefined;
+    return failed?.data.reason === 'Unschedulable' ? { ...nothing, failure: { message } } : undefined;
   }
   const { totals, nodes: names } = scored.data;
   const { custom = [] } = started.data;
@@ -63,9 +65,17 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   const objects = objectsOf<Node>(run, 'Node', scored.id);
   const stored = podsBefore(run, scored.id);
   const [scoredPod, pods] = [stored.get(pod), [...stored.values()]];
+  const effect = scoreEffectOf(cycle);
+  const tied = names.filter((name, at) => name !== winner && totals[at] === selected?.data.score).sort();
+  // The nodes that the caption names are drawn, even if others have more points.
+  const named = [
+    winner,
+    effect && 'rival' in effect && effect.rival,
+    effect?.kind === 'outweighed' && effect.favorite,
+  ];
   const nodes = names
     .map((name, index) => ({ name, index, total: totals[index] ?? 0 }))
-    .sort((a, b) => b.total - a.total || Number(b.name === winner) - Number(a.name === winner))
+    .sort((a, b) => Number(named.includes(b.name)) - Number(named.includes(a.name)) || b.total - a.total)
     .slice(0, MAX_NODES)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
     .map(({ name, index, total }): ScoredNode => {
@@ -82,7 +92,6 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
       };
     });
-  const effect = scoreEffectOf(cycle);
   return {
     pod: nameOf(pod),
     plugins: plugins.map(({ plugin, weight }) => ({
@@ -93,6 +102,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
     nodes,
     moreNodes: names.length - nodes.length,
     winner,
+    tied,
     ...(effect && (isEdited || effect.kind !== 'equal') && { effect }),
     areNodesEmpty: pods.every(({ spec }) => !spec.nodeName),
   };

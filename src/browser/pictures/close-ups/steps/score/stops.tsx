@@ -4,6 +4,7 @@ import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
+import { namedOrCounted } from '../scheduling/day/words.tsx';
 import { type Facts, leadOf, type Plugin } from './facts.ts';
 
 /** A short name for some built-in plugins, and what they reward. */
@@ -49,24 +50,27 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function verdictOf({ name, isReaders, weight }: Plugin, { nodes, moreNodes }: Facts, at: number): string {
-  const rewards = isReaders ? undefined : known[name]?.[1];
+function verdictOf(
+  { name, isReaders, weight }: Plugin,
+  { nodes, moreNodes, day }: Facts,
+  at: number,
+): string {
+  // A configuration can turn a built-in plugin around, as MostAllocated does.
+  const rewards = isReaders || day?.isConfigured ? undefined : known[name]?.[1];
   if (rewards) return `rewards ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
   if (others.length === nodes.length - 1)
     return `gives each ${moreNodes > 0 ? 'of these nodes' : 'node'} ${counted(most, 'point')}`;
   const times = weight > 1 ? `, which count ${weight} times` : '';
-  return `gives ${others.length > 0 ? `${others.length + 1} nodes` : best?.name} ${counted(most, 'point')}${times}`;
+  return `gives ${others.length > 0 ? `${others.length + 1} ${moreNodes > 0 ? 'of these ' : ''}nodes` : best?.name} ${counted(most, 'point')}${times}`;
 }
 
 const creditOf = (plugin: Plugin): string =>
   plugin.name === 'Yours' ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
 
-const list = new Intl.ListFormat('en');
-
 function resultOf(facts: Facts): ComponentChildren {
-  const { failure, winner, pod, nodes, plugins, effect } = facts;
+  const { failure, winner, pod, plugins, effect, tied = [] } = facts;
   if (failure && !failure.plugin)
     return `No node passed Filter, so there’s nothing to score. ${pod} stays Pending.`;
   if (failure?.plugin)
@@ -78,6 +82,12 @@ function resultOf(facts: Facts): ComponentChildren {
   const lead = leadOf(facts);
   if (!lead) return `Only ${winner} can run ${pod}, so it needs no points.`;
   const name = <Name tone="good">{winner}</Name>;
+  if (tied.length > 0)
+    return (
+      <>
+        {name} wins a tie with {namedOrCounted(tied, 'other node')}.
+      </>
+    );
   const own = plugins.filter(({ isReaders }) => isReaders);
   const yours = <Name tone="reader">{own.length > 1 ? 'Your plugins' : longNameOf(own[0]?.name ?? '')}</Name>;
   if (effect?.kind === 'equal' && own.length === 1) {
@@ -103,25 +113,30 @@ function resultOf(facts: Facts): ComponentChildren {
         {yours} backed {name}, which would have won anyway.
       </>
     );
-  const credited = effect?.kind === 'decided' && own.length === 1 ? own[0] : lead.thanksTo;
-  if (lead.points > 0 && credited?.name === 'NodeResourcesFit' && lead.hasMoreRoom)
+  if (effect?.kind === 'broke a tie')
+    return (
+      <>
+        {yours} broke a tie between {name} and {effect.rival}.
+      </>
+    );
+  if (effect?.kind === 'decided')
+    return (
+      <>
+        {name} beats {effect.rival} by {counted(effect.lead, 'point')}, thanks to{' '}
+        {own.length === 1 && own[0] ? creditOf(own[0]) : 'your plugins'}.
+      </>
+    );
+  const credited = lead.thanksTo;
+  if (credited?.name === 'NodeResourcesFit' && lead.hasMoreRoom && !facts.day?.isConfigured)
     return (
       <>
         {name} wins by {counted(lead.points, 'point')}, because more of its CPU and memory stay free.
       </>
     );
-  if (lead.points > 0)
-    return (
-      <>
-        {name} beats {lead.second} by {counted(lead.points, 'point')}
-        {credited && `, thanks to ${creditOf(credited)}`}.
-      </>
-    );
-  const best = Math.max(...nodes.map(({ total }) => total));
-  const tied = nodes.filter((node) => node.total === best && node.name !== winner).map((node) => node.name);
   return (
     <>
-      {name} wins a tie with {list.format(tied)}.
+      {name} beats {lead.second} by {counted(lead.points, 'point')}
+      {credited && `, thanks to ${creditOf(credited)}`}.
     </>
   );
 }

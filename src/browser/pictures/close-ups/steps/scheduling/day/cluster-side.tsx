@@ -1,140 +1,211 @@
-/** One half of a busy day's drawing. A node is as high as its CPUs, and Pods fall into it as blocks. */
+/** One half of a busy day's drawing. A node is as high as its capacity, and Pods fall into it as blocks. */
 import type { ComponentChildren } from 'preact';
-import { nameOf } from '../../../../../../explain/questions/run.ts';
+import type { Side } from '../../../../../../engine/comparison/figures.ts';
 import { between, mix } from '../../../../clock/motion.ts';
 import { Openable } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text, widthOf } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
-import { appsOf, type Day, type DayPod, type Side } from './facts.ts';
+import { shortened, sum } from './columns.ts';
+import { type Block, type Day, withoutNode } from './facts.ts';
 
-const [TOP, CEILING, FLOOR, BOTTOM] = [28, 82, 222, 263];
-const PADDING = 4;
-/** How many Pods are in the air at once. */
-const FALLING = 4;
+const TOP = 28;
+const PADDING = 3;
+/** The share of the Pods that's in the air at once. */
+const FALLING = 0.2;
 /** These avoid amber, red and green, which have a meaning. They also differ in lightness. */
-const APP_COLORS = ['#86b4fb', '#1fa99c', '#f6a8d5', '#a98af0', '#c5cad3', '#c9a88f'];
+const APP_COLORS = ['#a98af0', '#1fa99c', '#86b4fb', '#f6a8d5', '#c9a88f', '#8fdde8', '#5f86d8', '#c673b4'];
+const OTHER_APPS = '#b4bac6';
 
 export const PodBlock = ({
-  color,
+  app,
   ...size
 }: {
-  color: number;
+  app: number;
   width: number;
   height: number;
-}): ComponentChildren => <Box {...size} radius={2.5} fill={APP_COLORS[color % APP_COLORS.length]} />;
+}): ComponentChildren => <Box {...size} radius={2.5} fill={APP_COLORS[app] ?? OTHER_APPS} />;
 
 interface Props {
   readonly day: Day;
   readonly side: Side;
   readonly width: number;
+  readonly bottom: number;
   /** How much of the day has passed, from 0 to 1. */
   readonly arrived: number;
 }
 
-export function ClusterSide({ day, side, width, arrived }: Props): ComponentChildren {
-  const { nodes, pods } = day;
+interface Layout {
+  readonly pitch: number;
+  readonly ceiling: number;
+  readonly floor: number;
+  /** The height of one unit of the resource. */
+  readonly scale: number;
+  readonly zones: readonly string[];
+  /** How much room the nodes' names take if they have to be turned, and otherwise 0. */
+  readonly turned: number;
+  readonly hasNotes: boolean;
+  xOf(column: Block['column']): number;
+}
+
+function layoutOf({ day: { columns }, width, bottom }: Props): Layout {
+  const zones = [...new Set(columns.map(({ zone }) => zone))];
+  const gap = columns.length > 8 ? 1 : width / 50;
+  const pitch = (width - 2 * PADDING - gap * zones.length) / (columns.length + 1);
+  const longest = Math.max(...columns.map(({ shortName }) => widthOf(shortName)));
+  const turned = longest > pitch - 1 ? Math.min(52, longest) : 0;
+  const hasNotes = columns.every(({ notes }) => notes.every((note) => widthOf(note) <= pitch + 1));
+  const ceiling = TOP + 28 + (hasNotes ? 13 * Math.max(...columns.map(({ notes }) => notes.length)) : 0);
+  const floor = bottom - 27 - Math.max(12, turned);
+  const scale = (floor - ceiling) / Math.max(1, ...columns.map(({ capacity }) => capacity));
+  // Pods without a node have the column after the nodes.
+  const xOf: Layout['xOf'] = (column) =>
+    typeof column === 'number'
+      ? PADDING + pitch * (column + 0.5) + gap * zones.indexOf(columns[column]?.zone ?? '')
+      : width - PADDING - pitch / 2;
+  return { pitch, ceiling, floor, scale, zones, turned, hasNotes, xOf };
+}
+
+export function ClusterSide(props: Props): ComponentChildren {
+  const { day, side, width, bottom } = props;
   const isYours = side === 'with';
-  const [apps, zones] = [appsOf(day), [...new Set(nodes.map(({ zone }) => zone))]];
-  const gap = width / 50;
-  const pitch = (width - 2 * PADDING - gap * zones.length) / (nodes.length + 1);
-  /** Pending Pods have the column after the nodes. */
-  const xOf = (name: string): number => {
-    const node = nodes.find((each) => each.name === name);
-    if (!node) return width - PADDING - pitch / 2;
-    return PADDING + pitch * (nodes.indexOf(node) + 0.5) + gap * zones.indexOf(node.zone);
-  };
-  const requestedOn = (name: string, among: readonly DayPod[]): number =>
-    among.reduce((sum, { node, cpuMillis }) => sum + (node[side] === name ? cpuMillis : 0), 0);
-  const scale = (FLOOR - CEILING) / Math.max(1, ...nodes.map(({ cpuMillis }) => cpuMillis));
-  const pendingScale = Math.min(scale, (FLOOR - CEILING - 36) / requestedOn('', pods));
-  const turn = arrived * (pods.length - 1 + FALLING);
-  const pending = pendingScale * requestedOn('', pods.slice(0, Math.ceil(turn)));
+  const layout = layoutOf(props);
   return (
     <g data-side={side} data-tone="quiet">
-      <At spot={[width / 2, (TOP + BOTTOM) / 2]}>
+      <At spot={[width / 2, (TOP + bottom) / 2]}>
         <Box
           tone="reader"
           width={width}
-          height={BOTTOM - TOP}
+          height={bottom - TOP}
           fill="var(--card)"
           stroke={isYours ? 'var(--solid)' : undefined}
         />
       </At>
       <Text x={width / 2} y={TOP + 13} tone={isYours ? 'reader' : undefined} isBold>
-        {isYours ? 'With your plugin' : 'Without'}
+        {isYours ? `With ${day.ruleName}` : 'Without'}
       </Text>
-      {nodes.map(({ name, cpuMillis, price, disk }) => {
-        const height = scale * cpuMillis;
-        return (
-          <At key={name} spot={[xOf(name), FLOOR]}>
-            <At spot={[0, -height / 2]}>
-              <Box width={pitch - 2} height={height + 3} radius={4} fill="var(--wash)" stroke="var(--mid)" />
-            </At>
-            {[disk, price && `$${price}`].map((label, line) => (
-              <Text key={line} y={-height - 10 - 13 * line} isCode={pitch > 28}>
-                {label ?? ''}
+      <Nodes {...props} {...layout} />
+      <Pods {...props} {...layout} />
+    </g>
+  );
+}
+
+function Nodes({
+  day: { columns },
+  bottom,
+  pitch,
+  floor,
+  scale,
+  zones,
+  turned,
+  hasNotes,
+  xOf,
+}: Props & Layout): ComponentChildren {
+  const spans = zones.map((zone) => columns.flatMap((column, at) => (column.zone === zone ? xOf(at) : [])));
+  const zoneNames = spans.every((xs, at) => widthOf(zones[at] ?? '') <= xs.length * pitch)
+    ? zones
+    : shortened(zones);
+  return (
+    <>
+      {columns.map(({ name, shortName, capacity, notes }, at) => (
+        <At key={at} spot={[xOf(at), floor]}>
+          <title>{[name, ...notes].join(', ')}</title>
+          <At spot={[0, (-scale * capacity) / 2]}>
+            <Box
+              width={pitch - 2}
+              height={scale * capacity + 3}
+              radius={4}
+              fill="var(--wash)"
+              stroke="var(--mid)"
+            />
+          </At>
+          {hasNotes &&
+            notes.map((note, line) => (
+              <Text key={line} y={-scale * capacity - 10 - 13 * line}>
+                {note}
               </Text>
             ))}
-            <Text y={11} color="var(--ink)" width={pitch} isBold>
-              {name.replace(/^node-/, '')}
+          <At spot={[0, turned ? 5 : 11]} turn={turned ? -90 : 0}>
+            <Text
+              color="var(--ink)"
+              anchor={turned ? 'end' : 'middle'}
+              width={turned || pitch}
+              isBold={!turned}
+            >
+              {shortName}
             </Text>
           </At>
-        );
-      })}
-      {zones.map((zone) => {
-        const xs = nodes.filter((node) => node.zone === zone).map(({ name }) => xOf(name));
-        return (
-          <At key={zone} spot={[(Math.min(...xs) + Math.max(...xs)) / 2, FLOOR + 21]}>
-            <Box width={xs.length * pitch - 3} height={1.5} fill="var(--mid)" />
-            <Text y={9} width={xs.length * pitch + gap} isCode={pitch > 28}>
-              {zone}
-            </Text>
-          </At>
-        );
-      })}
-      {pending > 0 && (
-        <At spot={[xOf(''), FLOOR - pending / 2]}>
-          <Box tone="bad" width={pitch - 1} height={pending + 4} radius={4} stroke="var(--solid)" isDashed />
-          <At spot={[0, -pending / 2 - 7]} turn={-90}>
-            <Text tone="bad" anchor="start">
-              Pending
+        </At>
+      ))}
+      {spans.map((xs, at) => (
+        <At key={at} spot={[sum(xs) / xs.length, bottom - 19]}>
+          <Box width={xs.length * pitch - 3} height={1.5} fill="var(--mid)" />
+          <Text y={9} width={xs.length * pitch + 3}>
+            {zoneNames[at] ?? ''}
+          </Text>
+        </At>
+      ))}
+    </>
+  );
+}
+
+function Pods({ day, side, arrived, pitch, ceiling, floor, scale, xOf }: Props & Layout): ComponentChildren {
+  const blocks = day.blocks[side];
+  const unplaced = blocks.filter(({ column }) => typeof column !== 'number');
+  const unplacedScale = Math.min(
+    scale,
+    Math.max(10, floor - TOP - 92) / sum(unplaced.map(({ amount }) => amount)),
+  );
+  const first = blocks.find(({ pod, amount }) => pod && amount > 0);
+  const stacks = new Map<number, number>();
+  const drawn = blocks.map((block, index) => {
+    const { pod, title, app, amount, column } = block;
+    const start = ((1 - FALLING) * index) / blocks.length;
+    const fallen = between(arrived, start, start + FALLING);
+    if (fallen === 0) return null;
+    const [x, height] = [xOf(column), amount * (typeof column === 'number' ? scale : unplacedScale)];
+    const below = stacks.get(x) ?? 0;
+    stacks.set(x, below + height);
+    if (amount === 0) return null;
+    const name = day.apps[app] ?? '';
+    const shape = (
+      <At
+        key={index}
+        spot={[x, mix(ceiling - 10 + height, floor - below, fallen ** 2) - height / 2]}
+        opacity={4 * fallen}
+      >
+        {!pod && <title>{title}</title>}
+        <PodBlock app={app} width={pitch - 5} height={Math.max(1, height - 1)} />
+        {height > 16 && widthOf(name, { isCode: true }) < pitch - 4 && (
+          <Text y={-1} color="#1b2030" isCode>
+            {name}
+          </Text>
+        )}
+      </At>
+    );
+    if (!pod) return shape;
+    return (
+      <Openable key={pod} subject={pod} isFirst={block === first} label={title}>
+        {shape}
+      </Openable>
+    );
+  });
+  const height = stacks.get(xOf('pending'));
+  const state = unplaced.some(({ column }) => column === 'pending') ? 'pending' : 'waiting';
+  const tone = state === 'pending' ? 'bad' : 'quiet';
+  return (
+    <>
+      {height !== undefined && (
+        <At spot={[xOf(state), floor - height / 2]}>
+          <Box tone={tone} width={pitch - 1} height={height + 4} radius={4} stroke="var(--solid)" isDashed />
+          <At spot={[0, -height / 2 - 7]} turn={-90}>
+            <Text tone={tone} anchor="start">
+              {withoutNode[state]}
             </Text>
           </At>
         </At>
       )}
-      {pods.map(({ key, app, cpuMillis, node: { [side]: node } }, index) => {
-        const unit = node ? scale : pendingScale;
-        const height = unit * cpuMillis;
-        const bottom = FLOOR - unit * requestedOn(node, pods.slice(0, index));
-        const fallen = between(turn, index, index + FALLING);
-        if (fallen === 0) return null;
-        const block = (
-          <At
-            key={key}
-            spot={[xOf(node), mix(CEILING - 18 + height, bottom, fallen ** 2) - height / 2]}
-            opacity={4 * fallen}
-          >
-            <PodBlock color={apps.indexOf(app)} width={pitch - 5} height={Math.max(1, height - 1)} />
-            {height > 16 && widthOf(app, { isCode: true }) < pitch - 4 && (
-              <Text y={-1} color="#1b2030" isCode>
-                {app}
-              </Text>
-            )}
-          </At>
-        );
-        if (!isYours) return block;
-        return (
-          <Openable
-            key={key}
-            subject={key}
-            isFirst={index === 0}
-            label={`${nameOf(key)}: ${node || 'Pending'}`}
-          >
-            {block}
-          </Openable>
-        );
-      })}
-    </g>
+      {drawn}
+    </>
   );
 }

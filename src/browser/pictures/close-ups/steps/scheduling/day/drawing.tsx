@@ -1,86 +1,92 @@
-/** A busy day's drawing: the cluster without the reader's plugin and with it, and three figures under both. */
+/** A busy day's drawing: the cluster without the reader's rule and with it, and the figures of all days under both. */
 import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../../close-up.ts';
-import { OpenHint } from '../../../kit/openable.tsx';
-import { At, slot } from '../../../kit/place.tsx';
-import { Text } from '../../../kit/text.tsx';
+import { ViewButton } from '../../../kit/openable.tsx';
+import { At } from '../../../kit/place.tsx';
+import { fitted, Text, widthOf } from '../../../kit/text.tsx';
 import { Box, Reason } from '../../../kit/things.tsx';
 import { ClusterSide, PodBlock } from './cluster-side.tsx';
-import { appsOf, type Day, figuresOf } from './facts.ts';
+import { resourceWords } from './columns.ts';
+import { type Day, viewOf } from './facts.ts';
+import { FigureRows, ROW_HEIGHT, rowsOf } from './figure-rows.tsx';
 
 const MARGIN = 5;
-const LEGEND = 14;
-const FIRST_FIGURE = 279;
-const FIGURE_HEIGHT = 23;
+const HEADER = 14;
 
 export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): ComponentChildren {
-  const apps = appsOf(day);
   const half = (width - 3 * MARGIN) / 2;
-  const legendWidth = Math.min(width - 100, 56 * apps.length);
-  const error = day.pods.find((pod) => pod.error)?.error;
+  const bottom = HEIGHT - 8 - ROW_HEIGHT * (day.error ? 4 : rowsOf(day).length);
+  const figures = useMemo(() => <FigureRows day={day} width={width} />, [day, width]);
   return (
     <>
-      {apps.map((app, index) => (
-        <At key={app} spot={[slot(index - 0.5, apps.length, 20, 20 + legendWidth), LEGEND]}>
-          <PodBlock color={index} width={12} height={12} />
-          <Text x={10} anchor="start" width={legendWidth / apps.length - 18} isCode>
-            {app}
-          </Text>
-        </At>
-      ))}
-      <OpenHint>
-        <Text x={width - 14} y={LEGEND} anchor="end" tone="reader">
-          {width === WIDE ? 'Click a Pod ↓' : 'Tap a Pod ↓'}
-        </Text>
-      </OpenHint>
+      <Header day={day} width={width} />
       {(['without', 'with'] as const).map((side, index) => (
         <At key={side} spot={[MARGIN + index * (half + MARGIN), 0]}>
-          <ClusterSide day={day} side={side} width={half} arrived={progress('Pods')} />
+          <ClusterSide day={day} side={side} width={half} bottom={bottom} arrived={progress('Pods')} />
         </At>
       ))}
-      {error ? (
+      {day.error ? (
         <At spot={[width / 2, HEIGHT - MARGIN]} opacity={progress('Totals')}>
-          <Reason width={width - 2 * MARGIN}>{error}</Reason>
+          <Reason width={width - 2 * MARGIN}>{day.error}</Reason>
         </At>
       ) : (
-        <FigureRows day={day} width={width} shown={progress('Totals')} />
+        <At spot={[0, bottom + 4]} opacity={8 * progress('Pods')}>
+          {figures}
+        </At>
       )}
     </>
   );
 }
 
-function FigureRows({ day, width, shown }: { day: Day; width: number; shown: number }): ComponentChildren {
-  const sides = [figuresOf(day, 'without'), figuresOf(day, 'with')];
-  const apps = appsOf(day).length;
-  const rows = [
-    { label: 'nodes in use', values: sides.map(({ emptyNodes }) => day.nodes.length - emptyNodes.length) },
-    { label: 'Pods that didn’t fit', values: sides.map(({ pending }) => pending.length) },
-    {
-      label: 'apps survive losing a zone',
-      values: sides.map(({ atRisk }) => apps - atRisk.length),
-      outOf: apps,
-    },
-  ];
-  const offset = Math.max(width / 4, 126);
-  return rows.map(({ label, values: [before = 0, now = 0], outOf }, row) => {
-    const isBetter = outOf ? now > before : now < before;
-    const tone = now === before ? 'quiet' : isBetter ? 'good' : 'bad';
-    const unit = outOf ? `/${outOf}` : '';
-    return (
-      <At key={label} spot={[width / 2, FIRST_FIGURE + row * FIGURE_HEIGHT]}>
-        <Text color="var(--ink)">{label}</Text>
-        <At opacity={shown}>
-          <Text x={-offset} size={17} tone="quiet" isBold>
-            {before + unit}
-          </Text>
-          <At spot={[offset, 0]}>
-            {now !== before && <Box tone={tone} width={48} height={20} stroke="var(--solid)" />}
-            <Text size={17} tone={tone} isBold>
-              {now + unit}
-            </Text>
-          </At>
-        </At>
-      </At>
-    );
-  });
+/** The apps' colors, and the buttons that pick the resource and the day. */
+function Header({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
+  const { number, resource, resources } = day;
+  const days = day.figures.with.length;
+  const dayWidth = width === WIDE ? 88 : 48;
+  const dayX = width - MARGIN - 26 - dayWidth / 2;
+  const resourceX = dayX - dayWidth / 2 - 60;
+  const nextResource = resources[(resources.indexOf(resource) + 1) % resources.length] ?? resource;
+  const button = (x: number, size: number, text: string, label: string, view: string): ComponentChildren => (
+    <At spot={[x, HEADER]}>
+      <ViewButton view={view} label={label}>
+        <Box width={size} height={22} fill="var(--card)" />
+        <Text width={size} color="var(--ink)">
+          {text}
+        </Text>
+      </ViewButton>
+    </At>
+  );
+  let right = 10;
+  return (
+    <>
+      {day.apps.map((app, index) => {
+        const [name, left] = [fitted(nameOf(app), 80), right];
+        right += widthOf(name) + 22;
+        return (
+          right < resourceX - 22 && (
+            <At key={app} spot={[left + 5, HEADER]}>
+              <PodBlock app={index} width={10} height={10} />
+              <Text x={8} anchor="start">
+                {name}
+              </Text>
+            </At>
+          )
+        );
+      })}
+      {button(
+        resourceX,
+        62,
+        resourceWords(resource),
+        `Draw ${resourceWords(nextResource)}`,
+        viewOf(number, nextResource),
+      )}
+      {button(dayX - dayWidth / 2 - 12, 24, '‹', 'Previous day', viewOf(number - 1 || days, resource))}
+      <Text x={dayX} y={HEADER} color="var(--ink)" isBold>
+        {width === WIDE ? `Day ${number} of ${days}` : `Day ${number}`}
+      </Text>
+      {button(dayX + dayWidth / 2 + 12, 24, '›', 'Next day', viewOf((number % days) + 1, resource))}
+    </>
+  );
 }

@@ -1,95 +1,119 @@
-/** What the trace says about a busy day: where each Pod went, with the reader's plugin and without it. */
-import type { Node, Pod } from '#engine';
-import { ofKind, PODS, type Run } from '../../../../../../explain/questions/run.ts';
-import { cyclesOf } from '../../../../../../explain/questions/scheduling.ts';
-import { objectsOf } from '../../../../../../explain/questions/versions.ts';
-import { allocatableOf, podsBefore, requestOf } from '../cpu.ts';
-import { ruledOutByReader, type ScoreEffect, scoreEffectOf } from '../effect.ts';
+/** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
+import type { ComparedDay, Comparison, DayFigures } from '#engine';
+import { type Series, type Side, seriesOf } from '../../../../../../engine/comparison/figures.ts';
+import { ruleNameOf, sentenceOf } from '../../../../../../engine/comparison/summary.ts';
+import { nameOf } from '../../../../../../explain/questions/run.ts';
+import { counted } from '../../../../../base/words/count-words.ts';
+import { type Column, columnsOf, resourcesOf } from './columns.ts';
 
-/** The page only gets a program's last cluster, so each Pod there is annotated with its node in the first one. */
-const FIRST_NODE = 'without-your-plugin';
-
-export type Side = 'without' | 'with';
-
-export interface DayNode {
-  readonly name: string;
-  readonly zone: string;
-  readonly cpuMillis: number;
-  readonly price: string | undefined;
-  readonly disk: string | undefined;
+/** A Pod. In a large cluster, all the Pods of one color in a column. */
+export interface Block {
+  /** The Pod's key, if the block can be opened. */
+  readonly pod?: string;
+  readonly title: string;
+  /** An index into `apps`, or -1 for any other app. */
+  readonly app: number;
+  readonly amount: number;
+  readonly column: number | 'pending' | 'waiting';
 }
 
-export interface DayPod {
-  readonly key: string;
-  readonly app: string;
-  readonly cpuMillis: number;
-  /** Empty if the Pod is Pending. */
-  readonly node: Readonly<Record<Side, string>>;
-  readonly effect: ScoreEffect | undefined;
-  readonly ruledOut: readonly string[];
-  /** The scheduler's message, if a plugin failed. */
+export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
+  /** The day that's drawn, counted from 1. */
+  readonly number: number;
+  readonly resource: string;
+  readonly resources: readonly string[];
+  readonly columns: readonly Column[];
+  /** The apps that have a color of their own. */
+  readonly apps: readonly string[];
+  readonly arrivals: number;
+  /** In the order of their arrival. */
+  readonly blocks: Readonly<Record<Side, readonly Block[]>>;
+  /** For each day so far. */
+  readonly figures: Readonly<Record<Side, readonly DayFigures[]>>;
+  readonly series: readonly Series[];
+  readonly ruleName: string;
+  readonly sentence: string;
+  readonly hasMovedPods: boolean;
+  readonly hasPluginActed: boolean;
+  readonly repeats: boolean | undefined;
   readonly error: string | undefined;
 }
 
-export interface Day {
-  /** Sorted by zone. */
-  readonly nodes: readonly DayNode[];
-  /** In the order in which they arrived. */
-  readonly pods: readonly DayPod[];
-}
+export const APPS_MAX = 8;
+const BLOCKS_MAX = 150;
 
-const firstNodeOf = (pod: Pod): string | undefined => pod.metadata.annotations?.[FIRST_NODE];
+/** A scene's view is the day and the resource that the reader picked, such as `7 memory`. */
+export const viewOf = (number: number, resource: string): string => `${number} ${resource}`;
 
-export const isBusyDay = ({ events }: Run): boolean =>
-  ofKind(events, 'etcd.put').some(
-    ({ data }) => data.key.startsWith(PODS) && firstNodeOf(data.value as Pod) !== undefined,
-  );
+/** A comparison that failed shows the day on which it did. */
+export const dayNumberOf = ({ days }: Comparison, view = ''): number =>
+  days.at(-1)?.with.error ? days.length : Math.min(days.length, Number.parseInt(view, 10) || 1);
 
-export function readDay(run: Run): Day {
-  const stored = podsBefore(run, Number.POSITIVE_INFINITY);
-  const lastCycles = new Map(cyclesOf(run).map((cycle) => [cycle.pod, cycle]));
-  const nodes = objectsOf<Node>(run, 'Node').map((node): DayNode => {
-    const { name = '', labels = {} } = node.metadata;
-    const { price, disk, 'topology.kubernetes.io/zone': zone = '' } = labels;
-    return { name, zone, price, disk, cpuMillis: allocatableOf(node) };
-  });
-  const pods = [...new Set([...lastCycles.keys(), ...stored.keys()])].flatMap((key): DayPod | [] => {
-    const [pod, cycle] = [stored.get(key), lastCycles.get(key)];
-    const without = pod && firstNodeOf(pod);
-    if (!pod || without === undefined) return [];
-    return {
-      key,
-      app: pod.metadata.labels?.['app'] ?? '',
-      cpuMillis: requestOf(pod),
-      node: { without, with: pod.spec.nodeName ?? '' },
-      effect: cycle && scoreEffectOf(cycle),
-      ruledOut: cycle ? ruledOutByReader(cycle) : [],
-      error: cycle?.failed?.data.reason === 'SchedulerError' ? cycle.failed.data.message : undefined,
-    };
-  });
-  return { nodes: nodes.sort((a, b) => a.zone.localeCompare(b.zone, 'en')), pods };
-}
-
-export const appsOf = ({ pods }: Day): string[] => [...new Set(pods.map(({ app }) => app))];
-
-export interface Figures {
-  readonly emptyNodes: readonly string[];
-  readonly pending: readonly string[];
-  /** The apps that don't have Pods in two zones. */
-  readonly atRisk: readonly string[];
-}
-
-export function figuresOf(day: Day, side: Side): Figures {
-  const podsOn = (name: string): DayPod[] => day.pods.filter(({ node }) => node[side] === name);
-  const zonesOf = (app: string): Set<string> =>
-    new Set(
-      day.nodes.filter(({ name }) => podsOn(name).some((pod) => pod.app === app)).map(({ zone }) => zone),
-    );
+export function readDay(comparison: Comparison, view: string | undefined, canOpen: boolean): Day {
+  const { days, pods, nodes, digest, plannedDays, isConfigured, repeats } = comparison;
+  const number = dayNumberOf(comparison, view);
+  const day = days[number - 1] as ComparedDay;
+  const resources = resourcesOf(comparison);
+  const resource = resources.find((name) => view?.endsWith(` ${name}`)) ?? resources[0] ?? '';
+  const columns = columnsOf(comparison, resource);
+  const apps = largestApps(pods, resources[0] ?? '');
+  const arrived = [...pods.flatMap(({ isFixed }, index) => (isFixed ? index : [])), ...day.order];
+  const columnOf = new Map(columns.flatMap((column, at) => column.nodes.map((node) => [node, at])));
+  const blocksOf = (side: Side): Block[] => {
+    const blocks = arrived.flatMap((index): Block | [] => {
+      const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
+      if (!pod) return [];
+      const where = typeof place === 'number' ? nodes[place]?.metadata.name : withoutNode[place];
+      return {
+        ...(canOpen && side === 'with' && !pod.isFixed && { pod: pod.key }),
+        title: `${nameOf(pod.key)}: ${where}`,
+        app: apps.indexOf(pod.app),
+        amount: resource === 'pods' ? 1 : (pod.requests[resource] ?? 0),
+        column: typeof place === 'number' ? (columnOf.get(place) ?? 0) : place,
+      };
+    });
+    return blocks.length > BLOCKS_MAX ? merged(blocks, apps) : blocks;
+  };
   return {
-    emptyNodes: day.nodes.map(({ name }) => name).filter((name) => podsOn(name).length === 0),
-    pending: podsOn('').map(({ key }) => key),
-    atRisk: appsOf(day).filter((app) => zonesOf(app).size < 2),
+    ...{ number, resource, resources, columns, apps, digest, plannedDays, isConfigured, repeats },
+    arrivals: day.order.length,
+    blocks: { without: blocksOf('without'), with: blocksOf('with') },
+    figures: {
+      without: days.map((each) => each.without.figures),
+      with: days.map((each) => each.with.figures),
+    },
+    series: seriesOf(comparison),
+    ruleName: ruleNameOf(comparison),
+    sentence: sentenceOf(comparison),
+    hasMovedPods: days.some((each) =>
+      each.with.places.some((place, at) => place !== each.without.places[at]),
+    ),
+    hasPluginActed: days.some((each) => each.with.hasPluginActed),
+    error: day.with.error,
   };
 }
 
-export const movedPods = ({ pods }: Day): DayPod[] => pods.filter(({ node }) => node.with !== node.without);
+export const withoutNode = { pending: 'Pending', waiting: 'Held back' } as const;
+
+function largestApps(pods: Comparison['pods'], resource: string): string[] {
+  const sizes = new Map<string, number>();
+  for (const { app, requests, isFixed } of pods)
+    if (!isFixed) sizes.set(app, (sizes.get(app) ?? 0) + (requests[resource] ?? 0));
+  return [...sizes]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, APPS_MAX)
+    .map(([app]) => app);
+}
+
+function merged(blocks: readonly Block[], apps: readonly string[]): Block[] {
+  const groups = new Map<string, { block: Block; count: number }>();
+  for (const { app, column, amount } of blocks) {
+    const { block, count = 0 } = groups.get(`${app} ${column}`) ?? {};
+    const title = `${apps[app] ?? 'Other apps'}: ${counted(count + 1, 'Pod')}`;
+    groups.set(`${app} ${column}`, {
+      block: { app, column, title, amount: amount + (block?.amount ?? 0) },
+      count: count + 1,
+    });
+  }
+  return [...groups.values()].map(({ block }) => block).sort((a, b) => a.app - b.app);
+}

@@ -1,9 +1,26 @@
 /** Adds the busy day to a close-up of one Pod's scheduling. That close-up then draws the Pod that the reader opens. */
+import type { Comparison } from '#engine';
+import { callsOf } from '../../../../../../explain/questions/calls.ts';
+import { comparisonOf } from '../../../../../../explain/questions/comparison.ts';
 import { podsOf } from '../../../../../../explain/questions/requests.ts';
+import type { Run } from '../../../../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp } from '../../../close-up.ts';
+import { attemptsOf, runOfDay } from './attempts.ts';
 import { DayDrawing } from './drawing.tsx';
-import { type Day, isBusyDay, readDay } from './facts.ts';
+import { type Day, dayNumberOf, readDay } from './facts.ts';
+import { olderDayOf } from './older-day.ts';
 import { dayStops, type ExtensionPoint } from './words.tsx';
+
+const daysOf = (run: Run): Comparison | undefined => comparisonOf(run) ?? olderDayOf(run);
+
+/** The run that has the scheduler's attempts on the day in view. */
+function inView(run: Run, view: string | undefined): Run {
+  const comparison = comparisonOf(run);
+  return comparison ? runOfDay(comparison, attemptsOf(run, dayNumberOf(comparison, view))) : run;
+}
+
+const canOpenPods = (run: Run, days: Comparison, view: string | undefined): boolean =>
+  !comparisonOf(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
 
 /** @param noPod the facts while no Pod is open */
 export function withBusyDay<Facts extends { readonly pod: string; readonly day?: Day }>(
@@ -13,12 +30,23 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
 ): CloseUp<Facts> {
   return {
     ...onePod,
-    subjects: (run) => (isBusyDay(run) ? [BUSY_DAY, ...podsOf(run)] : podsOf(run)),
-    read(run, subject, isEdited) {
-      const facts = subject === BUSY_DAY ? noPod : onePod.read(run, subject, isEdited);
-      return facts && isBusyDay(run) ? { ...facts, day: readDay(run) } : facts;
+    subjects(run, view) {
+      const days = daysOf(run);
+      if (!days) return podsOf(run);
+      const pods = canOpenPods(run, days, view) ? days.pods.filter(({ isFixed }) => !isFixed) : [];
+      return [BUSY_DAY, ...pods.map(({ key }) => key)];
     },
-    stops: (facts) => (facts.day && !facts.pod ? dayStops(facts.day, point) : onePod.stops(facts)),
+    calls: (run, view) => callsOf(inView(run, view)),
+    read(run, subject, isEdited, view) {
+      const days = daysOf(run);
+      if (!days) return onePod.read(run, subject, isEdited);
+      const opened = subject === BUSY_DAY ? undefined : onePod.read(inView(run, view), subject, isEdited);
+      return { ...(opened ?? noPod), day: readDay(days, view, canOpenPods(run, days, view)) };
+    },
+    stops(facts) {
+      const stops = facts.day && !facts.pod ? dayStops(facts.day, point) : onePod.stops(facts);
+      return facts.day ? stops.map((stop) => ({ ...stop, fillsIn: true })) : stops;
+    },
     Drawing({ facts, ...props }) {
       if (facts.day && !facts.pod) return <DayDrawing {...props} facts={facts.day} />;
       return <onePod.Drawing {...props} facts={facts} />;

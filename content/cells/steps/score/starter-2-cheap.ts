@@ -1,8 +1,7 @@
 // Starter: Prefer cheap nodes
+// Sets: {"busyDay":true}
 import type { NodeInfo, ReadonlyPod } from '#engine';
 
-export const busyDay = true;
-export const yourWeight = 3;
 export function score(pod: ReadonlyPod, node: NodeInfo) {
   const price = Number(node.labels['price'] ?? 10);
   return Math.max(0, Math.round(100 - 10 * price));

@@ -1,0 +1,110 @@
+/** A busy day's figures. On each side, a row has a dot for each day, and the mean. A higher dot is a larger number. */
+import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
+import { meanOf, type Series, type Side, shortNumber } from '../../../../../../engine/comparison/figures.ts';
+import { rounded } from '../../../../shapes/projection.ts';
+import type { Tone } from '../../../../shapes/tone.ts';
+import { VIEW, WIDE } from '../../../close-up.ts';
+import { PickContext } from '../../../kit/openable.tsx';
+import { At } from '../../../kit/place.tsx';
+import { Text } from '../../../kit/text.tsx';
+import { Box } from '../../../kit/things.tsx';
+import { type Day, viewOf } from './facts.ts';
+
+export const ROW_HEIGHT = 22;
+const ROWS_MAX = 6;
+const MARGIN = 7;
+const SWING = 11;
+const SIDES = ['without', 'with'] as const;
+
+export const rowsOf = ({ series }: Day): readonly Series[] => series.slice(0, ROWS_MAX);
+
+const verdicts: Readonly<Record<Series['verdict'], readonly [Tone, string]>> = {
+  better: ['good', 'Better, by more than chance explains'],
+  worse: ['bad', 'Worse, by more than chance explains'],
+  same: ['quiet', 'The same on every day'],
+  'could be chance': ['quiet', 'Chance could explain this difference'],
+  'fewer Pods': ['quiet', 'Lower, but fewer Pods got a node'],
+};
+
+export function FigureRows({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
+  const pick = useContext(PickContext);
+  const rows = rowsOf(day);
+  const [label, mean] = width === WIDE ? [132, 46] : [116, 34];
+  const strip = (width - label) / 2 - mean - MARGIN;
+  const pitch = (strip - 4) / day.plannedDays;
+  const leftOf = (side: Side): number => (side === 'with' ? width - MARGIN - strip : MARGIN);
+  const xOf = (side: Side, index: number): number => leftOf(side) + 2 + pitch * (index + 0.5);
+  const sideOf = (row: Series, side: Side): ComponentChildren => {
+    const [least, most] = [Math.min(...row.with, ...row.without), Math.max(...row.with, ...row.without)];
+    const yOf = (value: number): number =>
+      most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;
+    const [tone, words] =
+      side === 'with' ? verdicts[row.verdict] : (['quiet', 'The mean of all days'] as const);
+    const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
+    return (
+      <g key={side} data-tone={tone} data-days={dots.length}>
+        <At spot={[leftOf(side) + strip / 2, 0]}>
+          <Box width={strip} height={ROW_HEIGHT - 3} radius={4} fill="var(--card)" />
+        </At>
+        <path
+          d={dots.join('')}
+          stroke="var(--accent)"
+          stroke-width={rounded(Math.min(3.8, 0.9 * pitch))}
+          stroke-linecap="round"
+        />
+        <At spot={[width / 2 + ((side === 'with' ? 1 : -1) * (label + mean)) / 2, 0]}>
+          <title>{words}</title>
+          {tone !== 'quiet' && (
+            <Box
+              width={mean - 4}
+              height={ROW_HEIGHT - 4}
+              radius={6}
+              stroke="var(--solid)"
+              isDashed={tone === 'bad'}
+            />
+          )}
+          <Text tone={tone} width={mean} isBold>
+            {shortNumber(meanOf(row[side]))}
+          </Text>
+        </At>
+      </g>
+    );
+  };
+  return (
+    <>
+      {rows.map((row, at) => (
+        <At key={at} spot={[0, (at + 0.5) * ROW_HEIGHT]}>
+          <Text x={width / 2} width={label + 4} color="var(--ink)">
+            {row.name}
+          </Text>
+          {SIDES.map((side) => sideOf(row, side))}
+        </At>
+      ))}
+      {day.plannedDays > 1 &&
+        SIDES.map((side) =>
+          day.figures[side].map((_, index) => (
+            // biome-ignore lint/a11y/noStaticElementInteractions: The arrows at the top do the same for a keyboard.
+            <rect
+              key={`${side} ${index}`}
+              data-day={index + 1}
+              x={rounded(xOf(side, index) - pitch / 2)}
+              width={rounded(pitch)}
+              height={rows.length * ROW_HEIGHT}
+              rx={2}
+              fill="var(--ink)"
+              fill-opacity={index + 1 === day.number ? 0.2 : 0}
+              onClick={() => pick?.(VIEW + viewOf(index + 1, day.resource))}
+            >
+              <title>
+                {[
+                  `Day ${index + 1}`,
+                  ...rows.map((row) => `${row.name}: ${shortNumber(row[side][index] ?? 0)}`),
+                ].join('\n')}
+              </title>
+            </rect>
+          )),
+        )}
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+/** A busy day's goal has to be met on most of the book's 30 days, so luck can't meet it. */
+import type { DayFigures } from '#engine';
+import { counted } from '../../../../../base/words/count-words.ts';
+import type { Goal } from '../../../close-up.ts';
+import type { Day } from './facts.ts';
+
+/** The digest of a comparison with the book's cluster.yaml and seed. If you change that file, a test prints the new one. */
+export const BOOK_DIGEST = 'f26403dd';
+const DAYS = 30;
+const NEEDED = 27;
+
+const isBooks = (day: Day): boolean => day.digest === BOOK_DIGEST && day.plannedDays === DAYS;
+
+export function dayGoal(
+  task: string,
+  isGood: (figures: DayFigures) => boolean,
+): Goal<{ readonly day?: Day }> {
+  const goodDays = (figures: readonly DayFigures[] = []): number => figures.filter(isGood).length;
+  return {
+    text: `On ${NEEDED} of ${DAYS} busy days, ${task}.`,
+    isMet: ({ day }) => day?.repeats === true && isBooks(day) && goodDays(day.figures.with) >= NEEDED,
+    finding: ({ day }) =>
+      `Your rule does it on ${goodDays(day?.figures.with)} of ${DAYS} days, and the default scheduler on ${goodDays(day?.figures.without)}.`,
+    hint({ day }) {
+      if (day?.repeats === undefined) return undefined;
+      if (!isBooks(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
+      if (!day.repeats) return 'Random numbers don’t count, and state belongs inside create().';
+      if (!day.hasMovedPods) return undefined;
+      const missed = day.figures.with.findIndex((figures) => !isGood(figures));
+      const figures = day.figures.with[missed];
+      return (
+        figures &&
+        `${counted(goodDays(day.figures.with), 'day')} so far. On day ${missed + 1}, ${flawOf(figures)}.`
+      );
+    },
+  };
+}
+
+function flawOf({ pending, waiting, appsAtRisk, emptyNodes }: DayFigures): string {
+  if (pending > 0) return `there’s no node for ${counted(pending, 'Pod')}`;
+  if (waiting > 0) return 'a Pod is still held back';
+  if (appsAtRisk > 0) return 'an app runs in only one zone';
+  return emptyNodes === 0 ? 'no node stays empty' : 'only one node stays empty';
+}

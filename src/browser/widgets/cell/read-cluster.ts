@@ -1,0 +1,46 @@
+/** Reads an export of the reader's cluster into one of a card's files, and switches to the busy day. */
+import { InputError } from '../../../engine/export/shape.ts';
+import { clusterYamlOf } from '../../../explain/why/read/cluster-yaml.ts';
+import { withFile } from '../../../runtime/card-text.ts';
+import { counted } from '../../base/words/count-words.ts';
+import { withSettings } from '../../pictures/close-ups/settings.ts';
+import type { Cell } from './cell.ts';
+
+const MEGABYTES_MAX = 100;
+/** The page can answer keys and clicks between two chunks. */
+const CHUNK_BYTES = 500_000;
+
+export async function readCluster(cell: Cell, name: string, file: Blob): Promise<void> {
+  const reading = new AbortController();
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    for (let at = 0; at < file.size; at += CHUNK_BYTES) {
+      const words = `Reading your cluster… ${Math.round((100 * at) / file.size)}%`;
+      cell.notices.show('cluster', {
+        tone: 'plain',
+        words,
+        actions: [{ label: 'Stop', press: () => reading.abort() }],
+      });
+      yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
+      reading.signal.throwIfAborted();
+    }
+  }
+  try {
+    if (file.size > MEGABYTES_MAX * 1e6) throw new InputError(`It’s larger than ${MEGABYTES_MAX} MB.`);
+    const { yaml, nodes, pods } = await clusterYamlOf(chunks());
+    await cell.keep();
+    const text = withSettings(withFile(cell.text.peek(), name, yaml), { busyDay: true }, cell.places.peek());
+    // The function is what the reader edits next, and thousands of lines would take a while to show.
+    cell.pickedTab.value = undefined;
+    await cell.write(text, 'solution');
+    cell.notices.show('cluster', {
+      tone: 'plain',
+      words: `${name} now has your ${counted(nodes, 'node')} and ${counted(pods, 'Pod')}: their names, labels, requests and scheduling rules. Volumes and images are left out, so they don’t affect these days.`,
+    });
+  } catch (error) {
+    if (reading.signal.aborted) return;
+    cell.notices.show('cluster', {
+      tone: 'warning',
+      words: `Couldn’t read your cluster. ${(error as Error).message.replaceAll('`', '')}`,
+    });
+  }
+}
