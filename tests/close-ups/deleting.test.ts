@@ -3,6 +3,7 @@ import type { Facts } from '../../src/browser/pictures/close-ups/steps/deleting/
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/deleting.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/deleting.tsx';
 import { draw, play, runText } from './play.ts';
+import { code } from './solutions.ts';
 
 const saves = 'sleep 10; exit 0';
 
@@ -73,4 +74,9 @@ await cluster.kubectl('delete pod app --wait=false');
 await cluster.sleep('15s');
 await cluster.kubectl('delete pod app --force');`);
   expect(draw(closeUp, run).facts).toMatchObject({ isConfirmed: false, goneAt: expect.any(Number) });
+});
+
+test('deleting a Pod that doesn’t exist shows kubectl’s error', async () => {
+  const { scene } = await play(closeUp, code({}, ['delete -f pod.yaml', 'delete pod shop']));
+  expect(scene.stopped).toContain('pods "shop" not found');
 });

@@ -9,14 +9,12 @@ import { writesOf } from '../../../explain/questions/versions.ts';
 export function whereItStopped(run: Run, subject: string): string {
   const pods = podsOf(run);
   const pod = pods.includes(subject) ? subject : pods.length === 1 ? pods[0] : undefined;
-  if (pod === undefined) {
-    const failed = ofKind(run.events, 'command.finished').findLast(({ data }) => data.exitCode !== 0);
-    return failed
-      ? `kubectl failed: ${failed.data.stderr.trim()}`
-      : pods.length > 0
-        ? 'This run has nothing that this picture can draw.'
-        : 'No Pod was sent to the API server.';
-  }
+  const failed = ofKind(run.events, 'command.finished').findLast(({ data }) => data.exitCode !== 0);
+  if (failed && (pod === undefined || subject === '')) return `kubectl failed: ${failed.data.stderr.trim()}`;
+  if (pod === undefined)
+    return pods.length > 0
+      ? 'This run has nothing that this picture can draw.'
+      : 'No Pod was sent to the API server.';
   const name = nameOf(pod);
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   if (!stored) {

@@ -12,7 +12,7 @@ const selectors = ['', 'spec.nodeName=', 'spec.nodeName=node-2', 'status.phase=P
 );
 
 const reconnections: readonly Option[] = [
-  ['no', 'nothing'],
+  ['no', 'quit'],
   ['restart', 'restart'],
   ['resume', 'resume'],
 ];
