@@ -8,6 +8,9 @@ claims:
   service-account:
     - { source: plugin/pkg/admission/serviceaccount/admission.go, function: Plugin.Admit }
     - { cell: gate/admission-chain.ts, holds: ServiceAccount }
+  token-volume:
+    - { source: plugin/pkg/admission/serviceaccount/admission.go, function: Plugin.mountServiceAccountToken }
+    - { cell: steps/mutating-admission.ts, holds: nginx mounts /var/run/secrets/kubernetes.io/serviceaccount }
   the-other-two:
     - { recording: story/nginx.json, at: e0005, holds: ['serviceAccountName: default', 'priority: 0', 'preemptionPolicy: PreemptLowerPriority', 'tolerationSeconds: 300', kube-root-ca.crt] }
     - { ledger: m04 }
@@ -48,14 +51,15 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go, function: Webhook.ShouldCallHook }
   opt-out:
     - { ledger: c05 }
+    - { cell: steps/mutating-admission.ts, whatIf: Turn down the token, holds: nginx mounts nothing }
 waived:
   said again:
     - kubectl run doesn't mention any of
-    - With it, a program
     - You only see them
   direction:
     - The one-pod command runs your webhook
     - Replace MY_IP with
     - webhook.yaml tells the API server
     - When you're done
-    - Look inside your nginx container, and
+    - The namespaces kube-system and
+    - And your webhook can't look up

@@ -1,6 +1,8 @@
 claims:
-  two-pods:
-    - { cell: steps/validating-admission.ts, holds: [pod/nginx created, pod/risky created] }
+  pods-come-later:
+    - { source: pkg/controller/controller_utils.go, function: RealPodControl.createPods }
+  nginx-passes:
+    - { cell: steps/validating-admission.ts, holds: [no-privileged created, pod/nginx created] }
   kubelet-adds-the-tag:
     - { recording: story/nginx.json, holds: ['nginx:latest'] }
     - { cell: prologue/headline.ts, holds: nginx }
@@ -11,11 +13,11 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
   levels:
     - { recording: api/pod-security.json, holds: [enforce, restricted, baseline] }
-    - { cell: steps/validating-admission.ts, holds: pod/risky created }
+    - { cell: steps/validating-admission.ts, holds: pod/nginx created }
   rule-and-binding:
     - { recording: api/policies.json, holds: [Deny, Warn] }
   slips-past:
-    - { cell: steps/validating-admission.ts, holds: pod/risky created }
+    - { cell: steps/validating-admission.ts, whatIf: Send the risky Pod, holds: pod/risky created }
   debug-list:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, function: Matcher.Matches }
   naive-policy:
@@ -44,10 +46,9 @@ claims:
 waived:
   said again:
     - This command checks all namespaces against
-    - Your cluster has a policy
-    - Then you find a privileged container
     - Before you label namespaces that are
   direction:
+    - The namespace kube-system is exempt
     - Run kubectl apply -f policy.yaml
     - Run kubectl delete -f policy.yaml
     - The one-pod command runs the webhook

@@ -146,3 +146,28 @@ test("--image prints manifests with all of the program's files, and a certificat
     stderr: '',
   });
 });
+
+describe('a hook that looks into the simulated cluster', () => {
+  const program = `import { Cluster } from '#engine';
+    const review = async () => {
+      try { await cluster.kubectl('get ingress'); } catch {}
+      return { allowed: true };
+    };
+    const rules = [{ operations: ['CREATE'], resources: ['pods'] }];
+    const cluster = new Cluster({ admission: { mutating: [{ name: 'add-team.example.com', rules, review }] } });`;
+
+  test('is refused at the start, if the program calls it', async () => {
+    const files = { 'hook.ts': `${program} await cluster.kubectl('run nginx --image nginx');` };
+    const { stdout, stderr } = await onePod('webhook hook.ts --image example.com/one-pod', files);
+    expect([stdout, stderr]).toEqual(['', expect.stringContaining("calls cluster.kubectl('get ingress')")]);
+  });
+
+  test('fails the review otherwise, even if it catches the error', async () => {
+    const webhook = await startService('webhook hook.ts', { 'hook.ts': program });
+    const [{ path, request }] = exchanges;
+    const answer = await webhook.post(path, request).finally(() => webhook.stop());
+    expect(answer).toMatchObject({
+      response: { allowed: false, status: { message: expect.stringContaining('simulated cluster') } },
+    });
+  });
+});

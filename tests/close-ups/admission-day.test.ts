@@ -1,49 +1,216 @@
-/** Readers' own webhooks and policies in steps 7 and 9. */
-import { expect, test } from 'vitest';
+/** Readers' own webhooks, policies and objects in the table of steps 7 and 9. */
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
+import { type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { digestOf } from '../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
+import { byTitle } from '../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { day as hookDay } from '../../src/browser/pictures/close-ups/steps/mutating-admission/limits-goal.ts';
 import { closeUp as mutating } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { day, twoPods } from '../../src/browser/pictures/close-ups/steps/validating-admission/goals.ts';
 import { closeUp as validating } from '../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { startersOf } from '../../src/build/book/starters.ts';
-import { draw, play, programOf, runText } from './play.ts';
-import { code } from './solutions.ts';
+import { policyFileOf } from '../../src/explain/admission/policy-file.ts';
+import { admissionsOf } from '../../src/explain/questions/admission.ts';
+import { withFile } from '../../src/runtime/card-text.ts';
+import { draw, programOf, runText } from './play.ts';
 
-const hook = (body: string, busyDay = true) => code({ busyDay }, [/metadata.labels = .*/, body]);
-const sidecar = "spec.containers.push({ name: 'log', image: 'busybox' });";
+async function busyDay(closeUp: CloseUp, edit = (text: string) => text, settings: Settings = {}) {
+  const program = edit(withSettings(programOf(closeUp), { busyDay: true, ...settings }, closeUp.settings));
+  const run = await runText(program);
+  const open = (subject: string): string => draw(closeUp, run, { subject }).text;
+  return { ...draw(closeUp, run, { program, goal: 1 }), run, open };
+}
 
-test.each([
-  [sidecar, 'added the container log.', 'log to all 8 Pods, twice. The API server then rejected 8.'],
-  ["spec.containers[0].image = 'redis';", 'set image to redis.', 'set the field image in all 8 Pods.'],
-  ["metadata.labels.a = 'b';", 'added the label a=b.', 'changed 7 Pods and failed on the Pod no-labels.'],
-  ["spec.hostname = '_';", 'The Pod is invalid.', 'The API server then rejected 8.'],
-  ['', 'returned no changes.', 'returned no changes.'],
-])('the last caption says what “%s” did', async (body, onePod, day) => {
-  expect((await play(mutating, hook(body, false))).caption).toContain(onePod);
-  expect((await play(mutating, hook(body))).caption).toContain(day);
+const hook = (body: string, settings?: Settings) =>
+  busyDay(mutating, (text) => text.replace(/metadata.labels = .*/, body), settings);
+const answering = (response: string) =>
+  busyDay(mutating, (text) => text.replace('{ allowed: true, patch }', response));
+const pasted = (policy: string, objects = service()) =>
+  busyDay(validating, (text) => withFile(withFile(text, 'policy.yaml', policy), 'objects.yaml', objects));
+
+const service = (port = 80, metadata = ''): string =>
+  `apiVersion: v1\nkind: Service\nmetadata: { name: web, ${metadata} }\nspec: { ports: [{ port: ${port} }] }\n---\n`;
+const policy = (expression: string, more = ''): string => `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: p }
+spec:
+  matchConstraints:
+    resourceRules: [{ apiGroups: [''], apiVersions: [v1], operations: ['*'], resources: [services] }]
+  validations:
+  - message: No.
+    expression: >
+      ${expression}
+  ${more}
+---\n`;
+const binding = (spec: string): string =>
+  `apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingAdmissionPolicyBinding\nmetadata: { name: b }\nspec: { policyName: p, ${spec} }`;
+
+test('a Deployment’s row has its rejected Pods, and opens on the field that decided', async () => {
+  const { text, open } = await busyDay(validating);
+  expect(text).toContain(
+    'Deployment agent not matched by no-privileged accepted Its Pods denied by no-privileged',
+  );
+  expect(text).toContain('Deployment shop (update) not matched by no-privileged accepted Its Pods allowed');
+  expect(open('Deployment agent')).toMatch(
+    /don't cover this CREATE of deployments.*was false.*privileged: true read/,
+  );
 });
 
-test.each(startersOf(mutating.program))('the starter “$title” is safe to call twice', async (starter) => {
-  const { caption } = await play(mutating, (text) => withStarter(text, text, starter));
-  expect(caption).toMatch(/\d Pods\. Call 2 changed nothing\.$/);
+test('the goals know the book’s objects', async () => {
+  const digests: string[] = [];
+  for (const [closeUp, { titles }] of [
+    [mutating, hookDay],
+    [validating, day],
+    [validating, twoPods],
+  ] as const) {
+    const { run } = await busyDay(closeUp, undefined, { sendsRisky: true });
+    digests.push(digestOf(byTitle(admissionsOf(run)), titles));
+  }
+  expect(digests).toEqual([hookDay.digest, day.digest, twoPods.digest]);
 });
 
-test('a row opens its own request', async () => {
-  const run = await runText(hook(sidecar)(programOf(mutating)));
-  expect(draw(mutating, run, { subject: 'default/digest' }).text).toMatch(/Pod digest.*Duplicate.*log twice/);
+describe('a pasted policy', { tags: ['slow'] }, () => {
+  test.each([
+    ['allowed by p accepted', policy(String.raw`'a1'.matches(r'a\d')`)],
+    ['denied by p: No. rejected', policy('false')],
+    [
+      'denied by p: No. rejected',
+      `\ufeff---\n${policy('false').replace('/v1', '/v1beta1')}`.replaceAll('\n', '\r\n'),
+    ],
+    ['warned by p: No. accepted', policy('false') + binding('validationActions: [Warn]')],
+    ['audited by p: No. accepted', policy('false') + binding('validationActions: [Audit]')],
+    ['failed in p: no such key: x rejected', policy('object.spec.x == 1')],
+    ['failed (ignored) in p: no such key: x accepted', policy('object.spec.x == 1', 'failurePolicy: Ignore')],
+    ['not matched by p accepted', policy('false', "matchConditions: [{ name: a, expression: 'false' }]")],
+    [
+      'denied by p',
+      policy('false') + binding('matchResources: { namespaceSelector: { matchLabels: { a: b } } }'),
+    ],
+  ])('gives “%s”, and no hint (%#)', async (words, yaml) => {
+    expect(await pasted(yaml)).toMatchObject({
+      text: expect.stringContaining(`Service web ${words}`),
+      hint: undefined,
+    });
+  });
+
+  test('sees the old object of an update, in an assumed namespace', async () => {
+    const rule = policy('oldObject == null || oldObject.spec.ports[0].port == object.spec.ports[0].port');
+    const { text, open } = await pasted(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
+    expect(text).toMatch(/no binding.*no namespace a.*web allowed.*\(update\) denied/);
+    expect(open('Service a/web (update)')).toMatch(/oldObject.spec.ports.0.port: 80.* port: 81 read/);
+  });
+
+  test('can mutate', async () => {
+    const mutation = `reinvocationPolicy: Never
+  mutations:
+  - patchType: ApplyConfiguration
+    applyConfiguration: { expression: "Object{metadata: Object.metadata{labels: {'a': 'b'}}}" }`;
+    const { open } = await pasted(
+      policy('')
+        .replace('Validating', 'Mutating')
+        .replace(/validations.*/s, mutation),
+    );
+    expect(open('Service web')).toMatch(/changed by p: added the label a=b.* a: b added/);
+  });
+
+  test.each(['v1, kind: ConfigMap', 'example.com/v1, kind: Limit'])(
+    'has its params (%s), also in the download',
+    async (kind) => {
+      const rule = policy(
+        'object.spec.ports[0].port > int(params.data.least)',
+        `paramKind: { apiVersion: ${kind} }`,
+      );
+      const { text, run } = await pasted(
+        `${rule}{ apiVersion: ${kind}, metadata: { name: c }, data: { least: '99' } }`,
+      );
+      expect(text).toContain('Service web denied');
+      const file = policyFileOf(run);
+      if (kind.includes('Limit'))
+        return expect(file?.warning).toContain('CustomResourceDefinition limits.example.com');
+      const { stderr } = await new Cluster().kubectl('create -f -', {
+        stdin: `${file?.text}---\n${service()}`,
+      });
+      expect(stderr).toContain('denied request: No.');
+    },
+  );
+
+  test('gets a warning on the line of a misspelled field', async () => {
+    const { text } = await pasted(policy('true &&\n      !object.spec.?tpye.hasValue()'));
+    expect(text).toContain("policy.yaml, line 11: Type check: undefined field 'tpye'");
+  });
+
+  test.each([
+    [/compile/, 11, policy("true &&\n      object.kind === 'a'")],
+    [/unknown field/, 11, policy('true', 'failurePolice: Fail')],
+    [/Kyverno/, 13, `${policy('true')}apiVersion: kyverno.io/v1\nkind: ClusterPolicy`],
+    [/Gatekeeper/, 1, 'apiVersion: templates.gatekeeper.sh/v1\nkind: ConstraintTemplate'],
+    [/read this YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
+    [/has no ValidatingAdmissionPolicy/, 1, '# Empty'],
+    [/more than 500 objects/, 1, service().repeat(501)],
+  ])('is refused with %s on line %i', async (words, line, yaml) => {
+    const { error } = (await pasted(yaml)).run;
+    expect(error).toMatchObject({ file: 'policy.yaml', line, message: expect.stringMatching(words) });
+  });
+
+  test.each(startersOf(validating.program))(
+    'the starter “$title” denies some, without a warning',
+    async (starter) => {
+      const { caption, text } = await busyDay(validating, (card) =>
+        withStarter(card, card, starter, validating.settings),
+      );
+      expect(caption).toMatch(/^\d denied/);
+      expect(text).not.toMatch(/failed|Type check/);
+    },
+  );
 });
 
-test.each(["'Always'", 'undefined'])(
-  'an init container with restartPolicy %s as a sidecar',
-  async (policy) => {
-    const body = `if (![...spec.containers, ...(spec.initContainers ??= [])].some((c) => c.name === 'log'))
-    spec.initContainers.push({ name: 'log', image: 'busybox', restartPolicy: ${policy} });`;
-    expect((await play(mutating, hook(body), 1)).isGoalMet).toBe(policy !== 'undefined');
-  },
-);
+describe('a webhook', { tags: ['slow'] }, () => {
+  const adding = (path: string): string =>
+    `{ allowed: true, patch: [{ op: 'add', path: '${path}', value: 'x' }] }`;
+  test.each([
+    [
+      adding('/metadata/annotations/a'),
+      /no \/metadata\/annotations, and add doesn’t create a missing parent/,
+    ],
+    [adding('/metadata/labels/a.io/b'), /written as ~1: \/metadata\/labels\/a.io~1b\./],
+    [adding('/spec/containers/0/args/-'), /with the value \[\]/],
+    [adding('/metadata/labels/app'), /exempt.*app: cni removed ?app: x added/],
+    ['{ allowed: false }', /gave no reason.*lock out/],
+    ["{ allowed: true, warnings: ['Hm.'] }", /warned by yours.example.com: Hm\./],
+  ])('that answers %s is explained', async (response, words) => {
+    expect((await answering(response)).open('Pod kube-system/cni')).toMatch(words);
+  });
 
-test.each([
-  [false, /rejects risky and nginx, so neither is stored/],
-  [true, /Error: no such key: labels.*rejected 6 Pods and failed on the Pod no-labels/],
-])('a policy that wants a team (busy day: %s)', async (busyDay, text) => {
-  const rule = code({ busyDay }, [/!c\..*/, "'team' in object.metadata.labels"]);
-  expect((await play(validating, rule)).text).toMatch(text);
+  test('that adds its sidecar twice is explained', async () => {
+    const { open } = await hook("spec.containers.push({ name: 'log', image: 'busybox' });", {
+      reinvokes: true,
+    });
+    expect(open('Pod plain')).toMatch(/Duplicate.*container log, twice.*both times/);
+  });
+
+  test('that uses the cluster gets a warning, and no hint', async () => {
+    expect(await hook("cluster.pod('a');")).toMatchObject({
+      text: expect.stringContaining('only works in the book'),
+      hint: undefined,
+    });
+  });
+
+  test.each([
+    ['spec.containers', /container setup/],
+    ['[...spec.containers, ...(spec.initContainers ?? [])]', /digest had its own/],
+  ])('that overwrites the limits of %s misses the goal', async (list, hint) => {
+    const drawn = await hook(`for (const c of ${list}) c.resources = { limits: { memory: '128Mi' } };`);
+    expect(drawn).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(hint) });
+  });
+
+  test.each(startersOf(mutating.program))(
+    'from the starter “$title” is safe to call twice',
+    async (starter) => {
+      const { text } = await busyDay(mutating, (card) => withStarter(card, card, starter, mutating.settings));
+      expect(text).toContain('changed by');
+      expect(text).not.toMatch(/twice|again|rejected/);
+    },
+  );
 });

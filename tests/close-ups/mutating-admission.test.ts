@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import type { Facts } from '../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
-import { closeUp } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp as withTable } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
 import { draw, play, runWith } from './play.ts';
 import { code } from './solutions.ts';
+
+/** These runs are all drawn as one Pod. */
+const closeUp = withTable as CloseUp as CloseUp<Facts>;
 
 const stationsOf = ({ mutators }: Facts): string[] =>
   mutators.map(({ name, outcome, written }) => `${name} ${outcome} ${written}`);

@@ -119,7 +119,7 @@ test.each([
   ["metadata.lab.team = 'a';", stillShown],
 ])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
   const { state, edit } = await stepWith(admission as CloseUp);
-  const day = withSettings(state.original, { busyDay: true });
+  const day = withSettings(state.original, { busyDay: true }, admission.settings);
   await edit(day.replace(/metadata.labels = .*/, line), { isTentative: true });
   expect(state.label.value?.words).toBe(label);
 });

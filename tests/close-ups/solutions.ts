@@ -46,13 +46,17 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
     { disabled: ['ServiceAccount'] },
     code({ busyDay: true }, [
       /metadata.labels = .*/,
-      "if (!spec.containers.some(({ name }) => name === 'log')) spec.containers.push({ name: 'log', image: 'busybox' });",
+      `for (const c of [...(spec.initContainers ?? []), ...spec.containers]) {
+      c.resources ??= {};
+      c.resources.limits ??= {};
+      c.resources.limits.memory ??= '128Mi';
+    }`,
     ]),
   ],
   'defaulting-and-validation': [{ cpuRequest: '500m' }, { memoryLimit: '1Gi' }],
   'validating-admission': [
-    { lists: ['containers', 'initContainers'] },
-    code({ busyDay: true, lists: ['containers', 'initContainers'] }, [
+    { sendsRisky: true, readsInit: true },
+    code({ busyDay: true, readsInit: true }, [
       'object.spec',
       "request.namespace == 'kube-system' || object.spec",
     ]),

@@ -1,51 +1,48 @@
 import { expect, test } from 'vitest';
+import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import {
   type Facts,
   isClosed,
 } from '../../src/browser/pictures/close-ups/steps/validating-admission/facts.ts';
-import { closeUp } from '../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { closeUp as withTable } from '../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/validating-admission.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
+/** These runs are all drawn as one Pod. */
+const closeUp = withTable as CloseUp as CloseUp<Facts>;
+
 const gatesOf = ({ gates }: Facts): string[] => gates.map(({ name, outcome }) => `${name} ${outcome}`);
 
+test('nginx passes, and the picture shows the field that the policy read', async () => {
+  const { caption, at } = await play(closeUp);
+  expect(caption).toBe('Every check passes, so nginx is stored.');
+  expect(at('Policy').text).toContain('containers no securityContext');
+});
+
 test('the policy only reads the main containers, so a privileged init container gets in', async () => {
-  const { facts, caption, at } = await play(closeUp);
-  expect(facts.gates).toEqual([
-    { name: 'PodSecurity', kind: 'plugin', outcome: 'allowed', reads: [] },
-    { name: 'your-policy', kind: 'policy', outcome: 'allowed', reads: ['containers'] },
-  ]);
-  expect(facts.lists.initContainers).toEqual([{ name: 'sysctl', isPrivileged: true }]);
-  expect([facts.isStored, facts.earlier]).toEqual([true, { pod: 'nginx' }]);
-  expect(at('Policy').caption).toBe('your-policy reads only “containers”, and allows risky.');
-  expect(caption).toBe('The policy only read “containers”. The privileged one was in “initContainers”.');
-  expect(at('First').text).toContain('nginx → allowed');
-  expect(at('Policy').text).toContain('risky → allowed');
+  const { facts, caption, text, isGoalMet } = await play(closeUp, { sendsRisky: true });
+  expect([facts.isStored, facts.earlier, isGoalMet]).toEqual([true, { pod: 'nginx' }, false]);
+  expect(caption).toBe('The policy never read “initContainers”, and risky is stored.');
+  expect(text).toContain('initContainers not read');
 });
 
 test('a rule for both lists stops only the risky Pod', async () => {
-  const { facts, caption, text } = await play(closeUp, { lists: ['containers', 'initContainers'] });
+  const { facts, caption, text } = await play(closeUp, { sendsRisky: true, readsInit: true });
   expect(facts.earlier).toEqual({ pod: 'nginx' });
-  expect(caption).toBe('your-policy reads “initContainers”, and rejects risky.');
-  expect(text).toContain('risky → rejected No privileged containers.');
+  expect(caption).toBe('no-privileged reads “initContainers”, and rejects risky.');
+  expect(text).toContain('initContainers privileged: true');
 });
 
-test('a policy that names no list reads none', async () => {
-  const { caption } = await play(closeUp, { lists: [] });
-  expect(caption).toBe('The policy read no containers. The privileged one was in “initContainers”.');
-});
-
-test('typing in the rule changes the picture, and its error is shown in full', async () => {
-  const program = programOf(closeUp).replace('?privileged.orValue(false)', '?privileged.value()');
-  const { facts, text, hint } = draw(closeUp, await runText(program), { program });
-  expect([facts.earlier?.stoppedBy, hint]).toEqual(['your-policy', 'Your rule rejects plain nginx, too.']);
-  expect(text).toContain('resulted in error');
-  expect(text).not.toContain('…');
+test('a rule about labels points at the labels, and its error is shown in full', async () => {
+  const program = programOf(closeUp).replace(/object.spec.*\n.*/, "object.metadata.labels.team == 'a'");
+  const { text, hint } = draw(closeUp, await runText(program), { program });
+  expect(text).toMatch(/labels no team.*no such key: team/);
+  expect(hint).toBeUndefined();
 });
 
 test('the gates after a closed one are never reached, and the error only appears at that gate', async () => {
-  const { facts, text, at } = await play(closeUp, { level: 'baseline' });
-  expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'your-policy not reached']);
+  const { facts, text, at } = await play(closeUp, { level: 'baseline', sendsRisky: true });
+  expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'no-privileged not reached']);
   expect(facts.isStored).toBe(false);
   expect([at('First').text, text].map((each) => each.includes('violates'))).toEqual([false, true]);
 });
@@ -123,14 +120,14 @@ test.each([
     hooks: [hook('a.io', allows), hook('b.io', throws)],
     plugins: [plugin('Last')],
     gates: [
-      'p rejected',
+      'p failed',
       'q allowed',
       'a.io not reached',
       'b.io not reached',
       'ResourceQuota not reached',
       'Last not reached',
     ],
-    caption: 'p rejects nginx, so it’s never stored.',
+    caption: 'p fails, so nginx is never stored.',
   },
   {
     what: 'a hook that may fail, and one for another resource',

@@ -6,6 +6,7 @@ import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { engineOf } from '../../src/build/prerender/prerender-engine.ts';
 import { runInThread } from '../../src/build/prerender/prerender-threads.ts';
+import { adviceForRun } from '../../src/explain/admission/advice.ts';
 import type { Output } from '../../src/runtime/protocol.ts';
 import { programOf } from './run-cell.ts';
 
@@ -13,7 +14,6 @@ const places = {
   score: ['score', 'function score(pod, node) {', '}'],
   filter: ['filter', 'function filter(pod, node) {', '}'],
   review: ['mutating-admission', 'function review({ object }) {', '}'],
-  rule: ['validating-admission', 'const rule = () => `', '`;'],
 } as const;
 
 /** The line is counted from the start of the declaration, which is 0. A mistake without one isn't an error. */
@@ -34,8 +34,13 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['review', "return { allowed: false, message: 'No' };", undefined, /status\.message/],
   ['review', 'return { patch: [] };', undefined, /allowed: true/],
   ['review', 'return { allowed: true, patch: {} };', 0, /rejects the request/],
-  ['rule', "true &&\n  object.metadata.name === 'a'", 2, /compilation failed/],
-  ['rule', "object.metadata.labels.team == 'a'", undefined, /\.\?team/],
+  [
+    'review',
+    "patched(object, ({ spec }) => {\n  spec.containers.push({ name: 'a' image: 'b' });\n});",
+    2,
+    /,/,
+  ],
+  ['review', 'patched(object, (pod): void => {\n  [].map((a, b) => {\n  a b;\n  });\n});', 3, /;/],
 ];
 
 test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words]) => {
@@ -61,6 +66,8 @@ test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words
     run,
   );
   const error = outputs.find((output) => output.kind === 'error')?.error;
-  expect([error?.message, error?.hint, advice].join('\n')).toMatch(words);
+  expect([error?.message, error?.hint, advice ?? adviceForRun({ ...run, untraced: [] })].join('\n')).toMatch(
+    words,
+  );
   expect(error?.line && error.line - code.split('\n').indexOf(start) - 1).toBe(line);
 });

@@ -19,10 +19,14 @@ async function downloadAfter(page: Page, file: string, change: (text: string) =>
 
 test('the download has the reader’s webhook, without the busy day', async ({ page }) => {
   const program = await downloadAfter(page, 'steps/mutating-admission.ts', (text) =>
-    text.replace("team: 'web'", "team: 'mine'").replace('busyDay = false', 'busyDay = true'),
+    text
+      .replace("team: 'web'", "team: 'mine'")
+      .replace("'Never'", "'IfNeeded'")
+      .replace('const pod =', "display(await cluster.sendEach('objects.yaml'));\n$&"),
   );
   expect(program).toContain("team: 'mine'");
-  expect(program).not.toContain('busyDay = true');
+  expect(program).toContain("reinvocationPolicy: 'IfNeeded'");
+  expect(program).not.toContain('sendEach');
 });
 
 test('the downloaded policy works on another cluster', async ({ page }) => {

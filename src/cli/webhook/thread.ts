@@ -2,6 +2,7 @@
 import { type ProgramFile, programFiles } from '../program.ts';
 import { answerCalls } from '../service/answer-calls.ts';
 import { UserError } from '../user-error.ts';
+import { refuseClusterUse, withoutCluster } from './cluster-use.ts';
 import { callHook, type HookOptions, type HookSettings, hooksIn } from './hooks.ts';
 
 export interface HookProgram {
@@ -17,6 +18,7 @@ export interface HookCall {
 
 await answerCalls<HookOptions, HookCall>(async (program, options) => {
   const hooks = hooksIn(program, options);
+  refuseClusterUse(program);
   return {
     description: {
       hooks: hooks.map(({ settings }) => settings),
@@ -25,7 +27,7 @@ await answerCalls<HookOptions, HookCall>(async (program, options) => {
     async answer({ path, body }) {
       const found = hooks.find(({ settings }) => settings.path === path);
       if (!found) throw new UserError(`${options.file} has changed, and no longer has this hook.`);
-      return callHook(found, JSON.parse(body).request);
+      return withoutCluster(found.hook.name, () => callHook(found, JSON.parse(body).request));
     },
   };
 });

@@ -9,6 +9,14 @@ import type { AuditEvent } from '../api/types/audit-v1.ts';
 /** A request's number, the same in all events about it. */
 type RequestId = number;
 
+/** A field that a CEL expression has read. */
+export interface FieldRead {
+  /** Such as `['object', 'spec', 'containers', 0, 'image']`. */
+  readonly path: readonly (string | number)[];
+  /** The value as a short text. It's left out if there's no such field. */
+  readonly value?: string;
+}
+
 export interface ApiServerEvents {
   'request.received': {
     readonly request: RequestId;
@@ -72,6 +80,30 @@ export interface ApiServerEvents {
     readonly body?: unknown;
     readonly failure?: string;
   };
+  /** A hook's response has a warning, or an annotation for the audit log. */
+  'hook.remarked': {
+    readonly request: RequestId;
+    readonly hook: string;
+    readonly message: string;
+    readonly isWarning: boolean;
+  };
+  /** A hook has called a method of the simulated cluster. */
+  'hook.queried': { readonly hook: string; readonly call: string };
+  /** A webhook or policy doesn't match a request. The components' many requests don't get this event. */
+  'admission.skipped': { readonly request: RequestId; readonly name: string; readonly reason: string };
+  /** A policy's result for one binding and one parameter object. */
+  'policy.evaluated': {
+    readonly request: RequestId;
+    readonly policy: string;
+    /** `ignored` is a failure that doesn't reject the request. */
+    readonly result: 'not matched' | 'allowed' | 'audited' | 'warned' | 'denied' | 'failed' | 'ignored';
+    readonly message?: string;
+    readonly object?: unknown;
+    /** The first expression that was false, or had an error. */
+    readonly expression?: string;
+    /** The fields that this expression read. Without one, it's the fields that the whole policy read. */
+    readonly reads?: readonly FieldRead[];
+  };
   'admission.mutated': {
     readonly request: RequestId;
     readonly plugin: string;
@@ -92,6 +124,8 @@ export interface ApiServerEvents {
     readonly hook?: string;
     readonly message: string;
     readonly ignored: boolean;
+    /** The operation of a webhook's patch that couldn't be applied, and the object at that point. */
+    readonly unapplied?: { readonly operation: PatchOperation; readonly object: unknown };
   };
   'object.validated': {
     readonly request: RequestId;

@@ -72,6 +72,8 @@ const methods = {
   scores: ofPod,
   whatIf: ["'nginx', { node: 'node-1', unschedulable: true }", { pod: string, change: nodeChange }],
   admission: ofPod,
+  applyPolicies: ["'policy.yaml'", { file: string }],
+  sendEach: ["'objects.yaml'", { file: string }],
   pod: ["'nginx'", { name: string }],
   node: ["'node-1'", { name: string }],
   stored: ["'/registry/pods/default/nginx'", { key: string, options: options({ revision: number }) }],

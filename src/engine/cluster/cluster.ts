@@ -292,6 +292,28 @@ export class Cluster implements Displayable {
     throw noSuchPod(pod);
   }
 
+  /**
+   * Installs the admission policies in a YAML file next to the program, with their bindings and params. A policy
+   * without a binding gets one. Returns a text with what was created and assumed, and the type check's warnings.
+   */
+  applyPolicies(file: string): Promise<string> {
+    checkArguments('applyPolicies', file);
+    return this.#ask(`applyPolicies('${file}')`, async ({ tryFile }) =>
+      tryFile(this.#components, await this.#dial(), file, 'policies'),
+    );
+  }
+
+  /**
+   * Sends each object in a YAML file to the API server, and returns the answers as a text. An object that exists
+   * already is updated, and a missing namespace is created. The file can have up to 500 objects.
+   */
+  sendEach(file: string): Promise<string> {
+    checkArguments('sendEach', file);
+    return this.#ask(`sendEach('${file}')`, async ({ tryFile }) =>
+      tryFile(this.#components, await this.#dial(), file, 'objects'),
+    );
+  }
+
   /** The audit log so far. The `audit` option decides what's in it. */
   auditLog(): AuditEvent[] {
     return this.trace.ofKind('request.audited').flatMap(({ data }) => (data.event ? [data.event] : []));
@@ -300,6 +322,7 @@ export class Cluster implements Displayable {
   /** A Pod as it's stored right now, or undefined. The name can include the namespace: `kube-system/dns`. */
   pod(name: string): DeepReadonly<Pod> | undefined {
     checkArguments('pod', name);
+    this.#noteUse('cluster.pod(…)');
     const stored = this.#components.etcd.peek(`/registry/pods/${withNamespace(name)}`);
     return stored?.value as DeepReadonly<Pod> | undefined;
   }
@@ -307,6 +330,7 @@ export class Cluster implements Displayable {
   /** A Node as it's stored right now, or undefined. */
   node(name: string): DeepReadonly<Node> | undefined {
     checkArguments('node', name);
+    this.#noteUse('cluster.node(…)');
     return this.#components.etcd.peek(`/registry/minions/${name}`)?.value as DeepReadonly<Node> | undefined;
   }
 
@@ -488,10 +512,18 @@ export class Cluster implements Displayable {
 
   /** Runs the body of a public method as a simulated process. The first such call starts the components. */
   #call<T>(name: string, body: () => Promise<T>): Promise<T> {
+    this.#noteUse(name);
     return this.#sim.call(name, async () => {
       await this.#components.started();
       return body();
     });
+  }
+
+  /** A hook that uses this cluster can't work for a real one, so the trace says when that happens. */
+  #noteUse(call: string): void {
+    const hook = this.#sim.running?.match(/^webhook (.*)/)?.[1];
+    if (hook && !call.startsWith('cluster.sleep'))
+      this.trace.emitter('program')('hook.queried', 7, { hook, call });
   }
 
   #dial({ certificate }: { readonly certificate?: ClientCertificate } = kubeconfig): Promise<Transport> {

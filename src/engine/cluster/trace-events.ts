@@ -13,6 +13,7 @@ import type { RuncEvents } from '../runc/trace-events.ts';
 import type { SchedulerEvents } from '../scheduler/trace-events.ts';
 import type { WireEvents } from '../wire/trace-events.ts';
 import type { FaultEvents } from './faults.ts';
+import type { TrialEvents } from './trial/trace-events.ts';
 
 declare module '../trace/events.ts' {
   interface EventData
@@ -28,6 +29,7 @@ declare module '../trace/events.ts' {
       KubeProxyEvents,
       CniEvents,
       RuncEvents,
+      TrialEvents,
       FaultEvents {}
 }
 

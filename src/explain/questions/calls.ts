@@ -28,7 +28,7 @@ type CallResult = Pick<Call, 'result' | 'isRefusal' | 'detail'>;
 /** A plugin is called for each node of each Pod, so a big run is cut off here. */
 export const CALLS_MAX = 200;
 
-/** On step 7's busy day, this webhook runs after the reader's. It isn't theirs, so its calls aren't listed. */
+/** In older saved programs of step 7, this webhook runs after the reader's. It isn't theirs, so its calls aren't listed. */
 export const OTHER_WEBHOOK = 'other.example.com';
 
 export function callsOf(run: Run): Call[] {

@@ -12,7 +12,7 @@ import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { Program } from '../protocol.ts';
 import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
 import { type ImportStatement, readModule, undeclaredNames } from './module-syntax.ts';
-import { causeOfSyntaxError, pastedManifest } from './syntax-causes.ts';
+import { causeOfSyntaxError, pastedManifest, withoutParametersAt } from './syntax-causes.ts';
 
 /** What '#engine' offers: names that exist when a program runs, and names that are types only. */
 export interface EngineNames {
@@ -96,6 +96,8 @@ function strip(source: string, file: string): string {
       message: string;
       loc?: { line: number; column: number };
     };
+    const simpler = loc && withoutParametersAt(source, loc);
+    if (simpler) strip(simpler, file);
     throw new CellException({
       name: 'SyntaxError',
       message: syntaxSentence(message),

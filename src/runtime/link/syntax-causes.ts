@@ -39,6 +39,23 @@ export function causeOfSyntaxError(source: string, reported: SyntaxMistake): Syn
   );
 }
 
+/**
+ * The parser blames the arrow for any mistake in the body of `(a, b) => { … }`, but not in that of `_ => { … }`. If it
+ * gave up at an arrow, this returns the source with such a parameter, and everything else in its place.
+ */
+export function withoutParametersAt(
+  source: string,
+  { line, column }: Omit<SyntaxMistake, 'message'>,
+): string | undefined {
+  const gaveUp = source.split('\n', line - 1).reduce((sum, text) => sum + text.length + 1, column - 1);
+  for (const { 0: head, index } of source.matchAll(/\((?:[^()]|\([^()]*\))*\)(?::[^=;\n]+)?\s*(?==>)/g)) {
+    const end = index + head.length;
+    if (gaveUp > index && gaveUp <= end + '=>'.length)
+      return `${source.slice(0, index)}${head.slice(0, -1).replace(/./g, ' ')}_${source.slice(end)}`;
+  }
+  return undefined;
+}
+
 /** A manifest without lists is valid JavaScript, made of labels. It would only fail with "v1 is not defined". */
 export function pastedManifest(js: string): SyntaxMistake | undefined {
   const starts = [...js.matchAll(/^[ \t]*apiVersion: *[\w./]*v\d\w*\s*\n\s*kind: *\w+\s*$/gm)];

@@ -1,4 +1,5 @@
 // Starter: Add a sidecar
+// Sets: {"busyDay":true,"reinvokes":true}
 import { type AdmissionRequest, patched } from '#engine';
 
 // Adds a sidecar to Pods with the label app=web.
@@ -10,5 +11,3 @@ export function review({ object }: AdmissionRequest) {
   });
   return { allowed: true, patch };
 }
-
-export const busyDay = true;

@@ -1,4 +1,5 @@
 // Starter: Use our registry
+// Sets: {"busyDay":true,"reinvokes":true}
 import { type AdmissionRequest, patched } from '#engine';
 
 // Replaces each image's registry, or adds one.
@@ -12,5 +13,3 @@ export function review({ object }: AdmissionRequest) {
   });
   return { allowed: true, patch };
 }
-
-export const busyDay = true;

@@ -1,4 +1,5 @@
 // Starter: Set default requests
+// Sets: {"busyDay":true,"reinvokes":true}
 import { type AdmissionRequest, patched } from '#engine';
 
 // Fills in the requests that a container lacks.
@@ -14,5 +15,3 @@ export function review({ object }: AdmissionRequest) {
   });
   return { allowed: true, patch };
 }
-
-export const busyDay = true;

@@ -73,6 +73,18 @@ export function describe(event: TraceEvent): string {
       return data.failure
         ? `The webhook ${data.hook} doesn't answer (${data.failure})`
         : `The webhook ${data.hook} answers with status ${data.status}`;
+    case 'hook.remarked':
+      return `The webhook ${data.hook} ${data.isWarning ? 'warns' : 'notes'}: ${data.message}`;
+    case 'hook.queried':
+      return `The webhook ${data.hook} calls ${data.call}`;
+    case 'admission.skipped':
+      return `${data.name} doesn't match the request`;
+    case 'policy.evaluated':
+      return `The policy ${data.policy} has a result: ${data.result}`;
+    case 'manifest.sent':
+      return `The program sends the next ${data.object.kind}`;
+    case 'manifest.noted':
+      return data.message;
     case 'admission.mutated':
       return `${data.hook ?? data.plugin} makes ${data.patch.length} ${data.patch.length === 1 ? 'change' : 'changes'} to the object`;
     case 'admission.passed':

@@ -42,6 +42,8 @@ export interface CloseUp<Facts = unknown> {
   Controls(): ComponentChildren;
   /** The content of an SVG element. It depends on nothing but its props. */
   Drawing(props: DrawingProps<Facts>): ComponentChildren;
+  /** HTML that takes the drawing's place for these facts, such as a table. Small pictures and images keep the drawing. */
+  panel?(facts: Facts): ((time: number) => ComponentChildren) | undefined;
   /** The title's question, and then a trickier one. */
   readonly goals: readonly Goal<Facts>[];
 }

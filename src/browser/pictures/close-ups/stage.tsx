@@ -29,6 +29,7 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
   const size = useSize(box);
   // The build can't measure, so it draws both, and frame.css shows one.
   const widths = size ? [size.width < WIDE_FROM ? NARROW : WIDE] : [WIDE, NARROW];
+  const panel = scene.facts === undefined ? undefined : closeUp.panel?.(scene.facts);
   const isOpened = scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
   // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.
   const leftSubject = useRef<string | undefined>(undefined);
@@ -40,6 +41,7 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
     if (leftSubject.current === undefined) return;
     const pod = openablesIn(box.current).find(({ dataset }) => dataset['opens'] === leftSubject.current);
     (pod ?? box.current?.querySelector('button'))?.focus({ preventScroll: true });
+    if (panel) pod?.scrollIntoView({ block: 'nearest' });
     leftSubject.current = undefined;
   }, [scene.subject]);
   return (
@@ -52,7 +54,7 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
             onClick={() => open(BUSY_DAY)}
             onKeyDown={({ key }) => key === 'Escape' && open(BUSY_DAY)}
           >
-            <span aria-hidden="true">←</span> All Pods
+            <span aria-hidden="true">←</span> {panel ? 'All requests' : 'All Pods'}
           </button>
           <b translate={false}>{subjectWords(scene.subject ?? '')}</b>
         </div>
@@ -61,6 +63,7 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
         <NoDrawing scene={scene} pick={pick} />
       ) : (
         <PickContext.Provider value={pick && open}>
+          {panel?.(clock.time.value)}
           {widths.map((width) => (
             <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
           ))}

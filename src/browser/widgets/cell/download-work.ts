@@ -1,34 +1,43 @@
 /** Hands the reader what they wrote in a step's card, as a file for a real cluster. */
 
-import type { KubeObject } from '#engine';
-import { toYaml } from '../../../engine/api/encoding/yaml.ts';
-import { ofKind } from '../../../explain/questions/run.ts';
+import { clusterUseWarning } from '../../../explain/admission/advice.ts';
+import { policyFileOf } from '../../../explain/admission/policy-file.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
-import { withSettings } from '../../pictures/close-ups/settings.ts';
+import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 
 /** `score.ts` gets the program, and `policy.yaml` the admission policy that it creates. Returns what to tell the reader. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
   if (cell.waitsForRun) return 'This program came from a link. Read it, and press Run first.';
-  // A busy day can add a second webhook, which doesn't belong on a real cluster.
-  const text = fileName.endsWith('.yaml')
-    ? await policyOf(cell)
-    : `${fileIn(withSettings(cell.text.peek(), { busyDay: false }, cell.places.peek()))}\n`;
-  if (!text) return 'Your program has an error, or creates no policy. Fix that first.';
-  downloadAs(new Blob([text], { type: 'application/octet-stream' }), fileName);
-  return '';
+  if (fileName === 'policy.yaml') return downloadPolicy(cell, fileName);
+  // In older saved work, switching the busy day off would also switch off the webhook's second call.
+  const shown = settingsIn(cell.text.peek())['busyDay'] ? "'IfNeeded'" : "'Never'";
+  const text = cell.text.peek().replace("busyDay ? 'IfNeeded' : 'Never'", shown);
+  // A busy day needs the card's other files, which don't belong on a real cluster.
+  save(
+    `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, cell.places.peek()))}\n`,
+    fileName,
+  );
+  const run = fileName === 'webhook.ts' ? await wholeRun(cell) : undefined;
+  return clusterUseWarning(run?.events ?? [])?.replaceAll('`', '') ?? '';
 }
 
-async function policyOf(cell: Cell): Promise<string | undefined> {
+const save = (text: string, fileName: string): void =>
+  downloadAs(new Blob([text], { type: 'application/octet-stream' }), fileName);
+
+async function downloadPolicy(cell: Cell, fileName: string): Promise<string> {
+  const run = await wholeRun(cell);
+  const file = run?.status === 'done' ? policyFileOf(run) : undefined;
+  if (!file) return 'Your program has an error, or creates no policy. Fix that first.';
+  save(file.text, fileName);
+  return file.warning;
+}
+
+async function wholeRun(cell: Cell): Promise<PageRun | undefined> {
   await cell.run({ trigger: 'typing' });
   await cell.store.loadTrace();
-  const run = cell.store.latest.peek();
-  if (run?.status !== 'done') return undefined;
-  return ofKind(run.events, 'object.decoded')
-    .map(({ data }) => data.object as Partial<KubeObject> | null)
-    .filter((object) => object?.kind?.startsWith('ValidatingAdmissionPolicy'))
-    .map((object) => toYaml(object))
-    .join('---\n');
+  return cell.store.latest.peek();
 }

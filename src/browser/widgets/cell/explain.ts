@@ -95,6 +95,22 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...found] }));
 }
 
+/** Marks the warnings about a policy on their lines, and explains why a webhook or a policy failed. */
+export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> {
+  const warnings = ofKind(run.events, 'manifest.noted').flatMap(({ data }) =>
+    data.isWarning ? { ...data, column: 1 } : [],
+  );
+  if (warnings.length > 0)
+    revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...warnings] }));
+  const hasRule = ofKind(run.events, 'hook.called', 'policy.evaluated').length > 0;
+  const hasTrouble = run.events.some(
+    ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),
+  );
+  if (!hasRule || !hasTrouble) return;
+  const found = (await import('../../../explain/admission/advice.ts')).adviceForRun(run);
+  revise(cell, run.id, ({ advice = found }) => ({ advice }));
+}
+
 /** An exercise's checks look at what happened, never at the text. */
 export async function checkExercise(cell: Cell, run: PageRun, isAfterCommand = false): Promise<void> {
   const { check: file, original } = cell.source;

@@ -23,7 +23,7 @@ export function explainMistakes(
   settings?: Places,
 ): Explained {
   if (!outputs.some(({ kind }) => kind === 'error'))
-    return { outputs, advice: quantityHint(code) ?? admissionHint(events) };
+    return { outputs, advice: quantityHint(code) };
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
       ? 'A webhook can’t change `object`. Return a patch instead: `patched(object, (pod) => { … })` makes one from your changes to `pod`.'
@@ -93,15 +93,4 @@ function consequenceIn(events: readonly TraceEvent[]): string | undefined {
   return call.ignored
     ? 'The API server lets the request through, because the failurePolicy is Ignore.'
     : 'The API server rejects the request, so nothing is stored.';
-}
-
-function admissionHint(events: readonly TraceEvent[]): string | undefined {
-  const messages = ofKind(events, 'admission.validated', 'admission.failed').map(({ data }) => data.message);
-  if (messages.some((message) => message?.endsWith('denied the request without explanation')))
-    return "Your webhook gave no reason. Kubernetes reads it from `status.message`, so return `{ allowed: false, status: { message: '…' } }`. To let a Pod in, return `allowed: true`.";
-  const key = /resulted in error: no such key: (\w+)$/m.exec(messages.join('\n'))?.[1];
-  return (
-    key &&
-    `In CEL, reading a missing field is an error. Check the spelling of \`${key}\`, or allow for it with \`.?${key}.orValue(…)\`.`
-  );
 }

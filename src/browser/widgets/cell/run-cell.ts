@@ -32,6 +32,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
       cell.say(...statusOf(run, running.signal.aborted));
       explain.showResult(cell, run, wasAskedFor);
     });
+    void explain.explainAdmission(cell, run).catch(console.warn);
     void explain.markFileProblems(cell, run).catch(console.warn);
     await explain.checkExercise(cell, run);
     if (wasAskedFor) void explain.compareWithBook(cell, run);

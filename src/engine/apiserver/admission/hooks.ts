@@ -54,7 +54,9 @@ export interface AdmissionRequest<T extends KubeObject = Pod> {
 export interface ReviewResponse {
   readonly allowed: boolean;
   /** Changes the object. Only mutating hooks can have one, and `patched` creates it for you. */
-  readonly patch?: readonly PatchOperation[] | undefined;
+  readonly patch?:
+    | readonly (PatchOperation | (Omit<PatchOperation, 'op'> & { readonly op: string & {} }))[]
+    | undefined;
   /** Why the hook rejects the request. Without a code of 400 or higher, the code is 400. */
   readonly status?:
     | {

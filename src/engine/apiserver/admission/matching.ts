@@ -56,3 +56,21 @@ export function ruleMatches(
     })
   );
 }
+
+/** Says in the trace why a webhook or a policy isn't asked about a person's request. */
+export function traceSkip(
+  name: string,
+  { namespaceSelector, objectSelector }: Selectors,
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+  whose = 'Its',
+): void {
+  const { user, operation, resource, subresource, namespace } = attributes;
+  if (user.name.startsWith('system:')) return;
+  let reason = `rules don't cover this ${operation} of ${resource.resource}${subresource && `/${subresource}`}`;
+  if (!isSelected({ objectSelector }, attributes, context))
+    reason = "objectSelector doesn't match this object's labels";
+  if (!isSelected({ namespaceSelector }, attributes, context))
+    reason = `namespaceSelector leaves out ${namespace || attributes.name}`;
+  context.emit('admission.skipped', { name, reason: `${whose} ${reason}.` });
+}

@@ -20,7 +20,7 @@ import { namespaceMismatch } from '../endpoints/draft.ts';
 import { asRequested, matchedAs } from './equivalent-resources.ts';
 import type { AdmissionRequest, ReviewResponse } from './hooks.ts';
 import { POLICY_GROUP } from './links.ts';
-import { isSelected, ruleMatches } from './matching.ts';
+import { isSelected, ruleMatches, traceSkip } from './matching.ts';
 import { MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS } from './order.ts';
 import { patchError } from './patch-error.ts';
 import { patchBetween } from './patched.ts';
@@ -137,7 +137,10 @@ async function matchedBy(
   // Webhooks don't apply to their own configurations. Otherwise, a broken one couldn't be removed.
   if (attributes.resource.group === POLICY_GROUP) return undefined;
   const matched = matchedAs(attributes, matchPolicy, (each) => rules.some((rule) => ruleMatches(rule, each)));
-  if (!matched || !isSelected(webhook, attributes, context)) return undefined;
+  if (!matched || !isSelected(webhook, attributes, context)) {
+    traceSkip(webhook.name, matched ? webhook : {}, attributes, context);
+    return undefined;
+  }
   if (!matchConditions?.length) return matched;
   const { compiledWebhookConditions, conditionsHold } = await context.server.sim.load(
     () => import('./policies/match-conditions.ts'),
@@ -174,10 +177,15 @@ async function ask(
     if (ignored) return undefined;
     throw internalError(message);
   }
-  for (const [key, value] of Object.entries(response.auditAnnotations ?? {}))
+  for (const [key, value] of Object.entries(response.auditAnnotations ?? {})) {
     context.auditAnnotations[`${hook}/${key}`] = value;
+    context.emit('hook.remarked', { hook, message: `${key}: ${value}`, isWarning: false });
+  }
   // Warnings become HTTP headers, which can't contain control characters.
-  context.warnings.push(...(response.warnings ?? []).filter((text) => !/\p{Cc}/u.test(text)));
+  for (const message of (response.warnings ?? []).filter((text) => !/\p{Cc}/u.test(text))) {
+    context.warnings.push(message);
+    context.emit('hook.remarked', { hook, message, isWarning: true });
+  }
   const refusal = response.allowed ? undefined : denial(hook, response.status);
   if (plugin === VALIDATING_WEBHOOKS || refusal) {
     const message = refusal?.message;
@@ -238,7 +246,10 @@ async function applyPatch(
   const kind = { ...resource, kind: before.kind };
   const { draft, changes } = await sim.complete(() => {
     const base = goCodec.finished(before as KubeObject, kind);
-    const result = patch.reduce<unknown>(applyOperation, base);
+    const result = patch.reduce<unknown>(
+      (object, operation) => applyOperation(object, operation as PatchOperation, hook, context),
+      base,
+    );
     checkKind(result as KubeObject, before, kind);
     const patched = goCodec.draft(result, kind);
     // The changes are copied, because defaults are added to the draft later.
@@ -274,11 +285,19 @@ function checkKind(result: KubeObject, before: DeepReadonly<KubeObject>, expecte
 }
 
 /** Applies one operation of a patch. If that fails, the request fails regardless of the failurePolicy. */
-function applyOperation(document: unknown, operation: PatchOperation): unknown {
+function applyOperation(
+  object: unknown,
+  operation: PatchOperation,
+  hook: string,
+  context: AdmissionContext,
+): unknown {
   try {
-    return applyJsonPatch(document, [operation]);
+    return applyJsonPatch(object, [operation]);
   } catch (error) {
     if (!(error instanceof PatchError)) throw error;
-    throw internalError(patchError(document, operation));
+    const message = patchError(object, operation);
+    const unapplied = { operation, object };
+    context.emit('admission.failed', { plugin: MUTATING_WEBHOOKS, hook, message, ignored: false, unapplied });
+    throw internalError(message);
   }
 }

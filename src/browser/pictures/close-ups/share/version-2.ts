@@ -49,6 +49,7 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'mutating-admission': step({
     defaults: { busyDay: false, automount: true, disabled: [] as string[], unmount: false, optOut: false },
+    settings: ({ busyDay, automount, disabled }) => ({ busyDay, automount, disabled, reinvokes: busyDay }),
     edit: (text, { unmount, optOut }) =>
       text.replace(
         "team: 'web' };",
@@ -74,6 +75,14 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       apiVersion: 'admissionregistration.k8s.io/v1',
       name: 'your-policy',
     },
+    settings: ({ busyDay, lists, level }) => ({
+      busyDay,
+      level,
+      sendsRisky: !busyDay,
+      readsInit: lists.includes('initContainers'),
+    }),
+    edit: (text, { lists }) =>
+      lists.includes('containers') ? text : text.replace(/object\.spec\.containers\.all.*\n.*/, 'true'),
   }),
 
   'etcd-and-raft': step({

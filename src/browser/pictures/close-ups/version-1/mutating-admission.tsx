@@ -2,10 +2,10 @@
 import type { CloseUp } from '../close-up.ts';
 import { Group, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/mutating-admission/facts.ts';
-import { closeUp as current } from '../steps/mutating-admission.tsx';
+import { onePod } from '../steps/mutating-admission.tsx';
 
 export const closeUp: CloseUp<Facts> = {
-  ...current,
+  ...onePod,
   program: 'gate/plugins-and-hook.ts',
   settings: undefined,
   Controls: () => (

@@ -2,7 +2,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { type Facts, isClosed } from '../steps/validating-admission/facts.ts';
-import { closeUp as current } from '../steps/validating-admission.tsx';
+import { onePod } from '../steps/validating-admission.tsx';
 
 const levels: readonly Option[] = [
   ['privileged', 'off'],
@@ -11,7 +11,7 @@ const levels: readonly Option[] = [
 ];
 
 export const closeUp: CloseUp<Facts> = {
-  ...current,
+  ...onePod,
   program: 'gate/gates.ts',
   settings: undefined,
   Controls: () => (
@@ -32,7 +32,7 @@ export const closeUp: CloseUp<Facts> = {
       hint: ({ earlier, gates }) => {
         const gate = gates.find(({ name }) => name === earlier?.stoppedBy);
         if (gate?.name === 'PodSecurity') return 'That level is too strict for plain nginx.';
-        return gate?.reads?.includes('initContainers')
+        return gate?.reads?.some(({ name }) => name === 'initContainers')
           ? 'nginx has no initContainers, so the rule errors.'
           : undefined;
       },

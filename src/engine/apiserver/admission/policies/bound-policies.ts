@@ -6,12 +6,13 @@
 import type { KubeObject } from '../../../api/object.ts';
 import { labelSelector } from '../../../api/selectors.ts';
 import type { AdmissionAttributes, AdmissionContext } from '../../../plugin-api/admission/admission.ts';
+import type { EventData } from '../../../trace/events.ts';
 import type { Server } from '../../request/request-context.ts';
 import { findKind } from '../../resources/registry.ts';
 import type { StoredResource } from '../../storage/stored-resource.ts';
 import { matchedAs } from '../equivalent-resources.ts';
 import { POLICY_GROUP, sortedByName } from '../links.ts';
-import { isSelected, ruleMatches } from '../matching.ts';
+import { isSelected, ruleMatches, traceSkip } from '../matching.ts';
 import type { MatchResources, ParamKind, ParamRef, Params, PolicyBinding, PolicySpec } from './policy.ts';
 
 type Policy = KubeObject & { readonly spec: PolicySpec };
@@ -41,6 +42,8 @@ export function invocationsOf<P extends Policy>(
   for (const policy of policies) {
     const bound = bindings.filter(({ spec }) => spec.policyName === policy.metadata.name);
     const matched = matchedBy(policy.spec.matchConstraints, attributes, context);
+    const { name = '' } = policy.metadata;
+    if (!matched) traceSkip(name, policy.spec.matchConstraints ?? {}, attributes, context);
     if (bound.length === 0 || !matched) continue;
     const unknown = unknownParamKind(policy.spec.paramKind, context);
     if (unknown !== undefined) {
@@ -49,8 +52,13 @@ export function invocationsOf<P extends Policy>(
       continue;
     }
     for (const binding of bound) {
-      if (!matchedBy(binding.spec.matchResources, attributes, context)) continue;
+      if (!matchedBy(binding.spec.matchResources, attributes, context)) {
+        traceSkip(name, binding.spec.matchResources ?? {}, attributes, context, "Its binding's");
+        continue;
+      }
       const found = paramsOf(policy.spec.paramKind, binding.spec.paramRef, attributes, context);
+      if (found.length === 0)
+        context.emit('admission.skipped', { name, reason: 'Its binding found no params.' });
       const outcome =
         typeof found === 'string'
           ? { params: [], error: `failed to configure binding: ${found}` }
@@ -79,6 +87,25 @@ function resourceOf(paramKind: ParamKind, { server }: AdmissionContext): StoredR
   const { apiVersion = '', kind = '' } = paramKind;
   const { moreKinds } = server as Pick<Server, 'moreKinds'>;
   return findKind(apiVersion, kind) ?? moreKinds?.findKind(apiVersion, kind);
+}
+
+/** What a policy found, in the terms of the trace. */
+export type Evaluation = Omit<EventData['policy.evaluated'], 'request' | 'policy' | 'object'>;
+
+export function traceEvaluation(
+  { metadata, spec }: Policy,
+  evaluation: Evaluation,
+  { object, oldObject }: AdmissionAttributes,
+  context: AdmissionContext,
+): void {
+  const result =
+    evaluation.result === 'failed' && spec.failurePolicy === 'Ignore' ? 'ignored' : evaluation.result;
+  context.emit('policy.evaluated', {
+    policy: metadata.name ?? '',
+    ...evaluation,
+    result,
+    object: object ?? oldObject,
+  });
 }
 
 /** How the trace names the policy and its binding. */

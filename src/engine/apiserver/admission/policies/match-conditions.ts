@@ -4,6 +4,7 @@
  */
 import type { AdmissionAttributes, AdmissionContext } from '../../../plugin-api/admission/admission.ts';
 import { perObject } from '../../per-object.ts';
+import type { FieldRead } from '../../trace-events.ts';
 import type { MatchCondition } from '../webhook.ts';
 import { activation } from './activation.ts';
 import {
@@ -15,12 +16,15 @@ import {
   PolicyCompiler,
   type Variables,
 } from './expression.ts';
+import { FieldReads } from './field-reads.ts';
 import type { Params, PolicySpec } from './policy.ts';
 
 export interface MatchResult {
   readonly matches: boolean;
   /** Set if a condition couldn't be evaluated. */
   readonly error?: string;
+  /** The condition that was false, and the fields that the conditions read. */
+  readonly unmet?: { readonly expression: string; readonly reads: readonly FieldRead[] };
 }
 
 export interface CompiledConditions {
@@ -44,14 +48,14 @@ export function conditionsHold(
   params: Params = null,
 ): MatchResult {
   if (conditions.length === 0) return { matches: true };
-  const values = activation(attributes, context, params, { withNamespace: false });
-  const evaluator = new Evaluator(values, variables, MATCH_CONDITIONS_BUDGET);
+  const reads = new FieldReads(activation(attributes, context, params, { withNamespace: false }));
+  const evaluator = new Evaluator(reads.values, variables, MATCH_CONDITIONS_BUDGET);
   const errors = new Set<string>();
   try {
-    const results = conditions.map((condition) => evaluator.evaluate(condition));
-    for (const result of results) {
+    const results = conditions.map((condition) => [condition, evaluator.evaluate(condition)] as const);
+    for (const [{ expression }, result] of results) {
       if ('error' in result) errors.add(result.error);
-      else if (result.value === false) return { matches: false };
+      else if (result.value === false) return { matches: false, unmet: { expression, reads: reads.all } };
     }
   } catch (error) {
     if (error instanceof OutOfBudget) return { matches: false, error: error.message };

@@ -17,7 +17,7 @@ import { MUTATING_POLICIES } from '../order.ts';
 import { patchBetween } from '../patched.ts';
 import type { Reinvocation } from '../reinvocation.ts';
 import { activation } from './activation.ts';
-import { type Invocation, invocationName, invocationsOf } from './bound-policies.ts';
+import { type Invocation, invocationName, invocationsOf, traceEvaluation } from './bound-policies.ts';
 import { Evaluator, OutOfBudget, type Variables } from './expression.ts';
 import { compileConditions, conditionsHold } from './match-conditions.ts';
 import { type CompiledMutation, compileMutation, MutationFailed, mutated } from './mutation.ts';
@@ -60,6 +60,8 @@ export class MutatingPolicyRound {
       }
     }
     this.#output = current.object;
+    for (const { invocation, message } of errors)
+      traceEvaluation(invocation.policy, { result: 'failed', message }, current, context);
     const fatal = errors.filter(({ invocation }) => invocation.policy.spec.failurePolicy !== 'Ignore');
     if (fatal.length > 0) throw denial(fatal, attributes, context);
     return current;
@@ -75,8 +77,9 @@ export class MutatingPolicyRound {
     const { policy } = invocation;
     const compiled = compiledPolicy(policy);
     const fail = (message: string): void => void errors.push({ invocation, message, reason: 'Invalid' });
-    const { matches, error } = conditionsHold(compiled, attributes, context, params);
+    const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
     if (error !== undefined) fail(error);
+    if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
     if (!matches) return attributes;
     const key = keyOf(invocation, params);
     if (this.#reinvocation.second && !this.#due.has(key)) return attributes;
@@ -90,6 +93,8 @@ export class MutatingPolicyRound {
         fail(error.message);
       }
     }
+    if (errors.at(-1)?.invocation !== invocation)
+      traceEvaluation(policy, { result: 'allowed' }, attributes, context);
     if (!deepEqual(current.object, attributes.object)) {
       this.#askAgain();
       this.#reinvocation.wanted = true;

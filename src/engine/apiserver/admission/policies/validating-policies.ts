@@ -14,7 +14,13 @@ import {
 import { perObject } from '../../per-object.ts';
 import { VALIDATING_POLICIES } from '../order.ts';
 import { activation } from './activation.ts';
-import { type Invocation, invocationName, invocationsOf } from './bound-policies.ts';
+import {
+  type Evaluation,
+  type Invocation,
+  invocationName,
+  invocationsOf,
+  traceEvaluation,
+} from './bound-policies.ts';
 import {
   BOOLEAN,
   type CompiledExpression,
@@ -22,6 +28,7 @@ import {
   type ExpressionResult,
   OutOfBudget,
 } from './expression.ts';
+import { FieldReads } from './field-reads.ts';
 import { compileConditions, conditionsHold } from './match-conditions.ts';
 import type { Params, ValidatingAdmissionPolicy, Validation } from './policy.ts';
 
@@ -36,6 +43,8 @@ interface PolicyResult {
   readonly denials: readonly (Denial | undefined)[];
   readonly annotations: readonly (readonly [key: string, value: string])[];
   readonly annotationErrors: readonly string[];
+  /** For the trace. Its result is that of a binding that denies. */
+  readonly evaluation: Evaluation;
 }
 
 const MESSAGE_BYTES_MAX = 5 * 1024;
@@ -88,12 +97,15 @@ function outcome(
   annotations: Map<string, Set<string>>,
 ): { denials: readonly Denial[]; warned: string | undefined } {
   const { failurePolicy } = policy.spec;
-  if (error !== undefined)
+  if (error !== undefined) {
+    traceEvaluation(policy, { result: 'failed', message: error }, attributes, context);
     return { denials: failurePolicy === 'Ignore' ? [] : [{ message: error }], warned: undefined };
+  }
   const denials: Denial[] = [];
   let warned: string | undefined;
   for (const each of params) {
     const result = evaluate(policy, each, attributes, context);
+    traceEvaluation(policy, withActions(result, binding?.spec.validationActions), attributes, context);
     for (const [index, denial] of result.denials.entries()) {
       if (!denial) continue;
       for (const action of binding?.spec.validationActions ?? []) {
@@ -124,6 +136,24 @@ function outcome(
   return { denials, warned };
 }
 
+/** What becomes of an evaluation under a binding's actions, and with the policy's audit annotations. */
+function withActions(
+  { evaluation, annotations, annotationErrors: [error] }: PolicyResult,
+  actions: readonly string[] = [],
+): Evaluation {
+  const { result } = evaluation;
+  if (error !== undefined) return { result: 'failed', message: error };
+  if (result === 'allowed' && annotations.length > 0)
+    return {
+      ...evaluation,
+      result: 'audited',
+      message: annotations.map((each) => each.join(': ')).join(', '),
+    };
+  if (actions.includes('Deny')) return evaluation;
+  if (result === 'denied') return { ...evaluation, result: actions.includes('Warn') ? 'warned' : 'audited' };
+  return result === 'failed' ? { ...evaluation, result: 'ignored' } : evaluation;
+}
+
 const compiledPolicy = perObject(({ spec }: ValidatingAdmissionPolicy) => {
   const { compiler, ...common } = compileConditions(spec);
   const { validations = [], auditAnnotations = [] } = spec;
@@ -137,7 +167,7 @@ const compiledPolicy = perObject(({ spec }: ValidatingAdmissionPolicy) => {
   };
 });
 
-const nothing: PolicyResult = { denials: [], annotations: [], annotationErrors: [] };
+const nothing: Omit<PolicyResult, 'evaluation'> = { denials: [], annotations: [], annotationErrors: [] };
 
 /** Evaluates a policy with one parameter object. */
 function evaluate(
@@ -149,25 +179,52 @@ function evaluate(
   const { spec } = policy;
   const compiled = compiledPolicy(policy);
   const errorDenial = (message: string) => (spec.failurePolicy === 'Ignore' ? undefined : { message });
-  const failed = (message: string): PolicyResult => ({ ...nothing, denials: [errorDenial(message)] });
-  const { matches, error } = conditionsHold(compiled, attributes, context, params);
+  const failed = (message: string): PolicyResult => ({
+    ...nothing,
+    denials: [errorDenial(message)],
+    evaluation: { result: 'failed', message },
+  });
+  const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
   if (error !== undefined) return failed(error);
-  if (!matches) return nothing;
+  if (!matches) return { ...nothing, evaluation: { result: 'not matched', ...unmet } };
   const values = activation(attributes, context, params);
-  const evaluator = new Evaluator(values, compiled.variables);
+  const reads = new FieldReads(values);
+  const evaluator = new Evaluator(reads.values, compiled.variables);
   try {
     const results = compiled.validations.map((validation) => evaluator.evaluate(validation));
+    const passed: Evaluation = { result: 'allowed', reads: reads.all };
     const messages = messagesOf(evaluator, compiled.messages);
     const denials = results.map((result, index) => {
       if ('error' in result) return errorDenial(result.error);
       if (typeof messages === 'string') return errorDenial(`failed messageExpression: ${messages}`);
       return result.value === true ? undefined : denialOf(spec.validations?.[index], messages[index]);
     });
-    return { denials, ...annotationsOf(policy, new Evaluator(values, compiled.variables)) };
+    const evaluation = firstFailure(policy, results, denials, values) ?? passed;
+    return { denials, evaluation, ...annotationsOf(policy, new Evaluator(values, compiled.variables)) };
   } catch (error) {
     if (error instanceof OutOfBudget) return failed(error.message);
     throw error;
   }
+}
+
+/** Evaluates the first validation that didn't pass once more, by itself, to find the fields that it reads. */
+function firstFailure(
+  policy: ValidatingAdmissionPolicy,
+  results: readonly ExpressionResult[],
+  denials: PolicyResult['denials'],
+  values: FieldReads['values'],
+): Evaluation | undefined {
+  const { validations, variables } = compiledPolicy(policy);
+  const index = denials.some(Boolean)
+    ? denials.findIndex(Boolean)
+    : results.findIndex((each) => 'error' in each);
+  const [validation, result] = [validations[index], results[index]];
+  if (!validation || !result) return undefined;
+  const reads = new FieldReads(values);
+  new Evaluator(reads.values, variables).evaluate(validation);
+  const why = { expression: validation.expression, reads: reads.all };
+  if ('error' in result) return { result: 'failed', message: result.error, ...why };
+  return { result: 'denied', message: denials[index]?.message ?? '', ...why };
 }
 
 /** Evaluates the messageExpressions. Returns an error message if the cost budget runs out. */
@@ -199,7 +256,7 @@ function usable(result: ExpressionResult | undefined): string {
 function annotationsOf(
   policy: ValidatingAdmissionPolicy,
   evaluator: Evaluator,
-): Omit<PolicyResult, 'denials'> {
+): Omit<PolicyResult, 'denials' | 'evaluation'> {
   const { spec } = policy;
   const published: [string, string][] = [];
   const errors: string[] = [];

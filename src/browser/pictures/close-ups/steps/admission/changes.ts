@@ -1,4 +1,4 @@
-/** What a webhook changed in a Pod, as a person would say it: "added the container log". */
+/** What a webhook changed in an object, as a person would say it: "added the container log". */
 import type { TraceEvent } from '#engine';
 import { deepEqual } from '../../../../../engine/api/object.ts';
 import { ofKind } from '../../../../../explain/questions/run.ts';
@@ -29,7 +29,7 @@ const nouns = new Map([
 ]);
 
 /** The fields inside these are named one by one. Others, such as `affinity`, change as a whole. */
-const groups = ['', 'metadata', 'spec', 'resources', 'securityContext'];
+const groups = ['', 'metadata', 'spec', 'template', 'resources', 'securityContext'];
 
 /** Containers come first. The same change in two containers is listed once. */
 export function changesIn(events: readonly TraceEvent[]): PodChange[] {
@@ -73,11 +73,4 @@ function entriesOf(value: unknown): Map<string, unknown> {
 export function changeWords({ verb, noun, name, value }: PodChange): string {
   const thing = noun ? `the ${noun} ${name}` : name;
   return `${verb} ${thing}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;
-}
-
-/** "+ label team=web", or "→ redis" for an image. */
-export function changeLabel({ verb, noun, name, value }: PodChange): string {
-  const sign = { added: '+', removed: '−', set: '→', changed: '→' }[verb];
-  const entry = value === undefined ? name : !noun && name === 'image' ? value : `${name}=${value}`;
-  return [sign, noun, entry].filter(Boolean).join(' ');
 }

@@ -1,5 +1,6 @@
 /** Step 7's drawing: the plugins in a row, the Pod's way past them, and below it what each one has written. */
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../../../base/words/count-words.ts';
 import { arrival, clamp, eased, track } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
@@ -35,11 +36,8 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   );
   const authorOf = ({ author }: GrowingLine): string =>
     mutators.some((each) => each.name === author && isOnlyWebhook(each, facts)) ? 'your webhook' : author;
-  const titleOf = (mutator: Mutator): string => {
-    const hook = width < WIDE && facts.day ? 'hook' : 'webhook';
-    if (mutator.kind === 'other webhook') return `other ${hook}`;
-    return isOnlyWebhook(mutator, facts) ? `your ${hook}` : mutator.name;
-  };
+  const titleOf = (mutator: Mutator): string =>
+    isOnlyWebhook(mutator, facts) ? 'your webhook' : mutator.name;
 
   return (
     <>
@@ -107,7 +105,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         />
       </At>
       <At spot={[clamp(x - 92, 80, width - 100), WAY]}>
-        <CallPill call={call && facts.day ? { ...call, input: 'Pod' } : call} width={160} />
+        <CallPill call={call} width={160} />
       </At>
       <At spot={[width - 80, SHEET + 24]}>
         <Stamp tone="bad" shown={rejected}>
@@ -124,5 +122,5 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
 /** How many lines the Pod gained or lost at a stop, with a sign. */
 function growthAt(lines: readonly GrowingLine[], stop: number): string {
   const growth = linesAt(lines, stop).length - linesAt(lines, stop - 1).length;
-  return `${growth < 0 ? '−' : '+'}${Math.abs(growth)}`;
+  return `${growth < 0 ? '−' : '+'}${counted(Math.abs(growth), 'line')}`;
 }

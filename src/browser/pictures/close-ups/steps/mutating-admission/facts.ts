@@ -6,13 +6,11 @@ import {
   MUTATING_WEBHOOKS,
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
-import { OTHER_WEBHOOK } from '../../../../../explain/questions/calls.ts';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
 import { createRequestOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions } from '../../../../../explain/questions/versions.ts';
 import { changesIn, type PodChange } from '../admission/changes.ts';
-import type { DayFacts } from '../admission/with-busy-day.tsx';
 import { type GrowingLine, growingLines, TOKEN_PATH } from './growing-lines.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */
@@ -20,7 +18,7 @@ const usualPlugins = ['ServiceAccount', 'Priority', 'DefaultTolerationSeconds'] 
 
 export interface Mutator {
   readonly name: string;
-  readonly kind: 'plugin' | 'own plugin' | 'webhook' | 'other webhook' | 'policy';
+  readonly kind: 'plugin' | 'own plugin' | 'webhook' | 'policy';
   readonly outcome: 'changed' | 'unchanged' | 'off' | 'rejected' | 'failed' | 'ignored' | 'not reached';
   /** How many lines it wrote in the first round, and in the second. */
   readonly written: readonly [number, number];
@@ -30,7 +28,7 @@ export interface Mutator {
   readonly versions: readonly number[];
 }
 
-export interface Facts extends DayFacts {
+export interface Facts {
   readonly pod: string;
   readonly mutators: readonly Mutator[];
   readonly hasSecondRound: boolean;
@@ -134,7 +132,6 @@ function rankOf(plugin: string): number {
 }
 
 function kindOf(name: string, plugin: string): Mutator['kind'] {
-  if (name === OTHER_WEBHOOK) return 'other webhook';
   if (name !== plugin) return plugin === MUTATING_WEBHOOKS ? 'webhook' : 'policy';
   return isBuiltInPlugin(plugin) ? 'plugin' : 'own plugin';
 }

@@ -1,6 +1,5 @@
 /** Every line that a Pod ever had during admission, in one list, with the stop at which it came and went. */
 
-import { OTHER_WEBHOOK } from '../../../../../explain/questions/calls.ts';
 import { everyLineOf } from '../../../../../explain/questions/lines.ts';
 import type { PodVersion } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -36,7 +35,7 @@ export function growingLines(
   const versions = unsorted.map((version) => ({ ...version, object: sorted(version.object) }));
   return everyLineOf(versions, LINES_MAX).map(({ path, text, author, from, until }) => ({
     text,
-    tone: author.name === OTHER_WEBHOOK ? 'quiet' : toneOfRole(author.role),
+    tone: toneOfRole(author.role),
     author: author.name,
     added: stopOf(from),
     ...(until !== undefined && { removed: stopOf(until) }),

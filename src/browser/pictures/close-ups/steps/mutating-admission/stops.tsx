@@ -1,6 +1,5 @@
 /** Step 7's stops: one for each plugin and webhook of the run. */
 import type { ComponentChildren } from 'preact';
-import { OTHER_WEBHOOK } from '../../../../../explain/questions/calls.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
@@ -12,12 +11,10 @@ import { linesAt } from './growing-lines.ts';
 const shortNames: Readonly<Record<string, string>> = {
   ServiceAccount: 'Token',
   DefaultTolerationSeconds: 'Tolerations',
-  [OTHER_WEBHOOK]: 'Other',
 };
 
 export const hasStopped = ({ outcome }: Mutator): boolean => outcome === 'rejected' || outcome === 'failed';
-export const toneOf = ({ kind }: Mutator): Tone =>
-  kind === 'plugin' ? 'server' : kind === 'other webhook' ? 'quiet' : 'reader';
+export const toneOf = ({ kind }: Mutator): Tone => (kind === 'plugin' ? 'server' : 'reader');
 
 /** A run's only webhook needs no other name. */
 export const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
@@ -112,7 +109,7 @@ function answerOf(facts: Facts, last: number): ComponentChildren {
     return <>{who} removed the token’s mount, but round 2 added one again.</>;
   return (
     <>
-      {!facts.day && did.length <= SHORT_EFFECT && <>{tokenWords(facts, last)} </>}
+      {did.length <= SHORT_EFFECT && <>{tokenWords(facts, last)} </>}
       {who} {did}.
     </>
   );

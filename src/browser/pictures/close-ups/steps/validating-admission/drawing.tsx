@@ -11,9 +11,9 @@ import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { CallPill, PassOrFail, Reason } from '../../kit/things.tsx';
-import { type Facts, type Gate, isClosed, LISTS, type List } from './facts.ts';
+import { type Facts, type Gate, isClosed } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
-import { LIST_HEIGHT, PodLists, SHEET, topOf } from './pod-lists.tsx';
+import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
 import { stopOf, toneOf } from './stops.tsx';
 
 /** Places along the road. */
@@ -37,7 +37,6 @@ type Placed = Gate & { readonly u: number };
 interface Rider {
   readonly name: string;
   readonly at: Point;
-  readonly isPrivileged: boolean;
   /** How far its red cross has popped up. */
   readonly refused: number;
 }
@@ -66,7 +65,9 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   const reading = gates.filter((gate) => gate.outcome !== 'not asked' && shareOf(gate) > ARRIVED);
   const reader = reading.find(isClosed) ?? reading.at(-1);
   const reach = reader ? eased(shareOf(reader), ARRIVED, READ) : 0;
-  const checked = reader ? (reader.reads ?? LISTS) : [];
+  const checked = facts.parts.flatMap(({ name }, index) =>
+    reader?.reads?.some((part) => part.name === name) ? index : [],
+  );
   const tone = (gate: Gate): Tone => (gate.outcome === 'not asked' ? 'quiet' : toneOf(gate));
   const lamp = ({ u }: Placed): Spot => onScreen([u + 6, HALF_WIDTH + 6, GATE_HEIGHT + 16]);
 
@@ -106,10 +107,10 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         {standing.toSorted((a, b) => b.u - a.u).map(({ shape }) => shape)}
       </At>
       {reader &&
-        checked.map((list) => (
+        checked.map((part) => (
           <Wire
-            key={list}
-            way={cable(onScreen([reader.u + 6, HALF_WIDTH + 12, 0]), sheet, list)}
+            key={part}
+            way={cable(onScreen([reader.u + 6, HALF_WIDTH + 12, 0]), sheet, part)}
             tone={toneOf(reader)}
             width={3}
             drawn={reach}
@@ -150,13 +151,14 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         etcd
       </Text>
       <At spot={sheet}>
-        <PodLists
+        <PodParts
           facts={facts}
-          markOn={(list) => (reader && reach === 1 && checked.includes(list) ? toneOf(reader) : undefined)}
+          gate={reach === 1 ? reader : undefined}
+          tone={reader && (isClosed(reader) ? 'bad' : toneOf(reader))}
         />
       </At>
       <At spot={[84, isWide ? 22 : 42]}>
-        <CallPill call={call && facts.day ? { ...call, input: 'Pod' } : call} width={160} />
+        <CallPill call={call} width={160} />
       </At>
       {facts.rejection !== undefined && (
         <At spot={[6 + noteWidth / 2, HEIGHT - 6]} opacity={Math.max(own.refused, progress('End'))}>
@@ -204,13 +206,12 @@ function earlierRider(
   return {
     name: earlier.pod,
     at,
-    isPrivileged: false,
     refused: earlier.stoppedBy ? between(share, 0.5, READ) : 0,
   };
 }
 
 function ownRider(
-  { pod, lists, isStored }: Facts,
+  { pod, isStored }: Facts,
   gates: readonly Placed[],
   progress: (stop: string) => number,
 ): Rider {
@@ -224,23 +225,22 @@ function ownRider(
   return {
     name: pod,
     at: toEtcd(u, progress('End') * (isStored ? 1 : 0.7), -1),
-    isPrivileged: LISTS.some((list) => lists[list].some(({ isPrivileged }) => isPrivileged)),
     refused: closed ? between(progress(stopOf(closed)), READ, 0.9) : 0,
   };
 }
 
-const RidingPod = ({ at, isPrivileged, refused }: Rider): ComponentChildren => (
+const RidingPod = ({ at, refused }: Rider): ComponentChildren => (
   <g transform={facing(at)}>
-    <Document bars={isPrivileged ? ['kubectl', 'bad', 'bad', 'kubectl', 'server', 'server'] : POD_BARS} />
+    <Document bars={POD_BARS} />
     <At spot={[17, -46]}>
       <PassOrFail isGood={false} shown={refused} />
     </At>
   </g>
 );
 
-/** From a gate's foot, down the side of the sheet, to a list. */
-function cable([x, y]: Spot, [left, top]: Spot, list: List): Spot[] {
-  const [side, row] = [Math.min(x, left - 18), top + topOf(list) + LIST_HEIGHT / 2];
+/** From a gate's foot, down the side of the sheet, to one of its parts. */
+function cable([x, y]: Spot, [left, top]: Spot, part: number): Spot[] {
+  const [side, row] = [Math.min(x, left - 18), top + topOf(part) + PART_HEIGHT / 2];
   const detour: Spot[] =
     side < x
       ? [

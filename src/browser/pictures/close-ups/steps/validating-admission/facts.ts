@@ -1,4 +1,4 @@
-/** What the trace says about validating admission: each check as a gate, and which of the Pod's containers it reads. */
+/** What the trace says about validating admission: each check as a gate, and which parts of the Pod it reads. */
 
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import {
@@ -7,32 +7,42 @@ import {
   VALIDATING_POLICIES,
   VALIDATING_WEBHOOKS,
 } from '../../../../../engine/apiserver/admission/order.ts';
+import type { FieldRead } from '../../../../../engine/apiserver/trace-events.ts';
+import { authorOf, RESULTS } from '../../../../../explain/questions/admission.ts';
 import { createRequestOf, podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
-import { isBusyDay } from '../admission/day.ts';
-import type { DayFacts } from '../admission/with-busy-day.tsx';
 
-export const LISTS = ['initContainers', 'containers'] as const;
-export type List = (typeof LISTS)[number];
+/** A field of the Pod's spec or metadata, such as `containers` or `labels`. */
+export interface Part {
+  readonly name: string;
+  /** What's in it, or the last thing that a policy read there. */
+  readonly content: string;
+}
 
 export interface Gate {
   readonly name: string;
   readonly kind: 'plugin' | 'own plugin' | 'policy' | 'webhook';
   /** `not asked`: the Pod came by, but the check is switched off or doesn't apply. */
-  readonly outcome: 'allowed' | 'warned' | 'rejected' | 'failed' | 'ignored' | 'not asked' | 'not reached';
-  /** The lists of containers that it checks. Undefined if it may check anything. */
-  readonly reads?: readonly List[];
+  readonly outcome:
+    | 'allowed'
+    | 'warned'
+    | 'audited'
+    | 'rejected'
+    | 'failed'
+    | 'ignored'
+    | 'not asked'
+    | 'not reached';
+  /** What it read, with the last part first. The trace doesn't know that for a webhook. */
+  readonly reads?: readonly Part[];
 }
 
-export interface Container {
-  readonly name: string;
-  readonly isPrivileged: boolean;
-}
-
-export interface Facts extends DayFacts {
+export interface Facts {
   readonly pod: string;
-  readonly lists: Readonly<Record<List, readonly Container[]>>;
+  /** The parts that the gates read, and the lists of containers, as far as there's room. */
+  readonly parts: readonly Part[];
+  /** The line of the first warning about a policy's file. */
+  readonly warnedLine?: number | undefined;
   readonly gates: readonly Gate[];
   readonly isStored: boolean;
   readonly rejection?: string;
@@ -43,21 +53,20 @@ export interface Facts extends DayFacts {
 export const isClosed = ({ outcome }: Gate): boolean => outcome === 'rejected' || outcome === 'failed';
 
 const LEVEL_LABEL = 'pod-security.kubernetes.io/enforce';
-const MOST_CONTAINERS = 3;
+const MOST_PARTS = 2;
 
 interface Check {
   readonly plugin: string;
   readonly hook?: string | undefined;
 }
 type Result = TraceEvent<'admission.validated' | 'admission.failed'>;
-type Policy = KubeObject & { spec?: Partial<Record<'validations' | 'variables', { expression: string }[]>> };
 type Configuration = KubeObject & { webhooks?: { name: string }[] };
 
 export function read(run: Run, pod: string): Facts | undefined {
   const facts = readPod(run, pod);
   const pods = podsOf(run);
   const key = pods[pods.indexOf(pod) - 1];
-  const before = facts && key !== undefined && !isBusyDay(run) ? readPod(run, key) : undefined;
+  const before = facts && key !== undefined ? readPod(run, key) : undefined;
   if (!facts || !before) return facts;
   // The two Pods only share a picture if they met the same gates.
   const namesOf = ({ gates }: Facts): string => gates.map(({ name }) => name).join();
@@ -74,7 +83,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
     ({ id }) => id > validated.id,
   );
   const { ownChecks = [] } = validated.data;
-  const policies = objectsOf<Policy>(run, 'ValidatingAdmissionPolicy', validated.id);
+  const policies = objectsOf(run, 'ValidatingAdmissionPolicy', validated.id);
   const stopper = results.find(stops);
   const stoppedAt = stopper ? rankOf(stopper.data.plugin) : Number.POSITIVE_INFINITY;
   const isOwn = (plugin: string): boolean => ownChecks.some((each) => !each.hook && each.plugin === plugin);
@@ -85,6 +94,18 @@ function readPod(run: Run, pod: string): Facts | undefined {
   const hasQuota = objectsOf(run, 'ResourceQuota', validated.id).some(
     ({ metadata }) => metadata.namespace === namespace,
   );
+
+  const hasLevel = ['baseline', 'restricted'].includes(labels?.[LEVEL_LABEL] ?? '');
+  const checked = podVersions(run, pod).findLast(({ event }) => event < validated.id)?.object as
+    | Pod
+    | undefined;
+  const lists = (['containers', 'initContainers'] as const)
+    .map((list) => ({ name: list, content: checked?.spec[list]?.map(({ name }) => name).join(', ') ?? '' }))
+    .filter(({ content }) => content);
+  const evaluations = ofKind(request, 'policy.evaluated')
+    .filter(({ id }) => id > validated.id)
+    .map(({ data }) => data)
+    .sort((a, b) => RESULTS.indexOf(a.result) - RESULTS.indexOf(b.result));
 
   // The checks that the cluster has, whether or not this Pod met them. Other plugins only count if they stop it.
   const checks: Check[] = [
@@ -100,36 +121,35 @@ function readPod(run: Run, pod: string): Facts | undefined {
   const gates = [...new Map(checks.map((check) => [keyOf(check), check])).values()]
     .sort((a, b) => rankOf(a.plugin) - rankOf(b.plugin))
     .map((check): Gate => {
-      const name = nameOfCheck(check);
+      const name = authorOf(check);
       const kind = kindOf(check, isOwn(check.plugin));
       const own = results.filter(({ data }) => keyOf(data) === keyOf(check));
-      const policy = policies.find(({ metadata }) => kind === 'policy' && metadata.name === name);
+      const evaluation = evaluations.find(({ policy }) => kind === 'policy' && policy === name);
       const reads =
-        check.plugin === 'PodSecurity' ? listsAtLevel(labels?.[LEVEL_LABEL]) : policy && listsIn(policy);
+        check.plugin === 'PodSecurity' ? (hasLevel ? lists : []) : evaluation && partsIn(evaluation.reads);
       const isBeyond =
         kind === 'own plugin' ? rankOf(check.plugin) >= stoppedAt : rankOf(check.plugin) > stoppedAt;
       return {
         name,
         kind,
-        outcome: outcomeOf(own) ?? (isBeyond ? 'not reached' : 'not asked'),
+        outcome:
+          (evaluation ? outcomes[evaluation.result] : outcomeOf(own)) ??
+          (isBeyond ? 'not reached' : 'not asked'),
         ...(reads && { reads }),
       };
     });
 
-  const checked = podVersions(run, pod).findLast(({ event }) => event < validated.id)?.object as
-    | Pod
-    | undefined;
-  const containersIn = (list: List): Container[] =>
-    (checked?.spec[list] ?? [])
-      .map(({ name, securityContext }) => ({ name, isPrivileged: securityContext?.privileged === true }))
-      .sort((a, b) => Number(b.isPrivileged) - Number(a.isPrivileged))
-      .slice(0, MOST_CONTAINERS);
+  const parts = [
+    ...((gates.find(isClosed) ?? gates.findLast(({ reads }) => reads?.length))?.reads ?? []),
+    ...lists,
+  ];
   const { status = 0, message } = ofKind(request, 'response.sent')[0]?.data ?? {};
   const isStored =
     status < 400 && writesOf(run, pod).some(({ id, data }) => id > validated.id && data.version === 1);
   return {
     pod: nameOf(pod),
-    lists: { initContainers: containersIn('initContainers'), containers: containersIn('containers') },
+    parts: [...new Map(parts.map((part) => [part.name, part])).values()].slice(0, MOST_PARTS),
+    warnedLine: ofKind(run.events, 'manifest.noted').find(({ data }) => data.isWarning)?.data.line,
     gates,
     isStored,
     ...(status >= 400 && { rejection: message ?? '' }),
@@ -139,10 +159,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
 const stops = (result: Result): boolean =>
   result.kind === 'admission.failed' ? !result.data.ignored : !result.data.allowed;
 
-/** A policy's results also name its binding, in parentheses. */
-const nameOfCheck = ({ plugin, hook }: Check): string =>
-  plugin === VALIDATING_POLICIES ? (hook?.split(' (')[0] ?? plugin) : (hook ?? plugin);
-const keyOf = (check: Check): string => `${check.plugin} ${nameOfCheck(check)}`;
+const keyOf = (check: Check): string => `${check.plugin} ${authorOf(check)}`;
 
 /** A reader's own plugins run after the built-in ones. */
 const rankOf = (plugin: string): number =>
@@ -162,12 +179,25 @@ function outcomeOf(results: readonly Result[]): Gate['outcome'] | undefined {
   return result.data.message ? 'warned' : 'allowed';
 }
 
-const listsAtLevel = (level = 'privileged'): readonly List[] => (level === 'privileged' ? [] : LISTS);
+const outcomes = {
+  'not matched': 'not asked',
+  allowed: 'allowed',
+  audited: 'audited',
+  warned: 'warned',
+  denied: 'rejected',
+  failed: 'failed',
+  ignored: 'ignored',
+} as const;
 
-/** A policy can only read a list that it names. */
-function listsIn({ spec }: Policy): List[] {
-  const expressions = [...(spec?.validations ?? []), ...(spec?.variables ?? [])]
-    .map(({ expression }) => expression)
-    .join(' ');
-  return LISTS.filter((list) => expressions.includes(list));
+/** An expression stops reading once it has its answer, so the last field usually decided. */
+function partsIn(reads: readonly FieldRead[] = []): Part[] {
+  const parts = reads
+    .filter(({ path }) => path[0] === 'object')
+    .map(({ path, value }): Part => {
+      const name = String(path[2] ?? path[1]);
+      if (path.length <= 3) return { name, content: value ?? 'not set' };
+      return { name, content: value === undefined ? `no ${path.at(-1)}` : `${path.at(-1)}: ${value}` };
+    })
+    .reverse();
+  return parts.filter((part) => part === parts.find(({ name }) => name === part.name));
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, type Gate, isClosed, LISTS, type List } from './facts.ts';
+import { type Facts, type Gate, isClosed, type Part } from './facts.ts';
 
 const stopNames: Readonly<Record<string, string>> = {
   PodSecurity: 'Security',
@@ -19,8 +19,7 @@ export const stopOf = ({ name, kind }: Gate): string =>
 export const toneOf = ({ kind }: Gate): Tone => (kind === 'plugin' ? 'server' : 'reader');
 
 export function stops(facts: Facts): Stop[] {
-  const { pod, lists, gates, earlier, isStored } = facts;
-  const privileged = LISTS.find((list) => lists[list].some(({ isPrivileged }) => isPrivileged));
+  const { pod, parts, gates, earlier, isStored } = facts;
   const first: Stop[] = earlier
     ? [
         {
@@ -41,10 +40,8 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Start',
-      caption: privileged
-        ? `The Pod “${pod}” has a privileged container.`
-        : `The Pod ${pod} waits at the last checks.`,
-      shows: lists,
+      caption: `The Pod ${pod} waits at the last checks.`,
+      shows: [pod, parts.length],
     },
     ...first,
     ...[...new Set(gates.map(stopOf))].map((name): Stop => {
@@ -53,7 +50,7 @@ export function stops(facts: Facts): Stop[] {
         own.find(isClosed) ?? own.find(({ outcome }) => outcome !== 'not asked') ?? (own[0] as Gate);
       return {
         name,
-        caption: captionOf(gate, facts, privileged),
+        caption: captionOf(gate, facts),
         plays: ({ callee, object }) => object === pod && own.some((each) => isCalled(each, callee)),
         shows: own,
         isMissed: gate.outcome === 'not reached',
@@ -62,7 +59,7 @@ export function stops(facts: Facts): Stop[] {
     }),
     {
       name: 'End',
-      caption: answerOf(facts, privileged),
+      caption: answerOf(facts),
       shows: isStored,
       isMissed: gates.some(isClosed),
       seconds: 1.4,
@@ -73,20 +70,31 @@ export function stops(facts: Facts): Stop[] {
 /** A policy's call also names its binding, in parentheses. */
 const isCalled = ({ name }: Gate, callee: string): boolean => callee.split(' (')[0] === name;
 
-/** @param privileged the list that has a privileged container */
-function answerOf({ pod, gates, isStored }: Facts, privileged: List | undefined): string {
+const quoted = (parts: readonly Part[]): string =>
+  parts.length > 2
+    ? `${parts.length} fields`
+    : parts
+        .map(({ name }) => `“${name}”`)
+        .reverse()
+        .join(' and ');
+
+function answerOf({ pod, gates, parts, isStored, warnedLine }: Facts): string {
   if (!isStored) return `Every check passes, but ${pod} isn’t stored.`;
+  const lenient = gates.find(({ outcome }) => outcome === 'warned' || outcome === 'audited');
+  if (lenient)
+    return `${lenient.name} only ${lenient.outcome === 'warned' ? 'warns' : 'audits'}, so ${pod} is stored.`;
   const policies = gates.filter(({ kind }) => kind === 'policy');
-  const read = policies.flatMap(({ reads = [] }) => reads);
-  const warner = gates.find(({ outcome }) => outcome === 'warned');
-  if (warner) return `${warner.name} only warns, so ${pod} is stored.`;
-  if (!privileged || policies.length !== 1 || read.includes(privileged))
-    return `Every check passes, so ${pod} is stored.`;
-  const did = read[0] ? `only read “${read[0]}”` : 'read no containers';
-  return `The policy ${did}. The privileged one was in “${privileged}”.`;
+  if (policies.length > 0 && policies.every(({ outcome }) => outcome === 'not asked'))
+    return `No policy matches ${pod}, so it’s stored. The busy day has other kinds of objects.`;
+  if (warnedLine) return `${pod} is stored, but your policy has a warning on line ${warnedLine}.`;
+  const read = policies.flatMap(({ reads = [] }) => reads.map(({ name }) => name));
+  const unread = parts.filter(({ name }) => !read.includes(name));
+  return read.includes('containers') && unread.length > 0
+    ? `The policy never read ${quoted(unread)}, and ${pod} is stored.`
+    : `Every check passes, so ${pod} is stored.`;
 }
 
-function captionOf(gate: Gate, { pod, earlier }: Facts, privileged: List | undefined): ComponentChildren {
+function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
   const { name, kind, outcome, reads } = gate;
   if (isClosed(gate) && earlier?.stoppedBy) {
     const other = earlier.stoppedBy === name ? ' and' : `, and ${earlier.stoppedBy} rejects`;
@@ -97,24 +105,18 @@ function captionOf(gate: Gate, { pod, earlier }: Facts, privileged: List | undef
       </>
     );
   }
-  const looks =
-    reads?.length === 0
-      ? kind === 'policy'
-        ? `reads no containers, and allows ${pod}`
-        : 'allows anything in this namespace'
-      : reads?.length === 1
-        ? `reads only “${reads[0]}”, and allows ${pod}`
-        : `lets ${pod} through`;
+  const reading = kind === 'policy' && reads?.length ? `reads ${quoted(reads)}, and ` : '';
   const did = {
-    allowed: looks,
+    allowed:
+      kind === 'plugin' && reads?.length === 0
+        ? 'allows anything in this namespace'
+        : `${reading}allows ${pod}`,
     warned: `only warns about ${pod}`,
-    rejected:
-      privileged && reads?.includes(privileged)
-        ? `reads “${privileged}”, and rejects ${pod}`
-        : `rejects ${pod}, so it’s never stored`,
+    audited: `only notes ${pod} in the audit log`,
+    rejected: reading ? `${reading}rejects ${pod}` : `rejects ${pod}, so it’s never stored`,
     failed: `fails, so ${pod} is never stored`,
     ignored: 'fails, and is ignored',
-    'not asked': `doesn’t apply to ${pod}`,
+    'not asked': `doesn’t match ${pod}`,
     'not reached': `never sees ${pod}`,
   }[outcome];
   return (

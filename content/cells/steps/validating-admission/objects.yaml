@@ -1,0 +1,114 @@
+# "Busy day" sends these objects, one after the other.
+# Paste your own, of any kind, up to 500.
+apiVersion: v1
+kind: Pod
+metadata: { name: plain, labels: { app: web } }
+spec: { containers: [{ name: web, image: nginx }] }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: two-containers, labels: { app: web } }
+spec:
+  containers:
+  - { name: web, image: nginx:latest }
+  - name: cache
+    image: redis:7
+    securityContext: { privileged: true }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: init-container, labels: { app: web } }
+spec:
+  containers: [{ name: web, image: nginx:1.30 }]
+  initContainers:
+  - name: setup
+    image: busybox
+    securityContext: { privileged: true }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: agent, labels: { app: agent } }
+spec:
+  replicas: 1
+  selector: { matchLabels: { app: agent } }
+  template:
+    metadata: { labels: { app: agent } }
+    spec:
+      containers:
+      - name: agent
+        image: nginx:1.30
+        securityContext: { privileged: true }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop, labels: { app: shop } }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec:
+      containers:
+      - name: shop
+        image: nginx:1.29
+---
+# The same object again is an update.
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop, labels: { app: shop } }
+spec:
+  replicas: 6
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec:
+      containers:
+      - name: shop
+        image: nginx:1.30
+---
+apiVersion: v1
+kind: Service
+metadata: { name: shop }
+spec:
+  type: NodePort
+  selector: { app: shop }
+  ports: [{ port: 80 }]
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: digest, labels: { app: pay, team: shop } }
+spec:
+  containers:
+  - name: pay
+    image: nginx@sha256:4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f
+    resources: { limits: { cpu: 500m, memory: 256Mi } }
+    securityContext: { privileged: false }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: other-registry, labels: { app: api } }
+spec: { containers: [{ name: api, image: ci.test:5000/api }] }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: no-labels }
+spec: { containers: [{ name: shell, image: busybox:1.37 }] }
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  { name: cni, namespace: kube-system, labels: { app: cni } }
+spec:
+  hostNetwork: true
+  containers:
+  - name: cni
+    image: example.com/cni:2
+    securityContext: { privileged: true }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: has-sidecar, labels: { app: web } }
+spec:
+  containers:
+  - { name: web, image: nginx:1.30 }
+  - { name: log, image: busybox:1.37 }

@@ -1,0 +1,103 @@
+/** An object as lines of YAML, with marks on the fields that a policy read and on the lines that a hook changed. */
+import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
+import { deepEqual } from '../../../../../engine/api/object.ts';
+import { type Admission, authorOf, isNotable } from '../../../../../explain/questions/admission.ts';
+import { ofKind } from '../../../../../explain/questions/run.ts';
+
+export interface MarkedLine {
+  readonly text: string;
+  /** A `missing` line stands for a field that a policy looked for. A `context` line says where a marked one is. */
+  readonly mark?: 'read' | 'missing' | 'added' | 'removed' | 'context' | undefined;
+}
+
+type Path = readonly (string | number)[];
+
+/** A value, and what happened to it. */
+interface Field {
+  readonly value: unknown;
+  /** Its value before and after each call that changed the object. */
+  readonly changes: readonly (readonly [unknown, unknown])[];
+  /** The paths below it that were read. */
+  readonly reads: readonly Path[];
+}
+
+export function markedLines({ object, verdicts, events }: Admission): MarkedLine[] {
+  const objecting = verdicts.filter((each) => each.reads && isNotable(each));
+  const reads = (objecting.length > 0 ? objecting : verdicts)
+    .flatMap(({ reads = [] }) => reads)
+    .flatMap(({ path: [root, ...path] }) => (root === 'object' ? [path] : []));
+  const changes = ofKind(events, 'admission.mutated')
+    .filter(({ data }) => verdicts.some(({ by, result }) => result === 'changed' && by === authorOf(data)))
+    .map(({ data }) => [data.before, data.object] as const);
+  return linesInside({ value: object, changes, reads });
+}
+
+const isNested = (value: unknown): value is object => typeof value === 'object' && value !== null;
+const entriesOf = (value: unknown): [string, unknown][] => (isNested(value) ? Object.entries(value) : []);
+
+/** A list's items go by their names, so that inserting one doesn't change the others. */
+function partsOf(value: unknown): Map<string, unknown> {
+  if (!Array.isArray(value)) return new Map(entriesOf(value));
+  const parts = new Map<string, unknown>();
+  for (const [index, item] of value.entries()) {
+    let key = String(isNested(item) ? (Object(item).name ?? Object(item).key ?? index) : item);
+    while (parts.has(key)) key += ' ';
+    parts.set(key, item);
+  }
+  return parts;
+}
+
+function linesInside({ value, changes, reads }: Field): MarkedLine[] {
+  const isList = Array.isArray(value);
+  const parts = partsOf(value);
+  const versions = changes.map(([before, after]) => [partsOf(before), partsOf(after)] as const);
+  const wanted = isList ? [] : reads.flatMap((path) => path.slice(0, 1).map(String));
+  const keys = new Set([...parts.keys(), ...versions.flatMap(([before]) => [...before.keys()]), ...wanted]);
+  keys.delete('managedFields');
+  const lines = [...keys].flatMap((key, index) =>
+    linesOf(isList ? undefined : key, {
+      value: parts.get(key),
+      changes: versions
+        .map(([before, after]) => [before.get(key), after.get(key)] as const)
+        .filter(([before, after]) => !deepEqual(before, after)),
+      reads: reads.filter(([step]) => step === (isList ? index : key)).map((path) => path.slice(1)),
+    }),
+  );
+  if (!lines.some(({ mark }) => mark)) return lines;
+  return lines.map((line) =>
+    !line.mark && /^(?:name|kind): /.test(line.text) ? { ...line, mark: 'context' } : line,
+  );
+}
+
+/** @param key undefined for an item of a list */
+function linesOf(key: string | undefined, field: Field): MarkedLine[] {
+  const { value, changes, reads } = field;
+  const printed = (shown: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
+    shown === undefined
+      ? []
+      : toYaml(key === undefined ? [shown] : { [key]: shown })
+          .trimEnd()
+          .split('\n')
+          .map((text) => ({ text, mark }));
+  const [change] = changes;
+  const isWhole = reads.some((path) => path.length === 0);
+  const inner = isNested(value) ? linesInside(field) : [];
+  if (inner.length === 0) {
+    if (change) return [...printed(change[0], 'removed'), ...printed(value, 'added')];
+    if (value === undefined && reads.length > 0) return [{ text: `${key}:`, mark: 'missing' }];
+    return printed(value, isWhole ? 'read' : undefined);
+  }
+  const shown = isWhole
+    ? inner.map((line): MarkedLine => ({ ...line, mark: line.mark ?? 'context' }))
+    : inner;
+  const isOnPath = shown.some(({ mark }) => mark) ? 'context' : undefined;
+  if (key === undefined)
+    return shown.map(({ text, mark }, at) =>
+      at === 0 ? { text: `- ${text}`, mark: mark ?? isOnPath } : { text: `  ${text}`, mark },
+    );
+  const indent = Array.isArray(value) ? '' : '  ';
+  return [
+    { text: `${key}:`, mark: change && change[0] === undefined ? 'added' : isWhole ? 'read' : isOnPath },
+    ...shown.map((line) => ({ ...line, text: indent + line.text })),
+  ];
+}

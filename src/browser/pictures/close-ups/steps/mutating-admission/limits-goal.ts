@@ -1,0 +1,40 @@
+/** Step 7's second goal: each container without a memory limit gets one. */
+import type { Container, Pod } from '#engine';
+import { deepEqual } from '../../../../../engine/api/object.ts';
+import type { Admission } from '../../../../../explain/questions/admission.ts';
+import {
+  type BookObjects,
+  DAY_PODS,
+  type Judgment,
+  judged,
+  type Requests,
+} from '../admission/book-objects.ts';
+
+export const LIMIT = '128Mi';
+export const day: BookObjects = { titles: DAY_PODS, digest: 'D7' };
+
+function containersOf(pod: unknown): Container[] {
+  const { initContainers, containers } = (pod as Partial<Pod> | undefined)?.spec ?? {};
+  return [initContainers ?? [], containers ?? []].flat();
+}
+
+const limitsOf = (pod: unknown, name: string) =>
+  containersOf(pod).find((each) => each?.name === name)?.resources?.limits;
+
+export function judgeLimits(requests: Requests): Judgment {
+  const isTrying = limitsOf(requests.get('Pod plain')?.object, 'web')?.['memory'] !== undefined;
+  return judged(requests, day, isTrying, mistakeIn);
+}
+
+function mistakeIn({ sent, object, isAccepted, namespace }: Admission, title: string): string | undefined {
+  if (!isAccepted) return `${title} is rejected. Select it to see why.`;
+  // A careful webhook leaves kube-system alone, so either way counts.
+  if (namespace === 'kube-system') return undefined;
+  const wrong = containersOf(sent).find(
+    ({ name, resources }) => !deepEqual(limitsOf(object, name), { memory: LIMIT, ...resources?.limits }),
+  );
+  if (!wrong) return undefined;
+  return wrong.resources?.limits
+    ? `${title} had its own limits. Keep them.`
+    : `In ${title}, the container ${wrong.name} should have one limit: ${LIMIT} of memory.`;
+}

@@ -1,0 +1,41 @@
+/** Step 9's goals. Each names the book's objects that a policy has to stop, and the others have to get in. */
+import { type Admission, isRefusal } from '../../../../../explain/questions/admission.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import {
+  type BookObjects,
+  DAY_PODS,
+  type Judgment,
+  judged,
+  type Requests,
+} from '../admission/book-objects.ts';
+
+export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digest: 'D2' };
+export const day: BookObjects = {
+  titles: [...DAY_PODS, 'Deployment agent', 'Deployment shop'],
+  digest: 'D9',
+};
+
+const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
+
+export function judge(requests: Requests, { events }: Run): Record<'twoPods' | 'day', Judgment> {
+  const isTrying = ofKind(events, 'manifest.sent').some(
+    ({ data }) => data.purpose === 'policy' && /\.\??privileged/.test(JSON.stringify(data.object)),
+  );
+  return {
+    twoPods: judged(requests, twoPods, isTrying, mistakeIn),
+    day: judged(requests, day, isTrying, mistakeIn),
+  };
+}
+
+function mistakeIn(admission: Admission, title: string): string | undefined {
+  const { verdicts, namespace } = admission.dependent ?? admission;
+  const refusal = verdicts.find(isRefusal);
+  if (!refusal)
+    return UNWANTED.includes(title) ? `${title} still gets in. Which fields does your rule read?` : undefined;
+  if (refusal.result === 'failed') return `Your rule has an error for ${title}.`;
+  if (!refusal.expression) return `${title} was rejected by ${refusal.by}. Can your policy decide instead?`;
+  if (UNWANTED.includes(title)) return undefined;
+  return namespace === 'kube-system'
+    ? 'The network plugin has to get in. Your rule can read request.namespace.'
+    : `Your rule rejects ${title}, too.`;
+}

@@ -1,0 +1,43 @@
+/** The Pod close up: the parts of it that the gates read, and what they found there. */
+import type { ComponentChildren } from 'preact';
+import type { Tone } from '../../../shapes/tone.ts';
+import { At } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { Box, Sheet } from '../../kit/things.tsx';
+import type { Facts, Gate } from './facts.ts';
+
+export const SHEET = { width: 160, height: 126 };
+export const PART_HEIGHT = 46;
+export const topOf = (index: number): number => 26 + index * (PART_HEIGHT + 3);
+
+interface Props {
+  readonly facts: Facts;
+  /** The gate that has just read the Pod, and its color. */
+  readonly gate: Gate | undefined;
+  readonly tone: Tone | undefined;
+}
+
+export const PodParts = ({ facts: { pod, parts }, gate, tone }: Props): ComponentChildren => (
+  <>
+    <Sheet width={SHEET.width} height={topOf(parts.length) + 2} />
+    <Text x={9} y={14} anchor="start" color="var(--ink)" width={SHEET.width - 24} isBold>
+      {pod}
+    </Text>
+    {parts.map(({ name, content }, index) => {
+      const found = gate?.reads?.find((part) => part.name === name);
+      return (
+        <At key={name} spot={[0, topOf(index)]}>
+          <At spot={[SHEET.width / 2, PART_HEIGHT / 2]} opacity={found ? 1 : 0}>
+            <Box tone={tone} width={SHEET.width - 6} height={PART_HEIGHT} radius={5} />
+          </At>
+          <Text x={9} y={13} anchor="start" tone="kubectl" width={SHEET.width - 14} isCode>
+            {name}
+          </Text>
+          <Text x={17} y={32} anchor="start" tone={found && tone} width={SHEET.width - 22}>
+            {found?.content ?? (gate?.kind === 'policy' ? 'not read' : content)}
+          </Text>
+        </At>
+      );
+    })}
+  </>
+);

@@ -1,0 +1,102 @@
+/** Tries admission rules on a file of objects. This is the code behind `cluster.applyPolicies` and `cluster.sendEach`. */
+import type { Transport } from '../../api/client/client.ts';
+import type { LabelSelector } from '../../api/generated/core-v1.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { labelSelector } from '../../api/selectors.ts';
+import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
+import type { PolicyBinding, PolicySpec } from '../../apiserver/admission/policies/policy.ts';
+import type { ClusterParts } from '../parts.ts';
+import { FileError, readFile } from '../program-files.ts';
+import { installPolicies, isPolicy } from './install-policies.ts';
+import { type Manifest, manifestsIn } from './manifest-file.ts';
+import { Sender } from './sender.ts';
+
+/** Either kind of file can have both policies and other objects. `wanted` says what it must have. */
+export async function tryFile(
+  parts: ClusterParts,
+  transport: Transport,
+  file: string,
+  wanted: 'policies' | 'objects',
+): Promise<string> {
+  const manifests = manifestsIn(file, readFile(file));
+  if (wanted === 'policies' && !manifests.some(isPolicy))
+    throw new FileError(
+      file,
+      1,
+      `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`,
+    );
+  if (manifests.length === 0) throw new FileError(file, 1, `${file} has no objects. Paste a manifest here.`);
+  const sender = new Sender(parts, transport);
+  const objects = await installPolicies(sender, manifests);
+  await assumeNamespaceLabels(sender, objects);
+  await sendEach(sender, objects);
+  return sender.output.join('\n');
+}
+
+async function sendEach(sender: Sender, manifests: readonly Manifest[]): Promise<void> {
+  const { sim, trace } = sender.parts;
+  const owners = new Set<string>();
+  const unsubscribe = trace.subscribe(({ kind, data }) => {
+    if (kind === 'object.defaulted')
+      owners.add((data.object as KubeObject).metadata.ownerReferences?.[0]?.uid ?? '');
+  });
+  /** The workloads whose controllers may not have acted yet. */
+  const waiting = new Set<string>();
+  const waitForPods = async (): Promise<void> => {
+    for (let known = -1; waiting.size > 0 && known < owners.size; await sim.sleep('200ms'))
+      known = owners.size;
+    waiting.clear();
+  };
+  try {
+    for (const manifest of manifests) {
+      const { kind, metadata, spec } = manifest.object as KubeObject & { spec?: { template?: unknown } };
+      const key = `${kind} ${metadata.name}`;
+      // The Pods of a workload's first version must be sent before its update is.
+      if (waiting.has(key)) await waitForPods();
+      const refusal = await sender.send(manifest, 'trial');
+      if (refusal) sender.output.push(`Error from server: ${refusal}`);
+      else if (spec?.template) waiting.add(key);
+    }
+    await waitForPods();
+  } finally {
+    unsubscribe();
+  }
+}
+
+/** A published binding often selects namespaces by a label. If none has it, the policy would match nothing. */
+async function assumeNamespaceLabels(sender: Sender, manifests: readonly Manifest[]): Promise<void> {
+  const { server } = sender.parts;
+  const [first] = manifests;
+  // A file that brings its own namespaces has chosen their labels.
+  if (!first || manifests.some(({ object }) => object.kind === 'Namespace')) return;
+  const selecting = ['validating', 'mutating']
+    .flatMap((phase) => [`${phase}admissionpolicies`, `${phase}admissionpolicybindings`])
+    .flatMap((plural) => server.list<PolicyBinding & { spec: PolicySpec }>(POLICY_GROUP, plural));
+  const name = first.object.metadata.namespace || 'default';
+  const assumed: Record<string, string> = {};
+  for (const { metadata, spec } of selecting) {
+    const selector = (spec.matchResources ?? spec.matchConstraints)?.namespaceSelector ?? {};
+    const selects = labelSelector(selector);
+    if (server.list('', 'namespaces').some((each) => selects.matches(each.metadata.labels ?? {}))) continue;
+    const labels = labelsFor(selector);
+    if (
+      labels.length === 0 ||
+      labels.some(([key]) => key in assumed || key === 'kubernetes.io/metadata.name')
+    )
+      continue;
+    Object.assign(assumed, Object.fromEntries(labels));
+    const words = `${metadata.name} only applies to namespaces with ${labels.map((label) => label.join('=')).join(', ')}, so we assumed that ${name} is one.`;
+    await sender.assume(
+      first,
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { ...assumed } } },
+      words,
+    );
+  }
+}
+
+const labelsFor = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector): [string, string][] => [
+  ...Object.entries(matchLabels),
+  ...matchExpressions
+    .filter(({ operator }) => operator === 'In' || operator === 'Exists')
+    .map(({ key, values }): [string, string] => [key, values?.[0] ?? 'true']),
+];

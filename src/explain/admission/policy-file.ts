@@ -1,0 +1,70 @@
+/** The policies of a run as one file for a real cluster, with their bindings and params. */
+import type { KubeObject } from '#engine';
+import { toYaml } from '../../engine/api/encoding/yaml.ts';
+import { labelSelector } from '../../engine/api/selectors.ts';
+import type { PolicyBinding, PolicySpec } from '../../engine/apiserver/admission/policies/policy.ts';
+import { admissionOf, writeRequestsOf } from '../questions/admission.ts';
+import { isOwn } from '../questions/requests.ts';
+import { ofKind, type Run } from '../questions/run.ts';
+
+type Rule = PolicyBinding & { readonly spec: PolicySpec };
+
+export interface PolicyFile {
+  readonly text: string;
+  /** What the run assumed, and the file leaves out. */
+  readonly warning: string;
+}
+
+const isRule = (object: KubeObject): object is Rule => /AdmissionPolicy(?:Binding)?$/.test(object.kind);
+
+/** Undefined if the run created no policy. */
+export function policyFileOf(run: Run): PolicyFile | undefined {
+  const stored = writeRequestsOf(run)
+    .filter(isOwn)
+    .flatMap((write) => {
+      const { sent, isAccepted, namespace } = admissionOf(write);
+      if (!sent || !isAccepted) return [];
+      const object = {
+        ...sent,
+        metadata: { ...sent.metadata, ...(namespace && { namespace }) },
+      } as KubeObject;
+      return { object, purpose: write.manifest?.purpose };
+    });
+  const rules = stored.map(({ object }) => object).filter(isRule);
+  if (rules.length === 0) return undefined;
+  const kept = stored.filter(
+    ({ object, purpose }) => purpose === 'policy' || isRule(object) || isParam(object, rules),
+  );
+  // With these in it, deleting the file's objects would delete a real namespace or definition, and all that's in it.
+  const lacking = stored
+    .filter(
+      ({ object, purpose }) =>
+        purpose === 'assumed' && /^(?:Namespace|CustomResourceDefinition)$/.test(object.kind),
+    )
+    .map(
+      ({ object: { kind, metadata } }) =>
+        `the ${metadata.labels ? 'labels of the ' : ''}${kind} ${metadata.name}`,
+    );
+  const warning =
+    lacking.length > 0
+      ? `The file leaves out what we assumed about your cluster: ${[...new Set(lacking)].join(', ')}.`
+      : '';
+  const notes = ofKind(run.events, 'manifest.noted').flatMap(({ data }) =>
+    data.isWarning ? [] : data.message,
+  );
+  const comments = [...notes, warning]
+    .filter(Boolean)
+    .map((note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`);
+  return { text: comments.join('') + kept.map(({ object }) => toYaml(object)).join('---\n'), warning };
+}
+
+const isParam = ({ kind, metadata }: KubeObject, rules: readonly Rule[]): boolean =>
+  rules.some(({ spec: { policyName, paramRef } }) => {
+    const hasKind = rules.some(
+      (policy) => policy.metadata.name === policyName && policy.spec.paramKind?.kind === kind,
+    );
+    if (!paramRef || !hasKind) return false;
+    return paramRef.selector
+      ? labelSelector(paramRef.selector).matches(metadata.labels ?? {})
+      : paramRef.name === metadata.name;
+  });
