@@ -16,7 +16,11 @@ import { admissionsOf } from '../../src/explain/questions/admission.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { draw, programOf, runText } from './play.ts';
 
-async function busyDay(closeUp: CloseUp, edit = (text: string) => text, settings: Settings = {}) {
+async function busyDay<Facts>(
+  closeUp: CloseUp<Facts>,
+  edit = (text: string) => text,
+  settings: Settings = {},
+) {
   const program = edit(withSettings(programOf(closeUp), { busyDay: true, ...settings }, closeUp.settings));
   const run = await runText(program);
   const open = (subject: string): string => draw(closeUp, run, { subject }).text;
@@ -65,7 +69,7 @@ test('the goals know the book’s objects', async () => {
     [validating, day],
     [validating, twoPods],
   ] as const) {
-    const { run } = await busyDay(closeUp, undefined, { sendsRisky: true });
+    const { run } = await busyDay(closeUp as CloseUp, undefined, { sendsRisky: true });
     digests.push(digestOf(byTitle(admissionsOf(run)), titles));
   }
   expect(digests).toEqual([hookDay.digest, day.digest, twoPods.digest]);
@@ -135,6 +139,11 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
       expect(stderr).toContain('denied request: No.');
     },
   );
+
+  test('gets no warning for a quantity, which Kubernetes’ own check can’t type', async () => {
+    const rule = policy('object.spec.containers.all(c, has(c.resources.limits))').replace('services', 'pods');
+    expect((await pasted(rule)).text).not.toContain('Type check');
+  });
 
   test('gets a warning on the line of a misspelled field', async () => {
     const { text } = await pasted(policy('true &&\n      !object.spec.?tpye.hasValue()'));

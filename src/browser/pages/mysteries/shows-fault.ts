@@ -35,7 +35,7 @@ const rules: Readonly<Record<string, (facts: never, subject: Subject) => boolean
   'tcp-and-tls': ({ failed }: Tls) => failed !== undefined,
   authentication: ({ user }: Authentication) => !user,
   authorization: ({ asked }: Authorization) => !asked.isAllowed,
-  'mutating-admission': ({ mutators }: Mutating) =>
+  'mutating-admission': ({ mutators = [] }: Partial<Mutating>) =>
     mutators.some(({ name, outcome }) =>
       outcome === 'changed' ? !routine.includes(name) : outcome === 'rejected' || outcome === 'failed',
     ),

@@ -5,6 +5,9 @@ import { typeWarnings } from '../../controllers/policy/policy-type-checker.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { Sender } from './sender.ts';
 
+/** Kubernetes' own check calls a field such as `limits` undefined, although an expression can read it. */
+const QUANTITY = { 'io.k8s.apimachinery.pkg.api.resource.Quantity': { format: 'int-or-string' } };
+
 interface Issue {
   readonly line: number;
   readonly message: string;
@@ -22,7 +25,7 @@ export function celIssuesIn(text: string, manifest: Manifest, field: string): Is
   });
 }
 
-/** Kubernetes only checks the validations. A misspelled field does as much harm elsewhere, so this checks more. */
+/** Kubernetes only checks the validations. A misspelled field does as much harm elsewhere, so this looks there too. */
 export async function noteTypeWarnings(
   sender: Sender,
   policy: Manifest<ValidatingAdmissionPolicy>,
@@ -33,23 +36,48 @@ export async function noteTypeWarnings(
     .flatMap((item) => [`${item}.expression`, `${item}.messageExpression`]);
   const validations = fields.map((field) => ({ expression: expressionAt(policy, field) }));
   const client = new ApiClient(sender.transport, 'one-pod');
-  const warnings = await typeWarnings(client, { ...policy.object, spec: { ...spec, validations } });
-  const byLine = new Map<number, Map<string, Set<string>>>();
+  const warnings = await typeWarnings(client, { ...policy.object, spec: { ...spec, validations } }, QUANTITY);
+  const resources = new Set(
+    spec.matchConstraints?.resourceRules
+      ?.flatMap((rule) => rule.resources)
+      .filter((name) => !name.includes('/')),
+  );
   for (const { fieldRef, warning } of warnings) {
     const field = fields[Number(/\d+/.exec(fieldRef))] ?? '';
-    for (const part of warning.split(/^\S+, Kind=/m))
-      for (const { line, message } of celIssuesIn(part, policy, field)) {
-        // Params without a schema have no type to check.
-        if (message.includes("undeclared reference to 'params'")) continue;
-        const issues = byLine.get(line) ?? new Map<string, Set<string>>();
-        byLine.set(
-          line,
-          issues.set(message, (issues.get(message) ?? new Set()).add(part.split(':')[0] ?? '')),
-        );
-      }
+    const issues = issuesWithKinds(warning, policy, field).filter(({ message, kinds }) => {
+      // Params without a schema have no type to check.
+      if (message.includes("undeclared reference to 'params'")) return false;
+      return (
+        field.startsWith('spec.validations') ||
+        (message.startsWith('undefined field') && kinds.size >= resources.size)
+      );
+    });
+    for (const line of new Set(issues.map((issue) => issue.line))) {
+      const own = issues.filter((issue) => issue.line === line);
+      const words = own.map(({ message, kinds }) => `${message} in ${[...kinds].join(', ')}`).join('; ');
+      const isForSome = own.every(({ kinds }) => kinds.size < resources.size);
+      sender.note(
+        policy,
+        line,
+        `Type check: ${words}.${isForSome ? " That's harmless if the rule checks for it first." : ''}`,
+        true,
+      );
+    }
   }
-  for (const [line, issues] of byLine) {
-    const words = [...issues].map(([message, kinds]) => `${message} (in ${[...kinds].join(', ')})`);
-    sender.note(policy, line, `Type check: ${words.join('; ')}.`, true);
-  }
+}
+
+/** A warning repeats an issue for each kind that has it. */
+function issuesWithKinds(
+  warning: string,
+  policy: Manifest,
+  field: string,
+): (Issue & { kinds: Set<string> })[] {
+  const issues = new Map<string, Issue & { kinds: Set<string> }>();
+  for (const part of warning.split(/^\S+, Kind=/m))
+    for (const issue of celIssuesIn(part, policy, field)) {
+      const key = `${issue.line} ${issue.message}`;
+      const kinds = issues.get(key)?.kinds ?? new Set();
+      issues.set(key, { ...issue, kinds: kinds.add(part.slice(0, part.indexOf(':'))) });
+    }
+  return [...issues.values()];
 }

@@ -59,18 +59,22 @@ interface OpenApiDocument extends KubeObject {
   readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> };
 }
 
+/** @param replaced schemas to use instead of the published ones, by their names */
 export async function typeWarnings(
   client: ApiClient,
   { spec }: ValidatingPolicy,
+  replaced: Readonly<Record<string, OpenApiSchema>> = {},
 ): Promise<readonly ExpressionWarning[]> {
   const documents = new Map<string, OpenApiDocument | undefined>();
   const objects: Typed[] = [];
   for (const kind of await kindsOf(client, spec.matchConstraints?.resourceRules ?? [])) {
-    const object = await typed(client, kind, documents);
+    const object = await typed(client, kind, documents, replaced);
     if (object) objects.push(object);
   }
   const { apiVersion = '', kind = '' } = spec.paramKind ?? {};
-  const params = kind ? await typed(client, { groupVersion: apiVersion, kind }, documents) : undefined;
+  const params = kind
+    ? await typed(client, { groupVersion: apiVersion, kind }, documents, replaced)
+    : undefined;
   const warning = (fieldRef: string, expression: string | undefined): ExpressionWarning[] => {
     const errors = expression
       ? objects.flatMap((object) => errorOf(expression, spec.variables ?? [], object, params) ?? [])
@@ -113,6 +117,7 @@ async function typed(
   client: ApiClient,
   { groupVersion, kind }: Kind,
   documents: Map<string, OpenApiDocument | undefined>,
+  replaced: Readonly<Record<string, OpenApiSchema>>,
 ): Promise<Typed | undefined> {
   const path = `/openapi/v3/${rootOf(groupVersion)}`;
   if (!documents.has(path)) documents.set(path, await ifFound(client.get<OpenApiDocument>(path)));
@@ -124,7 +129,7 @@ async function typed(
     ),
   );
   if (!schema) return undefined;
-  const types = new SchemaTypes(schemas);
+  const types = new SchemaTypes({ ...schemas, ...replaced });
   return { groupVersion, kind, types, type: types.typeOf(kind, schema) };
 }
 

@@ -9,10 +9,10 @@ import {
   type Requests,
 } from '../admission/book-objects.ts';
 
-export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digest: 'D2' };
+export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digest: 'e9894b4d' };
 export const day: BookObjects = {
   titles: [...DAY_PODS, 'Deployment agent', 'Deployment shop'],
-  digest: 'D9',
+  digest: '71a32279',
 };
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
