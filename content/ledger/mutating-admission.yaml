@@ -61,5 +61,6 @@ waived:
     - Replace MY_IP with
     - webhook.yaml tells the API server
     - When you're done
-    - The namespaces kube-system and
+    - Unlike in the book, the namespaces
+    - Switch to “Busy day”
     - And your webhook can't look up

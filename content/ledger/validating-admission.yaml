@@ -16,6 +16,8 @@ claims:
     - { cell: steps/validating-admission.ts, holds: pod/nginx created }
   rule-and-binding:
     - { recording: api/policies.json, holds: [Deny, Warn] }
+  init-containers:
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.computeInitContainerActions }
   slips-past:
     - { cell: steps/validating-admission.ts, whatIf: Send the risky Pod, holds: pod/risky created }
   debug-list:
@@ -48,6 +50,7 @@ waived:
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:
+    - Switch to “Busy day”
     - The namespace kube-system is exempt
     - Run kubectl apply -f policy.yaml
     - Run kubectl delete -f policy.yaml

@@ -19,12 +19,9 @@ export function tableStops({ rows, details }: Table): Stop[] {
     return length > 0 ? `${length} ${result === 'ignored' ? 'failed and ignored' : result}` : [];
   }).join(', ');
   const stuck = rows.filter(isStuck);
-  const ending =
-    stuck.length > 1
-      ? `${stuck.length} are accepted, but what they create is rejected.`
-      : stuck[0]
-        ? storyOf(stuck[0])
-        : 'Select a row to see why.';
+  const who = stuck.length > 1 ? `${stuck.length} workloads` : stuck[0]?.title;
+  const what = new Set(stuck.map(({ dependent }) => dependent?.title.replace('Its ', '')));
+  const ending = who ? `The ${[...what].join(' and ')} of ${who} are rejected.` : 'Select a row to see why.';
   const stops: Stop[] = [
     { name: 'Requests', caption: `The API server gets ${counted(rows.length, 'request')}.` },
     { name: 'Answers', caption: `Admission answers each one: ${counts}.`, shows: rows, seconds: 0.9 },

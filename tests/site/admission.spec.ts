@@ -1,0 +1,54 @@
+/** A pasted policy in step 9, and a handwritten patch in step 7: the table, an open row, and what the card says. */
+import { withFile } from '../../src/runtime/card-text.ts';
+import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+const POLICY = `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: no-node-ports }
+spec:
+  matchConstraints:
+    resourceRules:
+    - { apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [services] }
+  validations:
+  - expression: object.spec.type != 'NodePort'
+    message: A NodePort opens a port on <b>every</b> node of the cluster, so use an Ingress instead.
+  - expression: '!object.spec.?externalIps.hasValue()'`;
+
+const withDay = (text: string): string =>
+  text.replace("--image nginx'));", "$&\ndisplay(await cluster.sendEach('objects.yaml'));");
+
+for (const width of [1366, 390])
+  test(`${width} px: a pasted policy rejects a Service, and its row says why`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 768 });
+    await page.goto(pageOf('steps/validating-admission.ts'));
+    const card = cell(page, 'steps/validating-admission.ts');
+    await rewrite(card, (text) => withFile(withDay(text), 'policy.yaml', POLICY));
+    await run(card);
+    await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
+    const panel = page.locator('one-pod-close-up .close-up-panel');
+    await expect(panel).toContainText('has no binding, so we assumed one');
+    const row = panel.getByRole('button', { name: /Service shop denied.*<b>every<\/b>.*Ingress instead/ });
+    expect(await row.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+    await row.click();
+    await expect(panel).toContainText(/was false:object.spec.type.*type: NodePortread/);
+    await page.keyboard.press('Enter');
+    await expect(row).toBeFocused();
+    await page.keyboard.press('ArrowUp');
+    await expect(panel.getByRole('button', { name: '(update)' })).toBeFocused();
+  });
+
+test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {
+  await page.goto(pageOf('steps/mutating-admission.ts'));
+  const card = cell(page, 'steps/mutating-admission.ts');
+  await rewrite(card, (text) =>
+    text.replace('true, patch', "$&: [{ op: 'add', path: '/metadata/annotations/a', value: 'b' }]"),
+  );
+  await run(card);
+  await expect(outputOf(card)).toContainText('doesn’t create a missing parent');
+  await rewrite(card, (text) => text.replace('  return {', "cluster.pod('other');\n$&"));
+  await run(card);
+  await expect(outputOf(card)).toContainText('only works in the book');
+});
