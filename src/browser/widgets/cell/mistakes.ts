@@ -22,8 +22,7 @@ export function explainMistakes(
   { outputs, events }: { readonly outputs: readonly Output[]; readonly events: readonly TraceEvent[] },
   settings?: Places,
 ): Explained {
-  if (!outputs.some(({ kind }) => kind === 'error'))
-    return { outputs, advice: quantityHint(code) };
+  if (!outputs.some(({ kind }) => kind === 'error')) return { outputs, advice: quantityHint(code) };
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
       ? 'A webhook can’t change `object`. Return a patch instead: `patched(object, (pod) => { … })` makes one from your changes to `pod`.'
