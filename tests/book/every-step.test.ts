@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps, stepNumbered } from '../../src/build/book/steps.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
-import { solutions } from '../close-ups/solutions.ts';
 
 const NOTES = 'content/workshop/steps.mdx';
 const noted = [...readFileSync(NOTES, 'utf8').matchAll(/<Points step=\{(\d+)\}/g)].map(([, step]) =>
@@ -22,7 +22,7 @@ test.each(stepTitles)('step $number has all its pieces', async ({ number, id }) 
     [`its close-up, src/browser/pictures/close-ups/steps/${name}.tsx`]: closeUp,
     [`the close-up's program, content/cells/${closeUp?.program ?? `steps/${name}.ts`}`]:
       closeUp && existsSync(`content/cells/${closeUp.program}`),
-    [`'${name}' in tests/close-ups/solutions.ts`]: name in solutions,
+    [`'${name}' in src/build/book/goal-solutions.ts`]: name in solutions,
     [`<Points step={${number}}> in ${NOTES}, after those of the step before`]: noted[number - 1] === number,
   };
   const missing = Object.keys(pieces).filter((piece) => !pieces[piece]);

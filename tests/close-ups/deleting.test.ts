@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Facts } from '../../src/browser/pictures/close-ups/steps/deleting/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/deleting.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/deleting.tsx';
+import { code } from '../../src/build/book/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
-import { code } from './solutions.ts';
 
 const saves = 'sleep 10; exit 0';
 

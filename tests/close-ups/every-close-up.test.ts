@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { type Setting, settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { cellsIn, withEdits } from '../../src/build/book/placed-cells.ts';
 import { partOneSteps } from '../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../src/build/book/what-ifs.ts';
@@ -12,7 +13,6 @@ import { splitFiles } from '../../src/runtime/card-text.ts';
 import { cells, runCell } from '../content/run-cell.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };
-import { solutions } from './solutions.ts';
 import { version1Solutions } from './version-1-solutions.ts';
 
 const start = "import { Cluster } from '#engine';\n";

@@ -1,8 +1,8 @@
 /** "Done" states only what the run shows, even if the reader gets there in another way than the book's solution. */
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
+import { code, type Solution, solutions } from '../../src/build/book/goal-solutions.ts';
 import { play } from './play.ts';
-import { code, type Solution, solutions } from './solutions.ts';
 
 const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;
 const node1 = '--as system:node:node-1 --as-group system:nodes';

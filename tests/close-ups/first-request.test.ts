@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { failedIn } from '../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/first-request.tsx';
+import { code } from '../../src/build/book/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
-import { code } from './solutions.ts';
 
 test('the book’s run has the numbers in the text', async () => {
   const { facts } = await play(closeUp);

@@ -3,8 +3,8 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import type { Facts } from '../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
 import { closeUp as withTable } from '../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
+import { code } from '../../src/build/book/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
-import { code } from './solutions.ts';
 
 /** These runs are all drawn as one Pod. */
 const closeUp = withTable as CloseUp as CloseUp<Facts>;

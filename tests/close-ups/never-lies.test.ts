@@ -9,10 +9,10 @@ import { closeUp as admission } from '../../src/browser/pictures/close-ups/steps
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import type { RunRequest } from '../../src/browser/state/run/run.ts';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { programOfText } from '../../src/runtime/card-text.ts';
 import { nodeStore } from '../browser/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
-import { solutions } from './solutions.ts';
 
 async function stepWith(closeUp: CloseUp) {
   const { store } = nodeStore();

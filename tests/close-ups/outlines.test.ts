@@ -7,12 +7,12 @@ import { settingsIn } from '../../src/browser/pictures/close-ups/settings.ts';
 import { watchReading } from '../../src/browser/pictures/close-ups/watch-reading.ts';
 import { summarizeChange } from '../../src/browser/state/change/change-summary.ts';
 import type { PageRun } from '../../src/browser/state/run/run.ts';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { callsOf } from '../../src/explain/questions/calls.ts';
 import { outlineOf } from '../../src/runtime/run/outline.ts';
 import { receivedMessage } from '../../src/runtime/run/received-message.ts';
 import { nodeStore } from '../browser/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
-import { solutions } from './solutions.ts';
 
 async function openStep(name: string) {
   const { closeUp } = (await import(`../../src/browser/pictures/close-ups/steps/${name}.tsx`)) as {

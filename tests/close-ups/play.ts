@@ -9,9 +9,9 @@ import { Frame } from '../../src/browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
 import { hasEditedCode, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
+import type { Solution } from '../../src/build/book/goal-solutions.ts';
 import type { Run } from '../../src/explain/questions/run.ts';
 import { runText as runProgram } from '../content/run-cell.ts';
-import type { Solution } from './solutions.ts';
 
 export const programOf = ({ program }: Pick<CloseUp, 'program'>): string => readCardText(program);
 

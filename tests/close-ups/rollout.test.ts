@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { gapsOf, lostIn } from '../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/rollout.tsx';
+import { code } from '../../src/build/book/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
-import { code } from './solutions.ts';
 
 test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', async (settings) => {
   const { facts, caption } = await play(closeUp, settings);

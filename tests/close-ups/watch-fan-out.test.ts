@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
+import { code } from '../../src/build/book/goal-solutions.ts';
 import { play } from './play.ts';
-import { code } from './solutions.ts';
 
 /** For each watcher, the first letter of each message. It's in brackets if the watch was closed at the time. */
 const heard = async (settings: Settings): Promise<string[]> =>

@@ -1,8 +1,8 @@
 /** The close-ups in a page. What each one draws is tested in tests/close-ups. */
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { solutions } from '../close-ups/solutions.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
 import { clockOf, closeUpOf, setControl, useMenu } from './close-up-controls.ts';

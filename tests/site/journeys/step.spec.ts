@@ -1,6 +1,6 @@
 import { exercisesOf } from '../../../src/build/book/exercises.ts';
+import { solutions } from '../../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
-import { solutions } from '../../close-ups/solutions.ts';
 import { cell } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
 import { closeUpOf, setControl } from '../close-up-controls.ts';

@@ -1,4 +1,4 @@
-import { type Places, type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { type Places, type Settings, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from './scheduler-answers.ts';
 
 /** What a reader does to a step's program: set its controls, in this order, or edit its text. */
