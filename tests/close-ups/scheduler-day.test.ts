@@ -9,13 +9,13 @@ import { BOOK_DIGEST } from '../../src/browser/pictures/close-ups/steps/scheduli
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { code } from '../../src/build/book/goal-solutions.ts';
+import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from '../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../src/build/book/starters.ts';
 import { comparisonOf } from '../../src/explain/questions/comparison.ts';
 import { cyclesOf } from '../../src/explain/questions/scheduling.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { cloudExport } from '../engine/comparison/clusters.ts';
 import { draw, play, programOf, runText } from './play.ts';
-import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from './scheduler-answers.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
 const threeDays = ['    figures,', 'figures, days: 3,'] as const;
