@@ -172,10 +172,10 @@ export class CloseUpState {
     return this.#change(() => this.original, 'reset');
   }
 
-  /** Puts another text into the step's card. The card's own button can undo that. */
-  replace(text: string): Promise<void> {
+  /** Puts another text into the step's card. */
+  replace(text: string, reason: Reason): Promise<void> {
     this.#picked.value = undefined;
-    return this.#change(() => text, text === this.original ? 'reset' : 'solution');
+    return this.#change(() => text, reason);
   }
 
   /** Runs the step's program as it is. */

@@ -80,12 +80,14 @@ export class TextRun {
     // After several buttons in a row, Undo goes back to before the first.
     const before = asked?.whatIf && asked.program === text ? asked.before : text;
     this.#asked.value = { whatIf, program, before };
-    await (this.#hasOwnCode ? this.#card.preview(program) : this.#state.replace(program));
+    // With the last two reasons, the card offers to bring back the reader's own settings.
+    const reason = before === original ? 'typed' : whatIf ? 'solution' : 'reset';
+    await (this.#hasOwnCode ? this.#card.preview(program) : this.#state.replace(program, reason));
   }
 
   async undo(): Promise<void> {
     const asked = this.#asked.peek();
-    await (asked?.program === this.#card.text.peek() ? this.#state.replace(asked.before) : this.#state.run());
+    await (asked?.program === this.#card.text.peek() ? this.#state.replace(asked.before, 'undone') : this.#state.run());
     if (this.#asked.peek() === asked) this.#asked.value = undefined;
   }
 }

@@ -47,7 +47,7 @@ export async function connectCloseUp(
   });
 
   followText(playback.show, showGoal);
-  connectWhatIfs(textRun, () => cell.keep());
+  connectWhatIfs(textRun, cell);
   offerNewerProgram(cell);
   shareWithCards(cell, state, playback);
   const card = document.getElementById(cell.source.key);
