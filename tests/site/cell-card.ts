@@ -1,7 +1,9 @@
 /** What the tests of a cell's card have in common: its parts, and what a reader does with it. */
+
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { placedThings } from '../../src/build/book/placed-things.ts';
+import { fileIn, splitFiles } from '../../src/runtime/card-text.ts';
 import { expect } from './fixtures.ts';
 
 /** The page that has a program, as a path below the base URL. */
@@ -41,8 +43,19 @@ export async function unfold(card: Locator): Promise<void> {
   if (await fold.count()) await fold.click();
 }
 
-/** Monaco indents this text as if it were typed. */
+/** Types over each file that `text` changes, or else over the first. Monaco indents the text as if it were typed. */
 async function typeOver(card: Locator, text: string): Promise<void> {
+  await expect(card.locator('[data-action="run"]')).toBeAttached();
+  await show(card);
+  const before = await codeOf(card);
+  for (const [index, name] of [undefined, ...Object.keys(splitFiles(text).others)].entries()) {
+    if (fileIn(text, name) === fileIn(before, name) && (index > 0 || text !== before)) continue;
+    if (await card.getByRole('tab').count()) await card.getByRole('tab').nth(index).click();
+    await typeOverFile(card, fileIn(text, name) ?? '');
+  }
+}
+
+async function typeOverFile(card: Locator, text: string): Promise<void> {
   await unfold(card);
   await openEditor(card);
   await card.page().keyboard.press('ControlOrMeta+A');
@@ -52,7 +65,7 @@ async function typeOver(card: Locator, text: string): Promise<void> {
 /** Puts a text in the place of the whole program, as somebody who pastes does. */
 export async function write(card: Locator, text: string): Promise<void> {
   await typeOver(card, text);
-  await expect.poll(() => codeOf(card)).toBe(text);
+  await expect.poll(async () => splitFiles(await codeOf(card))).toMatchObject({ ...splitFiles(text) });
 }
 
 /** Opens the row of a cell's tools and presses one. */

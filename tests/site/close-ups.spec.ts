@@ -1,5 +1,4 @@
 /** The close-ups in a page. What each one draws is tested in tests/close-ups. */
-import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
@@ -46,7 +45,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       const closeUp = await closeUpOf(page);
       const goal = closeUp.locator('.close-up-goal');
       for (const hand of ['mouse', 'keyboard'] as const) {
-        await expect(goal).toContainText('Goal');
+        await expect(goal).toContainText(hand === 'mouse' ? 'the run that the text describes' : 'Goal');
         for (const [setting, value] of solution) await setControl(closeUp, setting, value, hand);
         await expect(goal).toContainText('Done');
         expect(await overflow(page)).toBe(0);
@@ -67,7 +66,8 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       await goal.getByRole('button', { name: 'Next goal' }).click();
       await expect(goal).toContainText('Goal');
       const card = cell(page, `steps/${name}.ts`);
-      await rewrite(card, () => edit(readFileSync(`content/cells/steps/${name}.ts`, 'utf8')));
+      const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
+      await rewrite(card, (text) => edit(text, settings));
       await run(card);
       await expect(goal).toContainText('Done');
     });
@@ -84,11 +84,11 @@ test('a control changes a line of the program, which is saved, and shown as code
   expect(await slider.boundingBox()).toEqual(place);
   await useMenu(closeUp, 'Show as code');
   const line = cell(page, 'steps/score.ts').locator('.line.own');
-  await expect(line).toHaveText('const taintWeight = 1;');
+  await expect(line).toContainText("'TaintToleration', weight: 1");
   await expect(line).toBeInViewport();
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
   await page.reload();
-  await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain('const taintWeight = 1;');
+  await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("'TaintToleration', weight: 1");
   await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
 });
 
@@ -109,10 +109,11 @@ test('the picture follows the text', async ({ page }) => {
 test.describe('with motion', () => {
   test.use({ reducedMotion: 'no-preference' });
 
-  test('it plays once, and its bar works by keyboard and by dragging', async ({ page }) => {
+  test('it waits for Play, and its bar works by keyboard and by dragging', async ({ page }) => {
     await page.goto(score);
     const closeUp = await closeUpOf(page);
     const clock = clockOf(closeUp);
+    await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(closeUp.getByRole('button', { name: 'Pause' })).toBeVisible();
     await expect(closeUp.getByRole('button', { name: 'Replay' })).toBeVisible({ timeout: 30_000 });
     await clock.press('Home');
@@ -172,6 +173,6 @@ test('a command at the prompt leaves a close-up of part two its picture and cont
   const closeUp = await closeUpOf(page);
   await kubectl(page, 'get pods');
   await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
-  await expect(closeUp.locator('.close-up-goal')).toContainText('Goal');
+  await expect(closeUp.locator('.close-up-goal')).toContainText('the run that the text describes');
   await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
 });

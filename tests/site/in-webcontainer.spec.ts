@@ -21,6 +21,12 @@ const steps = [
     command: 'get pods --show-labels',
     answer: /team=night/,
   },
+  {
+    file: 'steps/runc.ts',
+    edit: ['image: nginx', 'image: redis'],
+    command: 'get -f pod.yaml -o jsonpath={.spec.containers[0].image}',
+    answer: /redis/,
+  },
 ] as const;
 
 for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)

@@ -50,6 +50,17 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.close-up-stage', 'hostname');
     });
 
+    for (const [path, typed, seen] of [
+      ['2-gate/defaulting-and-validation/', 'imagePullPolicy: Sometimes', 'Unsupported value'],
+      ['5-first-breath/runc/', 'command: [ngnix]', 'StartError'],
+      ['7-life/rollout/', 'lifecycle: {preStop: {sleep: {seconds: 5}}}', 'Lost requests: 0'],
+    ] as const)
+      test(`YAML that’s typed into ${path} runs`, async () => {
+        await open(path);
+        await reader.typeAfter('image: nginx', `\n${typed}`);
+        await reader.sees('one-pod-cell[data-file^="steps/"] .result', seen);
+      });
+
     test('the terminal creates a Pod', async () => {
       await open('playground/');
       await reader.runCommand('kubectl run typed --image nginx');

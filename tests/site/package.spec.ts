@@ -1,13 +1,15 @@
 /** A new instructor follows docs/class.md with the packed file, in a room without internet. The package gets the book in `dist`. */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { unzipSync } from 'fflate';
 import manifest from '../../package.json' with { type: 'json' };
 import { builtPack, PACK_FILE } from '../../src/build/workshop-pack/pack.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { removeFolder } from '../cli/running-service.ts';
 import { exampleIn } from '../workshop/small-book.ts';
-import { cell, pageOf } from './cell-card.ts';
+import { cell, pageOf, rewrite, use } from './cell-card.ts';
 import { errorsOf, expect, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { kubectl } from './run-column.ts';
@@ -48,6 +50,19 @@ test('the package is small, and serves the book to this computer only, without t
   await expect(page.getByRole('main').locator('a[href*="3-handoff/score/"]').first()).toBeVisible();
   expect((await page.goto(PACK_FILE))?.status()).toBe(404);
   expect(readdirSync(folder)).toEqual(before);
+});
+
+test('a downloaded program runs with the installed package, and finds its YAML', async ({ page }) => {
+  await page.goto(pageOf('steps/runc.ts'));
+  const card = cell(page, 'steps/runc.ts');
+  await rewrite(card, (text) => text.replace('image: nginx', 'image: nginx:nope'));
+  const saved = page.waitForEvent('download');
+  await use(card, 'Download');
+  for (const [name, content] of Object.entries(unzipSync(readFileSync(await (await saved).path()))))
+    writeFileSync(join(folder, name), content);
+  expect(execFileSync(process.execPath, ['runc.mts'], { cwd: folder, encoding: 'utf8' })).toContain(
+    'ErrImagePull',
+  );
 });
 
 test('the instructor adds a mystery and chooses steps, and sees who solved what, and how', async () => {

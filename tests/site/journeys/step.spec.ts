@@ -21,7 +21,7 @@ test('a reader reaches a step’s goal, solves its exercise, and finds it in the
 });
 
 test('an embedded close-up reaches its goal', async ({ page }) => {
-  await page.goto('embed/bind/v2/');
+  await page.goto('embed/bind/v3/');
   const closeUp = page.locator('figure[data-ready]');
   for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
     await setControl(closeUp, name, value, 'keyboard');

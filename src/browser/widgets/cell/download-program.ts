@@ -3,11 +3,12 @@ import { strToU8, zipSync } from 'fflate';
 import type { Program } from '../../../runtime/protocol.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 
-export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
+const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
   zipSync(
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
-        name,
+        // `npm init` makes a CommonJS package, in which a .ts file can't import anything.
+        name.replace(/\.ts$/, '.mts'),
         strToU8(`${text.replace(/from (['"])#engine\1/g, "from 'one-pod'")}\n`),
       ]),
     ),

@@ -78,7 +78,7 @@ function Download({ cell }: Props): VNode {
   return (
     <p>
       Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}
-      <code>node {cell.program.entry}</code>.
+      <code>node {cell.program.entry.replace(/\.ts$/, '.mts')}</code>.
     </p>
   );
 }

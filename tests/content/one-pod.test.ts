@@ -1,0 +1,23 @@
+/** Read in order, steps 1 to 23 follow one Pod. */
+import { assert, expect, test } from 'vitest';
+import type { Pod } from '#engine';
+import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
+import { sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
+import { partOneSteps } from '../../src/build/book/steps.ts';
+import { runCell } from './run-cell.ts';
+
+const placeOf = (pod?: Pod): unknown[] => [pod?.status.phase, pod?.spec.nodeName, pod?.status.podIP];
+
+test.each(partOneSteps())('step $number opens on nginx getting through', async ({ name }) => {
+  const run = await runCell(`steps/${name}.ts`);
+  const closeUp = await loadCloseUp(name);
+  assert(closeUp);
+  const scene = sceneOf(closeUp, run);
+  expect(scene.subject).toMatch(/\bnginx\b/);
+  expect(scene.facts).toBeDefined();
+  expect(stopsOf(closeUp, scene).filter(({ isMissed }) => isMissed)).toEqual([]);
+
+  // An early step's program ends before the Pod runs.
+  await run.cluster?.until({ pod: 'nginx', settled: true });
+  expect(placeOf(run.cluster?.pod('nginx'))).toEqual(['Running', 'node-1', '10.244.1.2']);
+});

@@ -1,0 +1,83 @@
+/** A card's YAML files, the controls that edit them, and the buttons in the text that set those controls. */
+import { cell, codeOf, outputOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
+import { closeUpOf, setControl } from './close-up-controls.ts';
+import { expect, overflow, phone, test, violations } from './fixtures.ts';
+
+const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
+
+test.use({ reducedMotion: 'reduce' });
+
+test('a control writes YAML, typing moves it, and a reload and a link keep the file', async ({
+  page,
+  browser,
+}) => {
+  await page.setViewportSize(phone);
+  await page.goto(pageOf(rollout));
+  const [card, closeUp] = [cell(page, rollout), await closeUpOf(page)];
+  await setControl(closeUp, 'preStopSeconds', 5, 'keyboard');
+  await expect(card.locator('.setting')).toHaveText(['lifecycle:', 'preStop:', 'sleep:', 'seconds: 5']);
+  const typed = (await codeOf(card)).replace('seconds: 5', 'seconds: 7');
+  await retype(card, () => typed);
+  await expect(closeUp.getByRole('slider', { name: 'preStop' })).toHaveAttribute('aria-valuetext', '7');
+  expect(await overflow(page)).toBe(0);
+
+  await page.reload();
+  await expect.poll(() => codeOf(card)).toBe(typed);
+  await use(card, 'Copy link');
+  const friend = await browser.newPage();
+  await friend.goto(await card.getByRole('textbox', { name: /^Link to/ }).inputValue());
+  await expect(cell(friend, rollout).locator('.line.own').last()).toContainText('seconds: 7');
+  await run(cell(friend, rollout));
+  await expect(outputOf(cell(friend, rollout))).toContainText('Lost requests: 0');
+  await friend.close();
+});
+
+test('a mistake leads to its line in its file, also from another tab', async ({ page }) => {
+  await page.goto(pageOf(runc));
+  const card = cell(page, runc);
+  await rewrite(card, (text) => text.replace('image: nginx', 'imaeg: nginx'));
+  await card.getByRole('tab', { selected: true }).press('ArrowLeft');
+  await run(card);
+  await card.getByRole('button', { name: /^pod\.yaml, line/ }).click();
+  await expect(card.locator('.cm-line.wrong')).toContainText('imaeg');
+  expect(await violations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
+});
+
+test('a button in the text shows its answer, can be undone, and leaves the reader’s code alone', async ({
+  page,
+}) => {
+  await page.goto(pageOf(runc));
+  const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
+  const original = await codeOf(card);
+  await expect(whatIf.getByText('Almost to the end')).toBeHidden();
+  await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
+  await expect(whatIf.getByText('Almost to the end')).toBeVisible();
+  await expect(outputOf(card)).toContainText('StartError');
+  await whatIf.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => codeOf(card)).toBe(original);
+
+  await rewrite(card, (text) => `// Mine\n${text}`);
+  await run(card);
+  await expect(closeUp).toContainText('Showing your changes.');
+  await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
+  await expect(closeUp).toContainText('without your code');
+  await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
+  expect(await codeOf(card)).toBe(`// Mine\n${original}`);
+  await closeUp.getByRole('button', { name: 'Back to my version' }).click();
+  await expect(closeUp).toContainText('Showing your changes.');
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('every file and the button’s answer can be read', async ({ page }) => {
+    await page.goto(pageOf(rollout));
+    await expect(cell(page, rollout).locator('.file:visible')).toHaveText([
+      'rollout.ts',
+      'deployment.yaml',
+      'service.yaml',
+    ]);
+    await expect(cell(page, rollout).locator('.code:visible')).toHaveCount(3);
+    await expect(page.locator('.what-if').getByText('It helps')).toBeVisible();
+  });
+});
