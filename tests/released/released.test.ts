@@ -30,5 +30,6 @@ test('no list was edited or deleted', () => {
     '8d309067.txt': '6dfcaed2583a65f1',
     'ec37a16e.txt': '35a263ef76a5b940',
     '3221cb0f.txt': '1156f7f17e1e6fc3',
+    '43a60b4a.txt': 'b7eba2e9b8771cf9',
   });
 });

@@ -1,0 +1,16 @@
+/** The names under which goals and chapter questions are saved, in the same list as solved exercises and mysteries. */
+import { isMysteryKey } from './mystery/mystery-progress.ts';
+
+/** Such as `goals/score/1`. A step's goals count from 1. */
+export const goalKey = (step: string, goal: number): string => `goals/${step}/${goal}`;
+
+/** Such as `questions/4-node/no-container`. */
+export const questionKey = (chapter: string, id: string): string => `questions/${chapter}/${id}`;
+
+export type SolvedKind = 'exercise' | 'mystery' | 'goal' | 'question';
+
+export function kindOfKey(key: string): SolvedKind {
+  if (key.startsWith('goals/')) return 'goal';
+  if (key.startsWith('questions/')) return 'question';
+  return isMysteryKey(key) ? 'mystery' : 'exercise';
+}
