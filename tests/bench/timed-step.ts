@@ -90,9 +90,15 @@ export class TimedStep {
     const card = this.page.locator('one-pod-cell[data-file^="steps/"]');
     await openEditor(card);
     await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
-    for (const key of ['End', 'ArrowLeft']) await this.page.keyboard.press(key);
+    for (const key of ['End', ...Array<string>(await this.#afterDigit(card)).fill('ArrowLeft')])
+      await this.page.keyboard.press(key);
     // Monaco's type checker takes a core while it starts.
     await this.page.waitForTimeout(2 * LOOKING_MS);
+  }
+
+  /** How many characters follow the digit on its line, which differs between books. */
+  async #afterDigit(card: Locator): Promise<number> {
+    return /weight:\s\d\s\};/.test(`${await card.textContent()}`) ? ' };'.length : ';'.length;
   }
 
   /** Types over that digit. */

@@ -1,4 +1,5 @@
 /** Steps 13 and 14 say what a reader's own rule did, for one Pod and on 30 busy days. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { BUSY_DAY, type CloseUp, VIEW } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { closeUp as filter } from '../../src/browser/pictures/close-ups/steps/filter.tsx';
@@ -8,6 +9,7 @@ import type { Day } from '../../src/browser/pictures/close-ups/steps/scheduling/
 import { BOOK_DIGEST } from '../../src/browser/pictures/close-ups/steps/scheduling/day/goal.ts';
 import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/score.tsx';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
+import { withMovedPlugin } from '../../src/browser/widgets/close-up/move-plugin.ts';
 import { code } from '../../src/build/book/goal-solutions.ts';
 import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from '../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../src/build/book/starters.ts';
@@ -212,4 +214,20 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
     }
   }
   expect(seen.size).toBe(6);
+});
+
+test('an older plugin moves over with its imports, helpers, other functions and settings', async () => {
+  const older = readFileSync('tests/close-ups/older-score.txt', 'utf8')
+    .replace('display }', 'display, Status }')
+    .replace("'none'", "'node-3'")
+    .replace('yourWeight = 1', 'yourWeight = 4')
+    .replace(
+      'const yours',
+      "const filter = (_, node) => (node.name === 'node-1' ? Status.unschedulable('no') : undefined);\n$&",
+    )
+    .replace('score };', 'score, filter };');
+  const before = await play(score, () => older);
+  const after = await play(score, (book) => withMovedPlugin(older, book, score.settings) ?? '');
+  expect(after.facts.nodes.map(({ name }) => name)).toEqual(['node-2', 'node-3']);
+  expect(after.facts.nodes).toEqual(before.facts.nodes);
 });

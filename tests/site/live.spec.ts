@@ -47,13 +47,13 @@ for (const editor of ['monaco', 'codemirror'] as const)
     }).toPass();
     expect(await placeOf(card.locator('.fold'))).toEqual(foot);
     await page.keyboard.insertText("'node-2' ? 50 : ");
-    await expect(caption).toHaveText('node-2 beats node-1 by 47 points, thanks to your plugin.');
+    await expect(caption).toHaveText('node-2 beats node-1 by 147 points, thanks to your plugin.');
     await expect(card.locator('.calls')).toContainText('node-2 → 50');
 
     // Select All leaves the folded lines alone.
     await page.keyboard.press('ControlOrMeta+A');
     await page.keyboard.insertText('// Gone.');
-    await expect.poll(() => codeOf(card)).toMatch(/^import .*\n\n\/\/ Gone\.\n\nconst yours/s);
+    await expect.poll(() => codeOf(card)).toMatch(/^import .*\n\n\/\/ Gone\.\n\n\/\/ The scheduler calls/s);
   });
 
 test('an endless loop doesn’t stop the reader from typing', async ({ page }) => {
@@ -77,29 +77,14 @@ test('the call that’s playing is lit in the card and in the picture', async ({
   await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');
 });
 
-test('without a constant, only its control goes, and the second goal follows the first', async ({ page }) => {
+test('without a value, only its control goes, and the second goal follows the first', async ({ page }) => {
   const { card, closeUp } = await open(page);
-  await rewrite(card, (text) =>
-    text.replace("const favorite = 'none';", '').replace('=== favorite', "=== 'node-3'"),
-  );
+  await rewrite(card, (text) => text.replace(" === 'none'", ".endsWith('3')"));
   await run(card);
   await expect(closeUp.locator('[data-setting]')).toHaveCount(3);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
   await closeUp.getByRole('button', { name: 'Next goal' }).click();
-  await expect(closeUp).toContainText('Goal: On a busy day, leave two nodes empty');
-});
-
-test('a starter opens the busy day, and the keyboard leads into a Pod and back', async ({ page }) => {
-  test.slow();
-  const { card, closeUp, caption } = await open(page);
-  await card.getByRole('button', { name: 'Pack tightly' }).click();
-  await expect(caption).toContainText('stay empty', { timeout: 30_000 });
-  await closeUp.getByRole('button', { name: /^api-1:/ }).press('ArrowLeft');
-  await page.keyboard.press('Enter');
-  await expect(card.locator('.calls')).toContainText('ml-24, node-4');
-  await expect(closeUp.getByRole('button', { name: 'All Pods' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(closeUp.getByRole('button', { name: /^ml-24:/ })).toBeFocused();
+  await expect(closeUp).toContainText('Goal: On 27 of 30 busy days');
 });
 
 test('a program from a link waits for Run, even after the reader has typed in it', async ({ page }) => {

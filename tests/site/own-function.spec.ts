@@ -83,13 +83,14 @@ test('a pasted program replaces the folded lines too, and its denial is in the s
   expect(await codeOf(card)).toBe(program);
 });
 
-test('a program without the busy day says how to get it', async ({ page }) => {
+test('a request that’s read as a number gets a hint', async ({ page }) => {
   await page.goto(score);
   const card = cell(page, 'steps/score.ts');
-  await rewrite(card, (text) => text.replaceAll('busyDay', 'other'));
-  await expect(card.getByText('has no busy day')).toBeVisible();
-  await card.getByRole('button', { name: 'Switch to the book’s' }).click();
-  await expect.poll(() => codeOf(card)).toContain('busyDay');
+  await rewrite(card, (text) =>
+    text.replace('return 0;', 'return Number(pod.spec.containers[0].resources?.requests?.cpu);'),
+  );
+  await run(card);
+  await expect(outputOf(card)).toContainText('podRequests(pod)');
 });
 
 test('one press undoes several starters', async ({ page }) => {

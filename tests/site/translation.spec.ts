@@ -60,7 +60,7 @@ test('a translated step shows what an untranslated one does, and keeps its code 
   ];
   const changes = [
     (text: string) => `${text}\nthrow new Error('oops');`,
-    (text: string) => text.replace('Weight = 3', 'Weight = 0'),
+    (text: string) => text.replace("Toleration', weight: 3", "Toleration', weight: 0"),
   ];
   for (const change of changes) {
     for (const each of [english, page]) {

@@ -9,14 +9,16 @@ export function ruleNameOf({ isConfigured, days }: Comparison): string {
   return days.some((day) => day.with.hasPluginActed) ? 'your changes' : 'your configuration';
 }
 
+const inDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
+
 export function sentenceOf(comparison: Comparison): string {
   const { days } = comparison;
   const error = days.at(-1)?.with.error;
   if (error) return `A plugin failed on day ${days.length}, so the comparison stopped there.`;
   const fits = (side: Side): number => days.filter((day) => day[side].figures.pending === 0).length;
   const waits = days.filter((day) => day.with.figures.waiting > 0).length;
-  const count = `Every Pod fits on ${fits('with')} of ${days.length} ${days.length === 1 ? 'day' : 'days'}, and on ${fits('without')} without ${ruleNameOf(comparison)}.`;
-  return waits > 0 ? `${count} On ${waits}, a Pod is still held back.` : count;
+  const count = `Every Pod fits on ${fits('with')} of ${inDays(days.length)}, and on ${fits('without')} without ${ruleNameOf(comparison)}.`;
+  return waits > 0 ? `${count} On ${inDays(waits)}, a Pod is still held back.` : count;
 }
 
 function meanAndRange(values: readonly number[]): string {

@@ -3,8 +3,10 @@ import type { Comparison, DayOutcome, Node, Pod } from '#engine';
 import { figuresOf } from '../../../../../../engine/comparison/figures.ts';
 import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
 import { ofKind, type Run } from '../../../../../../explain/questions/run.ts';
+import { cyclesOf } from '../../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../../explain/questions/versions.ts';
 import { podsBefore } from '../cpu.ts';
+import { ruledOutByReader, scoreEffectOf } from '../effect.ts';
 
 /** A template's annotation is the same for all of its Pods, so it can't say where each one went. */
 const firstNodeOf = ({ metadata }: Pod): string | undefined =>
@@ -23,11 +25,14 @@ export function olderDayOf(run: Run): Comparison | undefined {
     isFixed: false,
   }));
   const indexes = new Map(nodes.map(({ metadata }, index) => [metadata.name, index]));
+  const hasPluginActed = cyclesOf(run).some(
+    (cycle) => ruledOutByReader(cycle).length > 0 || (scoreEffectOf(cycle)?.kind ?? 'equal') !== 'equal',
+  );
   const outcome = (nodeOf: (pod: Pod) => string | undefined, waiting: string[] = []): DayOutcome => {
     const places = stored.map(
       ([key, pod]) => indexes.get(nodeOf(pod)) ?? (waiting.includes(key) ? 'waiting' : 'pending'),
     );
-    return { places, figures: figuresOf({ nodes, pods }, places), hasPluginActed: true };
+    return { places, figures: figuresOf({ nodes, pods }, places), hasPluginActed };
   };
   const assumed = ofKind(run.events, 'pod.assumed').map(({ data }) => data.pod);
   const error = ofKind(run.events, 'cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data

@@ -1,0 +1,89 @@
+/** Step 14's thirty days in the page: picking one, a reader's own cluster, and an older program. */
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { cloudExport } from '../engine/comparison/clusters.ts';
+import { cell, rewrite, run, use } from './cell-card.ts';
+import { closeUpOf } from './close-up-controls.ts';
+import { expect, test } from './fixtures.ts';
+import { score } from './run-column.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+async function open(page: Page): Promise<{ card: Locator; closeUp: Locator }> {
+  await page.goto(score);
+  const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
+  await card.scrollIntoViewIfNeeded();
+  return { card, closeUp };
+}
+
+const drop = (card: Locator, yaml: string): Promise<void> =>
+  card.getByRole('tablist').evaluate((element, text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'export.yaml'));
+    element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+  }, yaml);
+
+test('a dot picks its day, and the keyboard leads into one of its Pods and back', async ({ page }) => {
+  const { card, closeUp } = await open(page);
+  await card.getByRole('button', { name: 'Pack tightly' }).click();
+  await expect(closeUp).toContainText('of 30 days, and on 14 without your plugin.');
+  await closeUp.locator('[data-day="6"]').last().click();
+  await closeUp.getByRole('button', { name: 'Next day' }).press('Enter');
+  await expect(closeUp).toContainText('Day 7 of 30');
+  const pod = closeUp.getByRole('button', { name: /^web-1:/ });
+  await pod.press('Enter');
+  await expect(card.locator('.calls')).toContainText('web-1, node-');
+  await expect(closeUp.getByRole('button', { name: 'All Pods' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(pod).toBeFocused();
+  await expect(closeUp).toContainText('Day 7 of 30');
+});
+
+test('a pasted export is cut down before it’s saved, and Copy link says that it’s included', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const { card, closeUp } = await open(page);
+  await card.getByRole('tab', { name: 'cluster.yaml' }).click();
+  await card.locator('.line', { hasText: 'name: node-1' }).click();
+  await page.evaluate((text) => navigator.clipboard.writeText(text), cloudExport(12, 60));
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(card).toContainText('your 12 nodes and 60 Pods');
+  await expect(closeUp).toContainText('us-east-1a');
+  const history = await card.evaluate(({ cell }: CellElement) =>
+    JSON.stringify(cell.saved.value?.history.value),
+  );
+  expect(history).toContain('checkout');
+  expect(history).not.toContain('private');
+  await use(card, 'Copy link');
+  await expect(card).toContainText('That includes cluster.yaml');
+});
+
+test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {
+  const { card, closeUp } = await open(page);
+  await drop(card, cloudExport(201, 0));
+  await expect(card).toContainText('up to 200 nodes');
+  await drop(card, cloudExport(60, 900));
+  await expect(closeUp).toContainText('×10');
+  await card.locator('button.stop').click();
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  await expect(closeUp).toContainText('×10');
+  await expect(closeUp.locator('[data-days="30"]')).toHaveCount(0);
+});
+
+test('an older program gets its day drawn, and can move its function over', async ({ page }) => {
+  const { card, closeUp } = await open(page);
+  const older = readFileSync('tests/close-ups/older-score.txt', 'utf8');
+  await rewrite(card, () =>
+    older
+      .replace('busyDay = false', 'busyDay = true')
+      .replace('return 0;', 'return node.pods.length ? 77 : 0;'),
+  );
+  await run(card);
+  await expect(closeUp).toContainText('of 1 day,');
+  await card.getByRole('button', { name: 'Move my function over' }).click();
+  await expect(closeUp).toContainText('of 30 days, and on 14');
+  await expect(card).toContainText('? 77 : 0');
+});
