@@ -5,6 +5,20 @@ claims:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:
     - { recording: story/nginx.json, at: [e0012, e0043], holds: [control-plane, 'evaluatedNodes: 4', 'feasibleNodes: 3'] }
+  cordon:
+    - { source: pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go, function: NodeUnschedulable.Filter }
+  keep-out:
+    - { recording: story/nginx.json, at: e0012, holds: [control-plane, NoSchedule] }
+    - { source: pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go, function: TaintToleration.Filter }
+  selector:
+    - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.PreFilter }
+  two-left:
+    - { cell: steps/filter.ts, whatIf: Cordon node-1, holds: were unschedulable }
+    - { ledger: c18 }
+  one-left:
+    - { cell: steps/filter.ts, whatIf: 'Require an SSD, too', holds: ['default/nginx: node-2', node affinity/selector] }
+  none-left:
+    - { cell: steps/filter.ts, whatIf: 'Request 1500m, too', holds: '0/4 nodes are available: 1 Insufficient cpu' }
   first-refusal:
     - { recording: scheduler/cycle-order.json, at: cycle.3, holds: [NodeUnschedulable, "stops at the node's first refusal"] }
     - { ledger: c18 }
@@ -52,9 +66,10 @@ claims:
   idle-and-full:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: fitsRequest }
 waived:
+  comparison:
+    - With docker run
   said again:
-    - Not always, because the later
-    - That's four nodes
+    - The scheduler has its copy
     - To match them up
   direction:
     - Then the scheduler doesn't

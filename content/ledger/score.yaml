@@ -9,6 +9,11 @@ claims:
     - { recording: story/nginx.json, at: [e0028, e0029, e0030], holds: ["397", "394", "96"] }
   points:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
+  two-matter:
+    - { recording: story/nginx.json, at: [e0016, e0017, e0028], holds: [TaintToleration, NodeResourcesFit, "300", "97", "397"] }
+  outvoted:
+    - { cell: steps/score.ts, whatIf: Give node-3 100 points, holds: [node-1 has the highest total, "397"] }
+    - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.Score }
   who-scores:
     - { ledger: c19 }
     - {
@@ -43,6 +48,7 @@ claims:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunPreScorePlugins }
     - { cell: handoff/below-average.ts, holds: BelowAverage }
   most-allocated:
+    - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: systemDefaultConstraints }
     - { source: pkg/scheduler/framework/plugins/noderesources/most_allocated.go, function: mostResourceScorer }
   what-if:
     - { cell: handoff/what-if.ts, holds: node-2 }

@@ -1,4 +1,4 @@
-/** Step 13: the nodes fall through a stack of Filter plugins, and each stays on the first one that says no. */
+/** Step 13: each Filter plugin checks the nodes that are left, and a node is out at the first no. */
 
 import { isSafeDay } from '../../../../explain/questions/comparison.ts';
 import type { CloseUp } from '../close-up.ts';

@@ -10,7 +10,7 @@ import { Text } from '../../kit/text.tsx';
 import { Box, CallPill, PassOrFail, Tower } from '../../kit/things.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
-import { Answer } from './answer.tsx';
+import { ChecklistBox } from './checklist-box.tsx';
 import { FailedEvent } from './event.tsx';
 import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 import { type Column, columnsOf, levelOf, ROWS_END, rowHeightOf } from './layout.ts';
@@ -54,7 +54,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             />
             {plugins.map((plugin, row) => (
               <At key={plugin.name} spot={[0, levelOf(row, facts)]}>
-                <Answer {...column} {...{ facts, plugin }} shown={answered(row, column.lane)} />
+                <ChecklistBox {...column} {...{ facts, plugin }} shown={answered(row, column.lane)} />
               </At>
             ))}
             {column.lane.result === 'passes' && <Survivor {...column} shown={progress('Result')} />}

@@ -19,7 +19,7 @@ interface Props extends Column {
 /** In a narrower box, the tick goes above the words. */
 const ONE_LINE_FROM = 84;
 
-export function Answer({ facts, plugin, lane, width, shown }: Props): ComponentChildren {
+export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): ComponentChildren {
   const row = facts.plugins.indexOf(plugin);
   const reached = lane.result === 'none' ? -1 : depthOf(lane, facts);
   const answer = row > reached ? 'unasked' : row < reached ? 'yes' : 'no';
