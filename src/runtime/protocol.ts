@@ -17,7 +17,6 @@ import type {
 import type { Listing } from '../engine/wire/capture/listing.ts';
 import type { SandboxFailure } from './failure.ts';
 import type { Rewound, TypedCommand } from './replay/typed-commands.ts';
-import type { EventRow } from './run/outline.ts';
 
 export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
@@ -49,7 +48,7 @@ export interface CellError {
   readerCode?: string;
   /** The causes that led there, the first one first. */
   chain?: readonly TraceEvent[];
-  /** The program was getting somewhere when its time was over. This much could be enough. */
+  /** Set if the program ran out of time. The page offers to run it again with this limit. */
   longerMs?: number;
 }
 
@@ -83,8 +82,8 @@ export type RunMessage =
       clusters?: number;
       untraced?: readonly UntracedWrite[];
     }
-  /** Takes the place of a program's `trace` messages if the page asked for an outline. */
-  | { type: 'outline'; rows: EventRow[]; untraced: UntracedWrite[]; clusters: number }
+  /** The program has finished a part of its work, such as one of 30 days. The page may draw the events so far. */
+  | { type: 'checkpoint' }
   | { type: 'answer'; id: number; answer: TraceAnswer }
   /** The built-ins that are the program's own in its last Cluster, by their names. */
   | { type: 'swapped'; names: readonly string[] }
@@ -112,6 +111,9 @@ export const RUN_TIMEOUT_MS = 5_000;
 export const BOOK_RUN_TIMEOUT_MS = 30_000;
 /** The same for programs that need Node.js: they wait for real servers. */
 export const NODE_RUN_TIMEOUT_MS = 30_000;
+
+/** Each checkpoint restarts a program's limits, up to this many times. */
+export const CHECKPOINTS_MAX = 100;
 
 export interface Program {
   /** The TypeScript and YAML as the reader wrote them, by file name. Names are relative, and a YAML file's has no folder. */
@@ -152,16 +154,8 @@ export interface RunOptions {
   rewound?: Rewound;
   /** Another version of the program goes on, so this one's servers need ports of their own. Only in a WebContainer. */
   isBeside?: boolean;
-  /**
-   * The program is the book's apart from some values, so it leaves nothing behind. It may run in a worker that has run
-   * others like it, where the engine is already compiled. Only in the sandbox.
-   */
+  /** The program may run in a used worker, where the engine is already compiled. Only in the sandbox. */
   reusesWorker?: boolean;
-  /**
-   * Asks for an outline of the trace in which only these kinds are whole, such as `nodes.scored`. `ask` gets the rest. A run
-   * that fails or is very long sends its trace as usual, and so does a WebContainer.
-   */
-  outlineKinds?: readonly string[] | undefined;
   onMessage(message: RunMessage): void;
   /** For the program and again for each command; counted from the moment at which reader code starts. */
   timeoutMs: number;

@@ -24,7 +24,6 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
       const trace = new TraceSender(
         (message) => state.message(JSON.parse(JSON.stringify(message))),
         () => 0,
-        options.outlineKinds,
       );
       // The first command waits for Vitest to compile kubectl, so only the test's own time limit counts.
       const unlimited = { ...options, timeoutMs: 600_000 };
@@ -52,7 +51,7 @@ export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: Ru
         const error = run.error && { name: run.error.name, message: run.error.message };
         if (error) state.message({ type: 'output', output: { kind: 'error', error } });
         if (run.cluster) trace.follow(run.cluster.trace);
-        trace.end(error !== undefined);
+        trace.end();
         state.message({ type: 'ended', exitCode: error ? 1 : 0 });
       });
       return state.run;

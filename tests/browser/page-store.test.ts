@@ -15,7 +15,7 @@ const creating = (pod: string): string =>
   `import { Cluster } from '#engine';\nconsole.log('${pod}');\nawait new Cluster().kubectl('run ${pod} --image nginx');`;
 const request = (text: string, title = 'a.ts'): RunRequest => ({
   program: programOf(text),
-  origin: 'edit',
+  trigger: 'button',
   title,
 });
 const kubectl = (store: PageStore, line: string) => store.command({ kind: 'kubectl', line });
@@ -28,7 +28,7 @@ test('a run is pending, and only goes on the screen when its program has ended',
   const ended = store.start(request(creating('ann')));
   expect([store.isPending.value, store.run.value]).toEqual([true, undefined]);
   const run = await ended;
-  expect(run).toMatchObject({ status: 'done', origin: 'edit', outputs: [{ text: 'ann' }] });
+  expect(run).toMatchObject({ status: 'done', trigger: 'button', outputs: [{ text: 'ann' }] });
   expect([store.isPending.value, store.run.value]).toEqual([false, run]);
   expect(run.programEvents).toBe(run.events.length);
 });
@@ -70,7 +70,7 @@ test('a command reads the moment on the screen, and a change there forks the run
   expect(store.run.value?.typed).toEqual([]);
   await kubectl(store, 'run bea --image nginx');
   expect(started[1]?.rewound).toEqual({ cluster: 1, stretches: [{ commands: [], position: 1 }] });
-  expect(store.run.value).toMatchObject({ origin: 'prompt', title: 'a.ts, changed at 0 ms' });
+  expect(store.run.value).toMatchObject({ trigger: 'terminal', title: 'a.ts, changed at 0 ms' });
   expect(store.moment.value).toBeUndefined();
 });
 

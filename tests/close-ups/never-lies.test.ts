@@ -20,7 +20,7 @@ async function stepWith(closeUp: CloseUp) {
   let text = original;
   const request = (code: string): RunRequest => ({
     program: programOfText(code, 'a.ts'),
-    origin: code === original ? 'book' : 'edit',
+    trigger: 'button',
     title: code === original ? 'a.ts' : 'your edited a.ts',
     cell: { key: closeUp.program, code },
   });
@@ -101,7 +101,7 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
   await state.set({ favorite: 'node-2' });
   const good = state.scene.value;
   const halfTyped = state.original.replace('return 0;', 'return nod;');
-  await edit(halfTyped, { isTentative: true });
+  await edit(halfTyped, { trigger: 'typing' });
   expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
   expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
   await edit(halfTyped);
@@ -110,7 +110,7 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
 
 test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {
   const { state, edit } = await stepWith(score as CloseUp);
-  await edit(state.original.replace('return 0;', 'return 2000;'), { isTentative: true });
+  await edit(state.original.replace('return 0;', 'return 2000;'), { trigger: 'typing' });
   expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
 });
 
@@ -120,7 +120,7 @@ test.each([
 ])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
   const { state, edit } = await stepWith(admission as CloseUp);
   const day = withSettings(state.original, { busyDay: true }, admission.settings);
-  await edit(day.replace(/metadata.labels = .*/, line), { isTentative: true });
+  await edit(day.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
   expect(state.label.value?.words).toBe(label);
 });
 

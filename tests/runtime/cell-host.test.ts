@@ -3,14 +3,39 @@ import type { Host } from '#engine';
 import { startCellHost } from '../../src/runtime/host/cell-host.ts';
 import type { RunMessage } from '../../src/runtime/protocol.ts';
 
-test('only a program’s first 20 errors reach the page', () => {
-  // The host takes over the console.
+function newHost() {
+  // The host takes over the console and the date.
+  vi.stubGlobal('Date', Date);
   vi.stubGlobal('console', {});
   onTestFinished(() => void vi.unstubAllGlobals());
   const posted: RunMessage[] = [];
   const post = (message: RunMessage): void => void posted.push(message);
-  const { fail } = startCellHost({ host: {} as Host, locate: () => undefined, post, now: () => 0 });
+  const host = { macrotask: () => new Promise<void>((resolve) => setTimeout(resolve)) } as Host;
+  return { host, posted, ...startCellHost({ host, locate: () => undefined, post, now: () => 0 }) };
+}
+
+test('only a program’s first 20 errors reach the page', () => {
+  const { fail, posted } = newHost();
   const messages = Array.from({ length: 30 }, (_, index) => `error ${index}`);
   for (const message of messages) fail(new Error(message));
   expect(posted).toMatchObject(messages.slice(0, 20).map((message) => ({ output: { error: { message } } })));
+});
+
+test('a released program never gets past its next checkpoint', async () => {
+  const { host, posted, run, release } = newHost();
+  void run(async () => {
+    for (let day = 0; day < 30; day++) await host.checkpoint?.();
+  });
+  expect(await release()).toBe(true);
+  await host.macrotask();
+  expect(posted).toEqual([{ type: 'checkpoint' }]);
+});
+
+test('a realm isn’t idle while its program’s simulation goes on', async () => {
+  const { host, run, release } = newHost();
+  await run(async () => {});
+  const step = host.macrotask();
+  expect(await release()).toBe(false);
+  await step;
+  expect(await release()).toBe(true);
 });

@@ -251,3 +251,15 @@ test('a damaged message leaves the next one alone', () => {
     others: ['The terminal has damaged a message.'],
   });
 });
+
+test('each checkpoint restarts the time limit, but only 100 times', async () => {
+  const { state, told } = newRun();
+  state.started();
+  for (let day = 0; day <= 100; day++) {
+    await vi.advanceTimersByTimeAsync(4_000);
+    state.message({ type: 'checkpoint' });
+  }
+  expect(told).toEqual([]);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(told).toEqual(['stop']);
+});

@@ -16,7 +16,7 @@ declare global {
     /** The requests for the engine's files. A request's round is one more than that of any answer before it. */
     engineRequests: { file: string; round: number }[];
     /** The page's side of the sandbox's port. While `held` is a list, messages to the page wait there. */
-    sandboxPort: { bytes: number; programs: string[]; held: (() => void)[] | undefined };
+    sandboxPort: { programs: string[]; held: (() => void)[] | undefined };
   }
 }
 
@@ -53,7 +53,7 @@ for (const { name, number, path } of bookSteps())
 
 function tapSandboxPort(): void {
   if (window !== top) return;
-  const tap: Window['sandboxPort'] = (window.sandboxPort = { bytes: 0, programs: [], held: undefined });
+  const tap: Window['sandboxPort'] = (window.sandboxPort = { programs: [], held: undefined });
   const { postMessage } = MessagePort.prototype;
   MessagePort.prototype.postMessage = function (this: MessagePort, ...values: [{ program?: object }?]) {
     if (values[0]?.program) tap.programs.push(JSON.stringify(values[0].program));
@@ -63,7 +63,6 @@ function tapSandboxPort(): void {
   Object.defineProperty(MessagePort.prototype, 'onmessage', {
     set(listener: (event: MessageEvent) => void) {
       set?.call(this, (event: MessageEvent) => {
-        tap.bytes += (event.data?.json ?? JSON.stringify(event.data) ?? '').length;
         if (tap.held) tap.held.push(() => listener(event));
         else listener(event);
       });
@@ -78,7 +77,7 @@ async function openScore(page: Page): Promise<Locator> {
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
   await everythingFetched(page);
-  await page.evaluate(() => Object.assign(window.sandboxPort, { bytes: 0, programs: [] }));
+  await page.evaluate(() => Object.assign(window.sandboxPort, { programs: [] }));
   return closeUp;
 }
 
@@ -100,21 +99,15 @@ const releaseRun = (page: Page): Promise<void> =>
     for (const deliver of held) deliver();
   });
 
-test('a move sends at most 70 kB, and the terminal and the map get the rest', async ({ page }) => {
+test('the terminal and the map follow a move', async ({ page }) => {
   const closeUp = await openScore(page);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
-  const { bytes } = await page.evaluate(() => window.sandboxPort);
-  expect(bytes).toBeGreaterThan(0);
-  expect(bytes).toBeLessThanOrEqual(70_000);
   await kubectl(page, 'get pods -o wide');
   await expect(lastAnswer(page)).toContainText('node-3');
 
   await setControl(closeUp, 'favorite', 'node-2', 'keyboard');
   await openMap(page);
   await expect(playerOf(page)).toContainText('as ready');
-  expect(await page.evaluate(() => document.store?.run.value?.events.every(({ source }) => source))).toBe(
-    true,
-  );
 });
 
 test('during a slow run, the control moves in the next frame, and only the newest position runs', async ({

@@ -10,7 +10,6 @@ import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/s
 import { type EmbedVersion, programOfFragment } from '../../browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
-import { watchReading } from '../../browser/pictures/close-ups/watch-reading.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { readCardText } from './card-files.ts';
 
@@ -40,9 +39,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const program = readCardText(closeUp.program);
   const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
   const { trace, untraced } = await runAtBuild(file, { text });
-  const run = { events: trace, untraced };
-  const { kinds } = watchReading(run, (watched) => sceneOf(closeUp, watched));
-  const scene = { ...sceneOf(closeUp, run), kinds };
+  const scene = sceneOf(closeUp, { events: trace, untraced });
   if (scene.facts === undefined)
     throw new Error(
       `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,

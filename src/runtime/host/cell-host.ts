@@ -19,8 +19,6 @@ export interface CellHostOptions {
   post(message: RunMessage): void;
   /** Milliseconds of the wall clock; only decides when a batch of events is worth posting. */
   now(): number;
-  /** See `RunOptions`. */
-  outlineKinds?: readonly string[] | undefined;
 }
 
 export interface CellHost {
@@ -32,6 +30,8 @@ export interface CellHost {
   activity(): Activity;
   /** For what reaches nobody: an unhandled rejection, an error in a callback. */
   fail(thrown: unknown): void;
+  /** Waits for the program to end, or leaves it at its next checkpoint. False if a simulation is still running then. */
+  release(): Promise<boolean>;
 }
 
 /** What a program may show before it is cut, and how many events a page gets without asking for more. */
@@ -56,7 +56,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
   const { host, locate } = options;
   const post = cloning(options.post);
   const output = limitOutput((shown) => post({ type: 'output', output: shown }));
-  const trace = new TraceSender(post, options.now, options.outlineKinds);
+  const trace = new TraceSender(post, options.now);
   const clusters: Cluster[] = [];
   let exitCode = 0;
 
@@ -69,10 +69,21 @@ export function startCellHost(options: CellHostOptions): CellHost {
   host.readerError = readerErrors(output, locate);
   const entering = announceEntering(post, options.now, () => trace.flushIfOld());
   host.entering = entering.enter;
-  const steppedAt = watchSimulation(host, options.now);
+  const simulation = watchSimulation(host, options.now);
   host.clockMoved = tellTime(post, options.now);
   redirectConsole(output);
   useProgramDate(host);
+
+  let hasEnded = false;
+  let released: (() => void) | undefined;
+  host.checkpoint = async () => {
+    trace.flush();
+    post({ type: 'checkpoint' });
+    await host.macrotask();
+    if (!released) return;
+    released();
+    await new Promise<never>(() => {});
+  };
 
   let decided: (verdict: PaceAnswer) => void = () => {};
   let askedAt = options.now();
@@ -97,8 +108,12 @@ export function startCellHost(options: CellHostOptions): CellHost {
 
   return {
     fail,
+    async release() {
+      if (!hasEnded) await new Promise<void>((resolve) => (released = resolve));
+      return simulation.waiting === 0;
+    },
     activity() {
-      const activity = options.now() - steppedAt() < SIMULATING_MS ? 'simulating' : 'waiting';
+      const activity = options.now() - simulation.steppedAt < SIMULATING_MS ? 'simulating' : 'waiting';
       trace.flush(Number.POSITIVE_INFINITY);
       return activity;
     },
@@ -114,14 +129,16 @@ export function startCellHost(options: CellHostOptions): CellHost {
       const replacing = clusters.at(-1)?.replaced();
       const names = await replacing?.catch(() => undefined);
       if (names?.length) post({ type: 'swapped', names });
-      trace.end(exitCode !== 0);
+      trace.end();
       post({ type: 'ended', exitCode });
+      hasEnded = true;
+      released?.();
     },
     async command(id, request) {
       if (request.kind === 'pace') return decided(request.verdict);
       const cluster = clusters.at(-1);
       if (request.kind === 'trace') {
-        const { events = [], untraced = [] } = cluster?.trace ?? {};
+        const { events = [], untraced = [] } = trace.followed ?? {};
         const wire = request.wire && (await cluster?.wire(request.wire.connection).catch(() => undefined));
         const answer = {
           events: events.slice(request.from, request.to),
@@ -191,15 +208,18 @@ function cloning(post: (message: RunMessage) => void): (message: RunMessage) => 
   };
 }
 
-/** Answers when the simulation last went on; it waits for a macrotask whenever it does. */
-function watchSimulation(host: Host, now: () => number): () => number {
+/** A simulation waits for a macrotask between its steps. This notes when one last did, and how many are waiting now. */
+function watchSimulation(host: Host, now: () => number): { steppedAt: number; waiting: number } {
   const { macrotask } = host;
-  let steppedAt = Number.NEGATIVE_INFINITY;
+  const watched = { steppedAt: Number.NEGATIVE_INFINITY, waiting: 0 };
   host.macrotask = () => {
-    steppedAt = now();
-    return macrotask();
+    watched.steppedAt = now();
+    watched.waiting++;
+    const next = macrotask();
+    void next.then(() => watched.waiting--);
+    return next;
   };
-  return () => steppedAt;
+  return watched;
 }
 
 /** Tells the page the cluster's time while a program keeps the thread busy. */

@@ -1,7 +1,6 @@
-/** Sends the trace of a program's last Cluster to the page: in batches while it grows, or as one outline at the end. */
+/** Sends the trace of a program's last Cluster to the page, in batches while it grows. */
 import type { Trace } from '#engine';
 import type { RunMessage } from '../protocol.ts';
-import { outlineOf } from '../run/outline.ts';
 
 /** How many events a page gets without asking for more. */
 export const EVENTS_UNASKED = 20_000;
@@ -14,8 +13,6 @@ const UNTRACED_UNASKED = 200;
 export class TraceSender {
   readonly #post: (message: RunMessage) => void;
   readonly #now: () => number;
-  /** While this is set, events wait for the end of the program. */
-  #outlineKinds: readonly string[] | undefined;
   #trace: Trace | undefined;
   #isNewCluster = false;
   #clusters = 0;
@@ -23,11 +20,14 @@ export class TraceSender {
   #flushedAt: number;
   #unsubscribe: (() => void) | undefined;
 
-  constructor(post: (message: RunMessage) => void, now: () => number, outlineKinds?: readonly string[]) {
+  constructor(post: (message: RunMessage) => void, now: () => number) {
     this.#post = post;
     this.#now = now;
-    this.#outlineKinds = outlineKinds;
     this.#flushedAt = now();
+  }
+
+  get followed(): Trace | undefined {
+    return this.#trace;
   }
 
   /** Switches to a new cluster's trace. */
@@ -38,18 +38,17 @@ export class TraceSender {
     this.#isNewCluster = true;
     this.#sent = 0;
     this.#unsubscribe = trace.subscribe(({ id }) => {
-      if (!this.#outlineKinds && id - this.#sent >= BATCH_EVENTS && id <= EVENTS_UNASKED) this.flush();
+      if (id - this.#sent >= BATCH_EVENTS && id <= EVENTS_UNASKED) this.flush();
     });
   }
 
   flushIfOld(): void {
-    if (!this.#outlineKinds && this.#now() - this.#flushedAt >= BATCH_MS) this.flush();
+    if (this.#now() - this.#flushedAt >= BATCH_MS) this.flush();
   }
 
   /** Sends the events up to `limit` that the page doesn't have yet. */
   flush(limit: number = EVENTS_UNASKED, untraced?: Trace['untraced']): void {
     this.#flushedAt = this.#now();
-    this.#outlineKinds = undefined;
     const trace = this.#trace;
     if (!trace) return;
     const end = Math.min(limit, trace.length);
@@ -57,7 +56,7 @@ export class TraceSender {
       const events = trace.events.slice(this.#sent, Math.min(end, this.#sent + BATCH_EVENTS));
       this.#sent += events.length;
       const kept = trace.length - this.#sent;
-      if (events.length > 0 || this.#isNewCluster || kept > 0)
+      if (events.length > 0 || this.#isNewCluster || kept > 0 || untraced)
         this.#post({
           type: 'trace',
           events,
@@ -69,15 +68,10 @@ export class TraceSender {
     } while (this.#sent < end);
   }
 
-  /** The program has ended. Events from later commands are always sent whole. */
-  end(hasFailed: boolean): void {
-    const [trace, kinds] = [this.#trace, this.#outlineKinds];
+  /** Sends the last batch of a program that has ended. */
+  end(): void {
+    const trace = this.#trace;
     if (!trace) return;
-    if (kinds && !hasFailed && trace.length <= EVENTS_UNASKED) {
-      this.#post({ type: 'outline', ...outlineOf(trace, kinds), clusters: this.#clusters });
-      this.#sent = trace.length;
-      this.#isNewCluster = false;
-    }
     this.flush(EVENTS_UNASKED, trace.untraced.length <= UNTRACED_UNASKED ? trace.untraced : undefined);
   }
 }

@@ -20,16 +20,8 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
         maybeWrites(value['untraced'])
         ? (value as unknown as RunMessage)
         : undefined;
-    case 'outline': {
-      const { rows, untraced } = value;
-      const whole =
-        Array.isArray(rows) &&
-        rows.every(isRow) &&
-        untraced &&
-        maybeWrites(untraced) &&
-        has(value, 'number', 'clusters');
-      return whole ? (value as unknown as RunMessage) : undefined;
-    }
+    case 'checkpoint':
+      return { type: 'checkpoint' };
     case 'answer': {
       const { answer } = value;
       const whole =
@@ -124,11 +116,6 @@ function isError(value: unknown): value is CellError {
 }
 
 const isEvents = (value: unknown): value is TraceEvent[] => Array.isArray(value) && value.every(isEvent);
-
-const rowTypes = ['number', 'string', 'string', 'number', 'number', 'object'];
-
-const isRow = (row: unknown): boolean =>
-  Array.isArray(row) && rowTypes.every((type, index) => typeof row[index] === type && row[index] !== null);
 
 const maybeWrites = (value: unknown): boolean =>
   value === undefined || (Array.isArray(value) && value.every(isWrite));

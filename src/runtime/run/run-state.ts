@@ -6,6 +6,7 @@ import type { CommandProgress, Completions } from '#engine';
 import { placeReaderCode, withReaderCodePlace } from '../errors/reader-code-place.ts';
 import {
   type CellError,
+  CHECKPOINTS_MAX,
   type CommandRequest,
   type CommandResult,
   exitCodes,
@@ -23,7 +24,7 @@ import { receivedMessage } from './received-message.ts';
 export interface RunControls {
   command(id: number, request: CommandRequest): void;
   /** Sees whether the realm's thread is free, ends it, and answers with `RunState.stopped`. */
-  stop(): void;
+  stop(isTimedOut: boolean): void;
   /** Ends the realm at once; also called when `stop` has not been answered in time. */
   end(): void;
 }
@@ -72,6 +73,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   let ended = false;
   let entered: string | undefined;
   let commands = 0;
+  let checkpoints = 0;
   /** The cluster's time, and when it was last heard of. */
   let clusterTime = 0;
   let clusterTimeAt = Number.NEGATIVE_INFINITY;
@@ -107,12 +109,17 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     leave(exitCode, { stdout: '', stderr: `${error.message}\n`, exitCode });
   };
 
+  const timeOut = (activity: Activity): void => {
+    const error = timeoutError(options.timeoutMs, activityOf(activity), entered, clusterTime);
+    fail({ ...error, longerMs: options.timeoutMs * LONGER }, exitCodes.timedOut);
+  };
+
   const countdown = createCountdown(() => {
     phase = 'timed out';
-    controls.stop();
+    controls.stop(true);
     force = setTimeout(() => {
       controls.end();
-      fail(timeoutError(options.timeoutMs, activityOf('looping'), entered, clusterTime), exitCodes.timedOut);
+      timeOut('looping');
     }, STOP_MS);
   });
 
@@ -172,7 +179,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       kill() {
         if (phase === 'gone') return;
         leave(exitCodes.killed, killedResult);
-        controls.stop();
+        controls.stop(false);
       },
     },
     started: () => {
@@ -189,6 +196,10 @@ export function createRunState(program: Program, options: RunOptions, controls: 
         clusterTime = message.now;
         clusterTimeAt = performance.now();
         return;
+      }
+      if (message.type === 'checkpoint') {
+        if (ended || phase !== 'alive' || ++checkpoints > CHECKPOINTS_MAX) return;
+        countdown.start(options.timeoutMs);
       }
       if (message.type === 'ended' || message.type === 'command-result') countdown.stop();
       options.onMessage(withReaderCodePlace(message, program));
@@ -209,14 +220,12 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       waiting.get(message.id)?.(message.result);
       waiting.delete(message.id);
     },
-    stopped(activity) {
-      fail(timeoutError(options.timeoutMs, activityOf(activity), entered, clusterTime), exitCodes.timedOut);
-    },
+    stopped: timeOut,
     failed: (error) => fail(error, exitCodes.failed),
   };
 }
 
-/** A run that was getting somewhere is offered this many times as long. */
+/** A slow loop looks like an endless one, so every run that times out is offered this many times as long. */
 const LONGER = 6;
 
 function timeoutError(
@@ -238,7 +247,6 @@ function timeoutError(
       name: 'StillRunning',
       message: `${after}, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}. What your program waits for hasn't happened yet.`,
       hint: 'Give it more time, or wait for something that happens sooner.',
-      longerMs: timeoutMs * LONGER,
     };
   }
   if (entered !== undefined) {

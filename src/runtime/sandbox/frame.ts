@@ -10,7 +10,7 @@ import { warmSpare } from './frame/workers.ts';
 connectToPage((message) => {
   if (message.type === 'run') startRun(message);
   else if (message.type === 'command') sendCommand(message);
-  else if (message.type === 'stop') stopRun(message.run);
+  else if (message.type === 'stop') stopRun(message.run, message.isTimedOut);
   else if (message.type === 'end') endRun(message.run);
 })
   .then(warmSpare)

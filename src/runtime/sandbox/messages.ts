@@ -8,22 +8,13 @@ import type { ForkRequest } from '../replay/fork.ts';
 import type { Rewound } from '../replay/typed-commands.ts';
 import type { Activity } from '../run/run-state.ts';
 
-type OutlineKinds = RunOptions['outlineKinds'];
-
 export type PageToFrame =
   | { type: 'asset'; name: string; text: string }
   | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
-  | {
-      type: 'run';
-      run: number;
-      program: SentProgram;
-      past: Past;
-      reusesWorker: boolean;
-      outlineKinds: OutlineKinds;
-    }
+  | { type: 'run'; run: number; program: SentProgram; past: Past; reusesWorker: boolean }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */
-  | { type: 'stop'; run: number }
+  | { type: 'stop'; run: number; isTimedOut: boolean }
   /** Ends the run. */
   | { type: 'end'; run: number };
 
@@ -57,7 +48,9 @@ export type FrameToWorker =
   | { type: 'engine'; url: string }
   /** A program is waiting, so the worker stops warming up. */
   | { type: 'wanted' }
-  | ({ type: 'run'; yaml: Files; outlineKinds: OutlineKinds } & ProgramUrls)
+  | ({ type: 'run'; yaml: Files; reusesWorker: boolean } & ProgramUrls)
+  /** Asks the worker to undo what its program left behind. */
+  | { type: 'reset' }
   | { type: 'command'; id: number; request: CommandRequest }
   | { type: 'chunk'; name: string; url: string }
   | { type: 'no-chunk'; name: string; message: string }
@@ -70,6 +63,7 @@ export type WorkerToFrame =
   /** Asks for a URL that `importScripts` can load (scripts/script-format.ts). It's answered like `need`. */
   | { type: 'need-script'; name: string }
   | { type: 'started' }
+  | { type: 'reset'; isClean: boolean }
   | { type: 'message'; message: RunMessage }
   /** Events travel as JSON, because a string is much faster to copy than objects. */
   | { type: 'trace'; json: string }

@@ -106,9 +106,9 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     };
     const state = createRunState(program, runOptions, {
       command: (command, request) => send({ type: 'command', run: id, id: command, request }),
-      stop() {
+      stop(isTimedOut) {
         if (unbegun.has(id)) return end(); // There is nothing to wait for.
-        send({ type: 'stop', run: id });
+        send({ type: 'stop', run: id, isTimedOut });
         // A frame that does not answer is flooded, or hangs.
         setTimeout(() => {
           if (!states.has(id)) return;
@@ -122,20 +122,13 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     const begin = () => {
       openedFrame()
         .then((opened) => {
-          const { fork, rewound, reusesWorker = false, outlineKinds } = runOptions;
+          const { fork, rewound, reusesWorker = false } = runOptions;
           const past = {
             ...(fork && { fork: { ...fork, original: withTypes(fork.original) } }),
             ...(rewound && { rewound }),
           };
           if (states.has(id))
-            opened.send({
-              type: 'run',
-              run: id,
-              program: withTypes(program),
-              past,
-              reusesWorker,
-              outlineKinds,
-            });
+            opened.send({ type: 'run', run: id, program: withTypes(program), past, reusesWorker });
           return opened.ready;
         })
         .catch((error: Error) => {

@@ -2,11 +2,12 @@
  * The thread in which a cell runs: a classic worker, because a module worker does not start in an opaque origin. It is
  * started before it is needed, loads the engine, and then waits for a program.
  */
-import type { Host } from '#engine';
+
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { forbidGlobals } from '../host/forbidden-globals.ts';
 import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } from './messages.ts';
 import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } from './scripts/load-script.ts';
+import { snapshot } from './snapshot.ts';
 
 const post: (message: WorkerToFrame) => void = self.postMessage.bind(self);
 const loadsScripts = location.protocol === 'data:';
@@ -19,8 +20,8 @@ const waiting = new Map<string, Waiting>();
 let cellHost: CellHost | undefined;
 let wanted = false;
 let engine: typeof import('#engine');
-/** The engine's `host` before any program has been connected to it. */
-let freshHost: Host;
+/** Puts the globals and the engine's exports back as they were before the first program. */
+let restore: (() => boolean) | undefined;
 let files: Record<string, string> = {};
 
 interface Waiting {
@@ -44,9 +45,11 @@ function receive(message: FrameToWorker): void {
       wanted = true;
       return;
     case 'run':
+      if (message.reusesWorker)
+        restore ??= snapshot([globalThis, performance, crypto, navigator, ...Object.values(engine)]);
       post({ type: 'started' });
       files = message.files;
-      cellHost = connect(message.outlineKinds);
+      cellHost = connect();
       engine.host.files = message.yaml;
       cellHost.run(async () => {
         const { url, past } = message;
@@ -54,6 +57,9 @@ function receive(message: FrameToWorker): void {
         const { runPast } = (await importModule(past.script)) as typeof import('./past-run.ts');
         return runPast(engine, url, past, importModule);
       });
+      return;
+    case 'reset':
+      cellHost?.release().then((isIdle) => post({ type: 'reset', isClean: isIdle && restore?.() === true }));
       return;
     case 'command':
       cellHost?.command(message.id, message.request);
@@ -74,7 +80,8 @@ async function loadEngine(url: string): Promise<void> {
     Object.assign(globalThis, { [CHUNK_LOADER]: loadChunk });
     engine = (await importModule(url)) as typeof engine;
     await rehearse(engine.Cluster);
-    freshHost = { ...engine.host };
+    // The snapshot would otherwise include the rehearsal's whole cluster.
+    engine.host.simulation = undefined;
     Error.stackTraceLimit = 50; // V8's ten frames may all be the engine's.
     forbidGlobals();
     Object.defineProperty(self, 'postMessage', { value: undefined });
@@ -84,20 +91,19 @@ async function loadEngine(url: string): Promise<void> {
   }
 }
 
-function connect(outlineKinds: readonly string[] | undefined): CellHost {
+function connect(): CellHost {
   return startCellHost({
-    host: Object.assign(engine.host, freshHost),
+    host: engine.host,
     locate(script) {
       const file = script.startsWith(CELL_SCHEME) ? script.slice(CELL_SCHEME.length) : files[script];
       return file && loadsScripts ? { file, lines: 0, columns: PROGRAM_PREFIX.length } : file;
     },
     post: (message) =>
       post(
-        message.type === 'trace' || message.type === 'outline' || message.type === 'answer'
+        message.type === 'trace' || message.type === 'answer'
           ? { type: 'trace', json: JSON.stringify(message) }
           : { type: 'message', message },
       ),
-    outlineKinds,
     now: () => performance.now(),
   });
 }

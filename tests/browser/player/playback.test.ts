@@ -20,7 +20,7 @@ await cluster.until({ pod: '${name}', phase: 'Running' });`,
 const run = (store: PageStore) =>
   store.start({
     program: programOf('mine'),
-    origin: 'edit',
+    trigger: 'button',
     title: 'a.ts',
     cell: { key: 'a.ts', code: '', original: programOf('theirs') },
   });

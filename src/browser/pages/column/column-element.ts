@@ -24,7 +24,7 @@ export class ColumnElement extends HTMLElement {
       const { text, types } = await import('virtual:headline');
       store.runtimes.rememberTypes(text, types);
       const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
-      return { program, origin: 'book', title: 'the run from the text', timeoutMs: BOOK_RUN_TIMEOUT_MS };
+      return { program, trigger: 'page', title: 'the run from the text', timeoutMs: BOOK_RUN_TIMEOUT_MS };
     };
   }
 
@@ -74,7 +74,6 @@ export class ColumnElement extends HTMLElement {
           ? import('../../widgets/player/run-fleet.tsx').then(({ RunFleet }) => RunFleet)
           : import('../../widgets/player/run-world.tsx').then(({ WholeWorld }) => WholeWorld),
         store.run.peek() ? undefined : this.#opening(root),
-        store.loadTrace(),
       ]);
       const step = Number(this.dataset['opensAtStep']);
       if (store.isMapOpen.peek())

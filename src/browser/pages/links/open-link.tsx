@@ -108,7 +108,6 @@ function goToAfterRun(cell: Cell, place: Place): void {
     const run = store.run.value;
     // The result comes after the store has shown the run, which resets the moment.
     if (!run || run.id <= before || cell.result.value?.run !== run.id) return;
-    if (run.outlineKinds) return void store.loadTrace();
     stop();
     const { position, how } = findPlace(run.events, place);
     store.moment.value = {

@@ -17,7 +17,7 @@ export async function startCluster(
 ): Promise<Ran[]> {
   const { status, outputs } = await store.start({
     program: mysteryProgram(variant, commands),
-    origin: 'other',
+    trigger: 'page',
     title: 'the mystery',
     // The store doesn't save a run with a runtime of its own. The attempt has the commands.
     runtime: store.runtimes.sandbox,

@@ -22,7 +22,7 @@ await cluster.sleep('1s');
 
 const runOf = (text: string): RunRequest => ({
   program: { files: { 'cluster.ts': text }, entry: 'cluster.ts' },
-  origin: 'prompt',
+  trigger: 'terminal',
   title: 'a new cluster',
   isClusterTitle: true,
   timeoutMs: BOOK_RUN_TIMEOUT_MS,

@@ -24,7 +24,10 @@ export function FirstScreen({ page }: PageProps): ComponentChildren {
   const isOwn = input.manifest !== undefined && !current;
   const { offer } = page;
   const broken = telling.errors.value.find(({ program }) => program);
-  const brokenProblem = broken && { message: `Your ${broken.program} has an error.`, quote: broken.message };
+  const brokenProblem = broken && {
+    message: `Your ${broken.program} ${broken.trouble}.`,
+    quote: broken.message,
+  };
   return (
     <>
       {offer.value ? <Offer page={page} link={offer.value} /> : <Command page={page} />}

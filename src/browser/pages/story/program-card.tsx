@@ -51,7 +51,7 @@ class SwitchCell extends Cell {
     const isTold = await telling.setProgram(this.#name, `${text}\n`);
     if (text !== this.text.peek()) return;
     const error = telling.errors.peek().find(({ program }) => program === this.#name);
-    const words = `Your ${this.#name} has an error${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
+    const words = `Your ${this.#name} ${error?.trouble}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
     this.panel.value = error && <p role="alert">{words}</p>;
     if (error || !isTold) this.say('Failed', 'failed');
     else this.say('Done', 'done');

@@ -50,7 +50,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
         problem={
           error
             ? {
-                message: `Your ${name} has an error${error.line ? ` in line ${error.line}` : ''}.`,
+                message: `Your ${name} ${error.trouble}${error.line ? ` in line ${error.line}` : ''}.`,
                 quote: error.message,
               }
             : cards === 'missing'

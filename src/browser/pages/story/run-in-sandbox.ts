@@ -23,7 +23,7 @@ export async function runInSandbox(element: Element, premise: Premise): Promise<
   await Promise.all([store.runtimes.load(STORY), store.runtimes.warmEngine()]);
   const { outputs, exitCode } = await store.start({
     program: programOf(premise),
-    origin: 'other',
+    trigger: 'page',
     title: 'the story',
     runtime: store.runtimes.sandbox,
     timeoutMs,
@@ -69,7 +69,7 @@ function toldIn(outputs: readonly Output[]): Told | undefined {
 }
 
 function errorOf(
-  { file, message, hint, line, column, readerCode }: CellError,
+  { file, message, hint, line, column, readerCode, longerMs }: CellError,
   { programs }: Premise,
 ): ProgramError {
   const isAbout = (name: SwitchName): boolean =>
@@ -78,5 +78,6 @@ function errorOf(
     (readerCode !== undefined && (programs[name]?.includes(readerCode) ?? false));
   const program = switchNames.find(isAbout);
   const place = file === `${program}.ts` && { line, column };
-  return { program, message: hint ? `${message} ${hint}` : message, ...place };
+  const trouble = longerMs ? 'took too long' : 'has an error';
+  return { program, trouble, message: hint ? `${message} ${hint}` : message, ...place };
 }

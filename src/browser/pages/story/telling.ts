@@ -17,6 +17,7 @@ export interface Premise {
 }
 
 export interface ProgramError {
+  readonly trouble: 'has an error' | 'took too long';
   readonly program: SwitchName | undefined;
   readonly message: string;
   readonly line?: number | undefined;

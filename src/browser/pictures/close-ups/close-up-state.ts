@@ -6,13 +6,12 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
-import { firstError, type PageRun } from '../../state/run/run.ts';
+import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
-import { meetsGoal, type Scene } from './scene.ts';
-import { SceneReader } from './scene-reader.ts';
-import { type Settings, withSettings } from './settings.ts';
+import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
+import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {
@@ -21,7 +20,7 @@ export interface StepProgram {
   /** @param shown the text that the controls showed before this change */
   change(change: (text: string) => string, reason: Reason, shown: string): Promise<void>;
   /** Runs it through the store. */
-  run(): Promise<unknown>;
+  run(timeoutMs?: number): Promise<unknown>;
 }
 
 /** A sentence about the run on the screen. */
@@ -29,6 +28,8 @@ export interface Label {
   readonly words: string;
   /** The picture shows something else than a run of the step's program, so the goal isn't judged. */
   readonly isElsewhere?: boolean;
+  /** The program took too long, and this runs it with more time. */
+  readonly longer?: { readonly ms: number; run(): void };
 }
 
 interface Drawn {
@@ -43,7 +44,6 @@ export class CloseUpState {
   readonly #store: PageStore;
   readonly #program: StepProgram;
   readonly #bookScene: Scene;
-  readonly #reader: SceneReader;
   readonly #runs = new OneAtATime(async () => void (await this.#program.run()));
   /** The text that the controls have asked for. */
   readonly #wanted = signal('');
@@ -60,9 +60,6 @@ export class CloseUpState {
     this.#store = store;
     this.#program = program;
     this.#ran.value = program.original;
-    this.#reader = store.outlineReader = new SceneReader(closeUp, this.original, bookScene.kinds ?? [], () =>
-      this.drawnProgram.peek() === closeUp.program ? this.#picked.peek() : undefined,
-    );
     store.run.subscribe((run) => batch(() => run && this.#take(run)));
   }
 
@@ -87,7 +84,7 @@ export class CloseUpState {
   readonly #version = computed(() => {
     const run = this.#run.value;
     const commands = run?.typed.filter(({ kind }) => kind !== 'sleep').length;
-    return run && `${run.id} ${commands} ${hasChangedCluster(run) && run.events.length}`;
+    return run && `${run.id} ${run.programEvents} ${commands} ${hasChangedCluster(run) && run.events.length}`;
   });
 
   readonly #drawn = computed((): Drawn => {
@@ -142,6 +139,12 @@ export class CloseUpState {
       latest?.id !== run?.id && this.#isDrawable(latest) && /done|failed/.test(latest?.status ?? '');
     const error = firstError(latest);
     if (this.#isDrawable(latest) && error?.failure) return { words: error.message, isElsewhere };
+    const ms = this.#isDrawable(latest) && longerMsOf(latest);
+    if (ms) {
+      const words = `Your program took too long. This is ${isSetAside ? 'the last run that finished' : 'how far it got'}.`;
+      const longer = { ms, run: () => void this.#program.run(ms) };
+      return { words, isElsewhere, ...(latest?.cell?.key === this.closeUp.program && { longer }) };
+    }
     if (isSetAside)
       return { words: 'Your program has an error. This is the last run that worked.', isElsewhere };
     if (this.#without.value) return { words: 'Showing the run without your change.', isElsewhere };
@@ -159,8 +162,18 @@ export class CloseUpState {
 
   #sceneOf(run: Run, picked: string | undefined): Scene {
     const { cell } = this.#run.peek() ?? {};
-    const code = this.#without.peek() && { code: this.original };
-    return this.#reader.read({ ...run, cell: cell && { ...cell, ...code } }, picked);
+    const { program, settings } = this.closeUp;
+    const isEdited =
+      cell?.key === program && !this.#without.peek() && hasEditedCode(cell.code, this.original, settings);
+    try {
+      const scene = sceneOf(this.closeUp, run, picked, cell?.subject, isEdited);
+      stopsOf(this.closeUp, scene);
+      return scene;
+    } catch (error) {
+      // A reader's program can put anything into its trace, so reading its facts or their stops may fail.
+      console.warn(error);
+      return { subjects: [], subject: '' };
+    }
   }
 
   set(settings: Settings): Promise<void> {
@@ -184,13 +197,7 @@ export class CloseUpState {
     return this.#change((text) => text, 'typed');
   }
 
-  async pick(subject: string): Promise<void> {
-    const run = this.#run.peek();
-    if (run?.outlineKinds && !this.#reader.canRead(run, subject)) {
-      // If another program has run since, the rest of this run's trace is gone.
-      if (this.#store.run.peek()?.id !== run.id) await this.run();
-      await this.#store.loadTrace();
-    }
+  pick(subject: string): void {
     this.#picked.value = subject;
     // The build only drew one subject.
     if (!this.#run.peek()) void this.run();
@@ -200,7 +207,11 @@ export class CloseUpState {
     const shown = this.program.peek();
     return batch(() => {
       this.#wanted.value = change(shown);
-      return this.#runs.request(() => this.#program.change(change, reason, shown));
+      return this.#runs.request(async () => {
+        await this.#program.change(change, reason, shown);
+        // A run that's drawn while it's pending may go on for seconds.
+        if (this.#store.run.peek()?.status === 'pending') this.#store.stop();
+      });
     });
   }
 }

@@ -35,7 +35,11 @@ export function GoalRow({
   const counts = isJudged && !label?.isElsewhere && scene.facts !== undefined;
   const isMet = counts && meetsGoal(goal, scene);
   const note = label?.words ?? (counts && isAttempt && !isMet ? goal?.hint?.(scene.facts) : undefined);
-  const [action, press] = label?.isElsewhere ? ['Back to the step', run] : ['Next goal', isMet && next];
+  const [action, press] = label?.longer
+    ? [`Run it for up to ${label.longer.ms / 1000} s`, label.longer.run]
+    : label?.isElsewhere
+      ? ['Back to the step', run]
+      : ['Next goal', isMet && next];
   return (
     <div class="close-up-goal" data-tone="good" data-met={isMet || undefined}>
       {goal && (

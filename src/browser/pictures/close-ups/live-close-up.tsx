@@ -30,11 +30,11 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
     set: (name, value) => void state.set({ [name]: value }).then(playback.finish),
     reset: () => void state.reset(),
     run: () => void state.run(),
-    async pick(picked) {
+    pick(picked) {
       const scene = state.scene.peek();
       const [named, view = scene.view] = picked.split(VIEW);
       const subject = named || (scene.subject ?? '');
-      await state.pick(view ? subject + VIEW + view : subject);
+      state.pick(view ? subject + VIEW + view : subject);
       // The reader has already watched the day play.
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },

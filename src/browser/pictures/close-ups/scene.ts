@@ -17,8 +17,6 @@ export interface Scene {
   /** What happened instead. */
   readonly stopped?: string;
   readonly calls?: readonly Call[];
-  /** In the build's scene: the kinds whose details it was read from, which the first move of a control asks for. */
-  readonly kinds?: readonly string[];
 }
 
 /**

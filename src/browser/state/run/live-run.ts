@@ -13,8 +13,7 @@ import {
   type RunningProgram,
 } from '../../../runtime/protocol.ts';
 import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
-import { eventsOf } from '../../../runtime/run/outline.ts';
-import type { OutlineReader, PageRun, RunRequest, RunStatus } from './run.ts';
+import type { PageRun, RunRequest, RunStatus } from './run.ts';
 
 export type Command = Parameters<RunningProgram['command']>[0];
 
@@ -36,6 +35,8 @@ const PROGRAMS_IN_FORK = 3;
 const MORE_EVENTS = 20_000;
 /** An error in a half-typed word waits this long, so that the next key's run can replace it before it shows. */
 const TYPING_ERROR_MS = 200;
+/** A program with checkpoints is redrawn at most this often. */
+const PROGRESS_MS = 250;
 
 export class LiveRun {
   readonly state: Signal<PageRun>;
@@ -53,28 +54,18 @@ export class LiveRun {
   /** How many events `loadMore` has added. The realm still counts them as kept. */
   #loadedEvents = 0;
   #isLoading = false;
-  readonly #outlineKinds: readonly string[] | undefined;
-  #wholeTrace: Promise<boolean> | undefined;
+  #progressShownAt = Number.NEGATIVE_INFINITY;
 
   /** @param onCluster is called whenever the program creates a cluster */
-  constructor(
-    id: number,
-    request: RunRequest,
-    runtime: CellRuntime,
-    replay: Replay,
-    onCluster: () => void,
-    reader?: OutlineReader,
-  ) {
+  constructor(id: number, request: RunRequest, runtime: CellRuntime, replay: Replay, onCluster: () => void) {
     const { fork, stretches = [], clusters = 1 } = (this.replay = replay);
     const nothingYet = { outputs: [], swapped: [], events: [], untraced: [], programEvents: 0, kept: 0 };
     const typed = stretches.length === 0 && fork ? fork.commands : [];
     this.state = signal({ ...request, ...nothingYet, id, status: 'pending', clusters: 0, typed, stretches });
     const commands = stretches.flatMap((stretch) => stretch.commands).length;
-    this.#outlineKinds = reader?.kinds;
     this.realm = runtime.run(request.program, {
       timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * (request.timeoutMs ?? RUN_TIMEOUT_MS),
-      reusesWorker: request.reusesWorker ?? false,
-      outlineKinds: this.#outlineKinds,
+      reusesWorker: request.trigger === 'typing' || request.trigger === 'control',
       ...(fork && { fork }),
       ...(stretches.length > 0 && { rewound: { cluster: clusters, stretches } }),
       onMessage: (message) => {
@@ -82,7 +73,7 @@ export class LiveRun {
         this.#receive(message);
       },
     });
-    this.ended = this.realm.exit.then((exitCode) => this.#end(exitCode, reader));
+    this.ended = this.realm.exit.then((exitCode) => this.#end(exitCode));
   }
 
   #receive(message: RunMessage): void {
@@ -97,13 +88,9 @@ export class LiveRun {
         ...(untraced && { untraced }),
       });
     }
-    if (message.type === 'outline') {
-      this.#events = eventsOf(message.rows);
-      this.#note({
-        outlineKinds: this.#outlineKinds,
-        clusters: message.clusters,
-        untraced: message.untraced,
-      });
+    if (message.type === 'checkpoint' && performance.now() - this.#progressShownAt >= PROGRESS_MS) {
+      this.#publish({ outputs: [...this.#outputs], programEvents: this.#events.length });
+      this.#progressShownAt = performance.now();
     }
     if (message.type.startsWith('command-') && this.state.peek().status !== 'pending') this.#publish({});
   }
@@ -119,22 +106,13 @@ export class LiveRun {
     if (Object.keys(changes).length > 0) this.state.value = { ...before, ...changes, events: this.#events };
   }
 
-  async #end(exitCode: number, reader: OutlineReader | undefined): Promise<PageRun> {
-    const run = (): PageRun => ({ ...this.state.peek(), ...this.#unpublished, events: this.#events });
-    if (this.#unpublished.outlineKinds && !reader?.canRead(run())) {
-      if (!(await this.#replaceOutline())) {
-        this.#unpublished = {};
-        this.#events = [];
-        return this.#end(exitCodes.killed, reader);
-      }
-      reader?.learnFrom(run());
-    }
+  async #end(exitCode: number): Promise<PageRun> {
     if (this.#unpublished.clusters && !this.#unpublished.untraced) {
       const answer = await this.realm.ask({ from: 0, to: 0, untraced: true });
       this.#note({ untraced: answer?.untraced ?? [] });
     }
     const outputs = [...this.#outputs];
-    if (this.state.peek().isTentative && outputs.some(({ kind }) => kind === 'error'))
+    if (this.state.peek().trigger === 'typing' && outputs.some(({ kind }) => kind === 'error'))
       await new Promise((resolve) => setTimeout(resolve, TYPING_ERROR_MS));
     const programEvents = Math.min(
       this.replay.programEvents ?? Number.POSITIVE_INFINITY,
@@ -142,21 +120,6 @@ export class LiveRun {
     );
     this.#publish({ status: statusOf(exitCode), exitCode, outputs, programEvents });
     return this.state.peek();
-  }
-
-  /** Replaces an outline with the whole trace. False if the realm is gone. */
-  async loadTrace(): Promise<boolean> {
-    const isLoaded = await (this.#wholeTrace ??= this.#replaceOutline());
-    this.#publish({});
-    return isLoaded;
-  }
-
-  async #replaceOutline(): Promise<boolean> {
-    const answer = await this.realm.ask({ from: 0, to: this.#events.length, untraced: true });
-    if (!answer) return false;
-    this.#events = answer.events;
-    this.#note({ outlineKinds: undefined, untraced: answer.untraced ?? [] });
-    return true;
   }
 
   /** Runs a command at the end of the run, and adds it to `typed`. */

@@ -3,9 +3,11 @@
  *
  * A run starts as `latest`. When its program has ended and has created a cluster, it also becomes `run`, which the
  * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
+ * A program with checkpoints becomes `run` at the first one, while it's still pending.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions } from '#engine';
+import { isHalfTyped } from '../../../explain/questions/half-typed.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CommandResult,
@@ -17,7 +19,7 @@ import {
 import { type BookRun, BookRuns } from './book-run.ts';
 import type { ClusterShelf } from './left-cluster.ts';
 import { type Command, LiveRun, type Replay } from './live-run.ts';
-import { firstError, type Moment, type OutlineReader, type PageRun, type RunRequest } from './run.ts';
+import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import type { Runtimes } from './runtimes.ts';
 
 /** "With your change" or "Without it". */
@@ -53,16 +55,13 @@ export class PageStore {
   /** The cluster from before a reload couldn't be brought back. The terminal says so, and resets this. */
   readonly hasLostCluster = signal(false);
 
-  /** The step's picture, once it has loaded. */
-  outlineReader: OutlineReader | undefined;
-
   /** The YAML files of the card that ran last, or of the step's card. The terminal offers them. */
   readonly cardFiles = signal<Readonly<Record<string, string>>>({});
 
   /** The run that `open` starts. A step sets it to the program that its picture shows. */
   firstRun: () => RunRequest | Promise<RunRequest> = () => ({
     program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },
-    origin: 'prompt',
+    trigger: 'terminal',
     title: 'a new cluster',
     isClusterTitle: true,
     timeoutMs: BOOK_RUN_TIMEOUT_MS,
@@ -90,29 +89,19 @@ export class PageStore {
   /** @param keepsMoment keeps the moment on the screen, because the page already shows this run */
   async #launch(request: RunRequest, replay: Replay, keepsMoment = false): Promise<PageRun> {
     const before = this.#shown.peek();
-    if (this.#latest.peek() !== before) this.#latest.peek()?.kill();
+    if (this.#latest.peek() !== before || this.isPending.peek()) this.#latest.peek()?.kill();
     const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
     const runtime = isReplay ? this.runtimes.sandbox : (request.runtime ?? this.runtimes.current);
     // The old cluster stays alive until there's a new one, because the program may never get that far.
     const onCluster = (): void => {
-      if (!request.isTentative) before?.kill();
+      if (request.trigger !== 'typing') before?.kill();
     };
-    const reader =
-      request.isForPicture && !isReplay && !this.isMapOpen.peek() ? this.outlineReader : undefined;
-    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, onCluster, reader);
+    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, onCluster);
     // Subscribing shows the run in the same update in which it stops being pending.
     const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
-      if (status === 'pending' || clusters === 0 || this.#latest.peek() !== live) return;
-      // A score of 2000 isn't half-typed code, so the picture shows what the scheduler does with it.
-      const isHalfTyped = outputs.some(
-        (output) => output.kind === 'error' && output.error.name !== 'RangeError',
-      );
-      // Neither is a webhook that gets other Pods to round 2, but fails for one, such as a Pod without labels.
-      const worksForSome = (): boolean =>
-        ['admission.failed', 'admission.reinvoked'].every((kind) =>
-          events.some((each) => each.kind === kind),
-        );
-      if (request.isTentative && (status !== 'done' || (isHalfTyped && !worksForSome()))) return;
+      if (clusters === 0 || this.#latest.peek() !== live || this.#shown.peek() === live) return;
+      const isCutShort = status === 'failed' || status === 'stopped';
+      if (request.trigger === 'typing' && (isCutShort || isHalfTyped(outputs, events))) return;
       before?.kill();
       this.#shown.value = live;
       this.#without.value = undefined;
@@ -162,7 +151,7 @@ export class PageStore {
     if (left) {
       const { stretches, clusters, programEvents, leftAt, ...request } = left;
       const { id, status } = await this.#launch(
-        { ...request, origin: 'prompt' },
+        { ...request, trigger: 'terminal' },
         { stretches, clusters, programEvents },
       );
       const live = this.#latest.peek();
@@ -180,7 +169,6 @@ export class PageStore {
   /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
   async command(request: Command, pace?: Pace): Promise<CommandResult> {
     await this.open();
-    await this.loadTrace();
     const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
     this.#answer.value = result;
     return result;
@@ -252,7 +240,7 @@ export class PageStore {
     } = live.state.peek();
     const request: RunRequest = {
       program,
-      origin: 'prompt',
+      trigger: 'terminal',
       title: `${titleBeforeFork}, changed at ${time}`,
       titleBeforeFork,
       isClusterTitle,
@@ -278,19 +266,6 @@ export class PageStore {
   async complete(line: string, files: readonly string[]): Promise<Completions | undefined> {
     await this.open();
     return this.#shown.peek()?.realm.complete(line, files);
-  }
-
-  /** Resolves when `run` has its whole trace instead of an outline. */
-  async loadTrace(): Promise<void> {
-    while (this.isPending.peek() && this.latest.peek()?.isForPicture) await this.#latest.peek()?.ended;
-    const live = this.#shown.peek();
-    if (!live?.state.peek().outlineKinds) return;
-    const isLoaded = await live.loadTrace();
-    if (!isLoaded) await this.#settled();
-    if (isLoaded || this.#shown.peek() !== live) return this.loadTrace();
-    // The realm is gone, but the same program gives the same trace again.
-    const { program, origin, title, cell, timeoutMs } = live.state.peek();
-    await this.#launch({ program, origin, title, cell, timeoutMs }, {});
   }
 
   /** A long run only sends its first events. This gets the next ones. */

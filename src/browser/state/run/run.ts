@@ -4,14 +4,15 @@ import type { CellError, CellRuntime, Output, Program } from '../../../runtime/p
 import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
 /**
- * - `book`: a program as the book has it.
+ * What started a run. The first two have to be quick, so they reuse a worker.
+ *
+ * - `typing`: the reader paused while typing. If the code is half typed, the page keeps the run before it.
  * - `control`: a control in the picture changed the program.
- * - `edit`: the reader changed the program.
- * - `link`: the program came from a link.
- * - `prompt`: the terminal needed a cluster, or changed one at an earlier moment.
- * - `other`: a program without a card on the page, such as a mystery.
+ * - `button`: the reader pressed Run.
+ * - `terminal`: the terminal needed a cluster, or changed one at an earlier moment.
+ * - `page`: the page needed a run of its own, such as a mystery's.
  */
-export type Origin = 'book' | 'control' | 'edit' | 'link' | 'prompt' | 'other';
+export type Trigger = 'typing' | 'control' | 'button' | 'terminal' | 'page';
 
 /** The card that a run came from. */
 export interface RunningCell {
@@ -29,7 +30,7 @@ export interface RunningCell {
 
 export interface RunRequest {
   readonly program: Program;
-  readonly origin: Origin;
+  readonly trigger: Trigger;
   /** Fits into a sentence: "your edited score.ts". */
   readonly title: string;
   /** The title names the cluster itself, as in "a new cluster", and not a program. */
@@ -42,22 +43,6 @@ export interface RunRequest {
   readonly timeoutMs?: number | undefined;
   /** For a program that can't run where the others do. Its cluster doesn't survive a reload. */
   readonly runtime?: CellRuntime | undefined;
-  /** The reader is still typing. If the run has an error, the page keeps the one before it. */
-  readonly isTentative?: boolean | undefined;
-  /** See `RunOptions`. */
-  readonly reusesWorker?: boolean | undefined;
-  /** A control or typing started it, so an outline of its trace is enough if the step's picture says so. */
-  readonly isForPicture?: boolean | undefined;
-}
-
-/** A picture that can do with an outline of a trace (src/runtime/run/outline.ts). */
-export interface OutlineReader {
-  /** The kinds whose details it has needed so far. */
-  readonly kinds: readonly string[];
-  /** False if it needs a detail that this outline lacks. */
-  canRead(outline: PageRun): boolean;
-  /** Gets the whole trace after that, to ask for the right kinds next time. */
-  learnFrom(whole: PageRun): void;
 }
 
 /** `stopped` means by the reader, or by the next run. */
@@ -75,8 +60,6 @@ export interface PageRun extends RunRequest {
   /** The trace of the program's last cluster, including what commands did to it. */
   readonly events: readonly TraceEvent[];
   readonly untraced: readonly UntracedWrite[];
-  /** Set if the trace is an outline with these kinds. Anything but the picture has to call `PageStore.loadTrace` first. */
-  readonly outlineKinds?: readonly string[] | undefined;
   /** How many of the events had happened when the program ended. */
   readonly programEvents: number;
   /** How many more events a long run has. `PageStore.loadMore` gets them. */
@@ -91,6 +74,11 @@ export interface PageRun extends RunRequest {
 
 export function firstError(run: PageRun | undefined): CellError | undefined {
   return run?.outputs.find((output) => output.kind === 'error')?.error;
+}
+
+/** The time limit to offer, if the run took too long. */
+export function longerMsOf(run: PageRun | undefined): number | undefined {
+  return run?.outputs.findLast((output) => output.kind === 'error')?.error.longerMs;
 }
 
 /** An earlier moment of the run, which the reader has moved to. */

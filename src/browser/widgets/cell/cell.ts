@@ -13,6 +13,7 @@ import type { Output, Program } from '../../../runtime/protocol.ts';
 import { differsOnlyInSettings, type Places, spansIn } from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
+import type { Trigger } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
 import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
 import { Notices } from './notices.tsx';
@@ -48,8 +49,8 @@ export interface Result {
 }
 
 export interface RunOptions {
-  /** What started the run, if the reader didn't ask for it. */
-  readonly trigger?: 'control' | 'typing';
+  /** By default, the reader pressed Run. */
+  readonly trigger?: Trigger;
   /** The event of the book's run after which the reader's program takes over. */
   readonly from?: number;
   readonly timeoutMs?: number | undefined;
@@ -79,6 +80,8 @@ export class Cell {
   readonly isForeign = signal(false);
   /** The text began as a link's, and the reader hasn't pressed Run since. Until then, it doesn't run by itself. */
   waitsForRun = false;
+  /** The longer time limit that the reader has asked for. It also applies to their next edits. */
+  grantedMs: number | undefined;
   readonly isUnfolded = signal(false);
   /** Undefined is the book's seed. */
   readonly seed = signal<number | undefined>(undefined);
@@ -183,7 +186,9 @@ export class Cell {
 
   async run(options: RunOptions = {}): Promise<void> {
     this.cancelRerun();
-    if (!options.trigger) this.waitsForRun = false;
+    const { trigger = 'button', timeoutMs = this.grantedMs } = options;
+    if (trigger === 'button') this.waitsForRun = false;
+    this.grantedMs = timeoutMs;
     const startedAt = performance.now();
     await this.#runner(this, options);
     const hasError = this.result.peek()?.outputs.some(({ kind }) => kind === 'error');

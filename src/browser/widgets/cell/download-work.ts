@@ -5,7 +5,7 @@ import { policyFileOf } from '../../../explain/admission/policy-file.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
-import type { PageRun } from '../../state/run/run.ts';
+import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 
 /** `score.ts` gets the program, and `policy.yaml` the admission policy that it creates. Returns what to tell the reader. */
@@ -21,7 +21,7 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
     `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, cell.places.peek()))}\n`,
     fileName,
   );
-  const run = fileName === 'webhook.ts' ? await wholeRun(cell) : undefined;
+  const run = fileName === 'webhook.ts' ? await freshRun(cell) : undefined;
   return clusterUseWarning(run?.events ?? [])?.replaceAll('`', '') ?? '';
 }
 
@@ -29,15 +29,15 @@ const save = (text: string, fileName: string): void =>
   downloadAs(new Blob([text], { type: 'application/octet-stream' }), fileName);
 
 async function downloadPolicy(cell: Cell, fileName: string): Promise<string> {
-  const run = await wholeRun(cell);
+  const run = await freshRun(cell);
+  if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
   const file = run?.status === 'done' ? policyFileOf(run) : undefined;
   if (!file) return 'Your program has an error, or creates no policy. Fix that first.';
   save(file.text, fileName);
   return file.warning;
 }
 
-async function wholeRun(cell: Cell): Promise<PageRun | undefined> {
+async function freshRun(cell: Cell): Promise<PageRun | undefined> {
   await cell.run({ trigger: 'typing' });
-  await cell.store.loadTrace();
   return cell.store.latest.peek();
 }

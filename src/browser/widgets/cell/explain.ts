@@ -43,7 +43,9 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     code,
     // One error is enough for a line that's half typed.
     outputs:
-      run.isTentative && hasError ? outputs.filter(({ kind }) => kind === 'error').slice(0, 1) : outputs,
+      run.trigger === 'typing' && hasError
+        ? outputs.filter(({ kind }) => kind === 'error').slice(0, 1)
+        : outputs,
     run: id,
     advice,
     wasAskedFor,
@@ -51,7 +53,8 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     sentence: writtenSentence(cell, run) ?? (isCompared ? COMPARING : undefined),
     note: hasError && !hasCluster ? `The picture and kubectl still show ${before}.` : swappedWords(swapped),
   };
-  const isWorthSaving = run.origin === 'edit' && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
+  const isOwnEdit = run.trigger !== 'control' && code !== cell.source.original && !cell.isForeign.peek();
+  const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving)
     void cell.saved
       .peek()

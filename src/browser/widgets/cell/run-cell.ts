@@ -5,7 +5,7 @@ import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import type { Origin, PageRun, RunRequest } from '../../state/run/run.ts';
+import { longerMsOf, type PageRun, type RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
@@ -27,9 +27,11 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     return cell.say(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
   }
   if (run && explain) {
-    const wasAskedFor = !options.trigger;
+    const wasAskedFor = run.trigger === 'button';
     batch(() => {
       cell.say(...statusOf(run, running.signal.aborted));
+      // The next move of a control has stopped this run, so its result would only flicker.
+      if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
       explain.showResult(cell, run, wasAskedFor);
     });
     void explain.explainAdmission(cell, run).catch(console.warn);
@@ -66,7 +68,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   return run;
 }
 
-function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunRequest {
+function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {
   const { source } = cell;
   const code = cell.text.peek();
   const seed = cell.seed.peek();
@@ -82,7 +84,7 @@ function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunReq
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
     program,
-    origin: trigger === 'control' ? 'control' : originOf(cell),
+    trigger,
     title: `${isEdited ? 'your edited ' : ''}${fileNameOf(cell.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
     cell: {
       key: source.key,
@@ -92,11 +94,7 @@ function requestOf(cell: Cell, { from, timeoutMs, trigger }: RunOptions): RunReq
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
-    timeoutMs: timeoutMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
-    isForPicture: trigger !== undefined && isStepProgram(source) && !source.check,
-    isTentative: trigger === 'typing',
-    reusesWorker:
-      trigger !== undefined && isStepProgram(source) && importsOf(code) === importsOf(source.original),
+    timeoutMs: cell.grantedMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
   };
 }
 
@@ -109,21 +107,14 @@ const canFork = ({ source, program, text }: Cell): boolean =>
   !source.yaml &&
   JSON.stringify(splitFiles(text.peek()).others) === JSON.stringify(splitFiles(source.original).others);
 
-/** A program that imports more could change a built-in plugin, and the next run in its worker would see that. */
-const importsOf = (code: string): string => code.match(/\bimport\b[^;]*/g)?.join() ?? '';
-
-function originOf({ isForeign, text, source }: Cell): Origin {
-  if (isForeign.peek()) return 'link';
-  return text.peek() === source.original ? 'book' : 'edit';
-}
-
 /** How kubectl begins when the API server says no. */
 const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
 
-function statusOf({ status, cell, from, outputs }: PageRun, byReader: boolean): Parameters<Cell['say']> {
+function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say']> {
+  const { status, cell, from, outputs } = run;
   if (status === 'stopped')
     return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
-  if (status === 'failed') return ['Stopped with an error', 'failed'];
+  if (status === 'failed') return [longerMsOf(run) ? 'Took too long' : 'Stopped with an error', 'failed'];
   if (cell?.original && outputs.some(({ kind }) => kind === 'error')) return ['Ran into an error', 'failed'];
   if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
     return ['A request was rejected', 'done'];

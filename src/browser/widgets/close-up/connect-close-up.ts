@@ -123,6 +123,6 @@ function programOf(cell: Cell, warm: Promise<void>): StepProgram {
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.cancelRerun();
     },
-    run: () => warm.then(() => cell.run({ trigger: 'control' })),
+    run: (timeoutMs) => warm.then(() => cell.run({ trigger: 'control', timeoutMs })),
   };
 }

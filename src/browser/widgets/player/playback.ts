@@ -99,14 +99,14 @@ export class Playback {
   /** Goes to the first stop that shows a step. A link's moment, and a run that the reader has made, stay where they are. */
   openAtStep(step: number): void {
     const { moment, run } = this.store;
-    const { origin, typed = [] } = run.peek() ?? {};
+    const { trigger, cell, typed = [] } = run.peek() ?? {};
+    const isBooks = (trigger === 'page' || trigger === 'button') && !cell?.original;
     const [film, first] = [
       this.film.peek(),
       this.run.peek().events.findIndex((event) => event.step === step),
     ];
     const stop = film.stops.findIndex(({ position }) => position > first);
-    if (first >= 0 && stop >= 0 && origin === 'book' && typed.length === 0 && !moment.peek())
-      this.#load(film, stop);
+    if (first >= 0 && stop >= 0 && isBooks && typed.length === 0 && !moment.peek()) this.#load(film, stop);
   }
 
   /** Goes to where the reader's change first shows, or else to a step's first event. */
@@ -148,7 +148,7 @@ export class Playback {
     const other = side.value === 'without' ? without.value : undefined;
     const run = other ?? yours.value;
     if (!run || !yours.value) return;
-    const { id, cell, origin, kept, typed, events } = yours.value;
+    const { id, cell, trigger, kept, typed, events } = yours.value;
     untracked(() => {
       if (kept > 0 && typed.length > 0 && events.length < MOST_EVENTS_UNASKED) void this.store.loadMore();
       const [known, identity] = [this.#run.value.events.length, this.#identity];
@@ -160,7 +160,7 @@ export class Playback {
       const moment = this.store.moment.value;
       this.#load(film, moment && timeAt(film, moment.position));
       const isSwitch = typeof identity === 'object' || other !== undefined;
-      if (plays && cell && origin !== 'prompt' && !moment && !isSwitch) this.clock.play();
+      if (plays && cell && trigger !== 'terminal' && !moment && !isSwitch) this.clock.play();
     });
   }
 

@@ -3,7 +3,7 @@ import { yamlFilesOf } from '../../card-text.ts';
 import type { CellException } from '../../errors/errors.ts';
 import { failureOf, type SandboxFailure } from '../../failure.ts';
 import { type LinkedModule, withOriginalPosition } from '../../link/linked-module.ts';
-import { type CellError, exitCodes, type RunMessage } from '../../protocol.ts';
+import { type CellError, CHECKPOINTS_MAX, exitCodes, type RunMessage } from '../../protocol.ts';
 import type { Activity } from '../../run/run-state.ts';
 import type { PageToFrame, WorkerToFrame } from '../messages.ts';
 import { codeFormat, loadParser } from './chunks.ts';
@@ -24,6 +24,7 @@ interface WorkerRun {
   readonly modules: readonly LinkedModule[];
   /** How many messages the program, or the last command, has sent. */
   messages: number;
+  checkpoints: number;
   /** How many parts of the engine the worker is waiting for. */
   loading: number;
   /** Why a part of the engine is missing. If the program then fails, this is the real cause. */
@@ -43,17 +44,26 @@ const starting = new Set<number>();
 let spareTimer: ReturnType<typeof setTimeout> | undefined;
 
 export async function startRun(request: PageToFrame & { type: 'run' }): Promise<void> {
-  const { run: id, program, past, reusesWorker, outlineKinds } = request;
+  const { run: id, program, past, reusesWorker } = request;
   starting.add(id);
   try {
     const modules = await linkProgram(program);
     const urls = await programUrls(modules, past);
+    if (!starting.has(id)) return;
     const worker = await takeWorker(reusesWorker);
     if (!starting.delete(id)) return worker.terminate();
-    const run: WorkerRun = { id, worker, modules, messages: 0, loading: 0, isReusable: reusesWorker };
+    const run: WorkerRun = {
+      id,
+      worker,
+      modules,
+      messages: 0,
+      checkpoints: 0,
+      loading: 0,
+      isReusable: reusesWorker,
+    };
     runs.set(id, run);
     worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => receive(run, data);
-    tellWorker(worker, { type: 'run', yaml: yamlFilesOf(program.files), ...urls, outlineKinds });
+    tellWorker(worker, { type: 'run', yaml: yamlFilesOf(program.files), ...urls, reusesWorker });
   } catch (thrown) {
     if (!starting.delete(id)) return;
     // Only the parser's bundle has the class.
@@ -109,6 +119,7 @@ function relay(run: WorkerRun, message: RunMessage): void {
   } else {
     tellRun(id, withOriginalPosition(message, modules));
   }
+  if (message.type === 'checkpoint' && ++run.checkpoints <= CHECKPOINTS_MAX) run.messages = 0;
   if (message.type !== 'ended') return;
   run.hasEnded = true;
   warmWhenIdle(run.isReusable ? NEXT_CHANGE_MS : 0);
@@ -139,11 +150,12 @@ export function sendCommand(command: PageToFrame & { type: 'command' }): void {
 }
 
 /** Ends a run, and tells the page what it was doing. */
-export async function stopRun(id: number): Promise<void> {
+export async function stopRun(id: number, isTimedOut: boolean): Promise<void> {
   const run = runs.get(id);
   let activity: Activity = 'waiting';
   // A reusable worker is freed at once, so that the run that replaces this one finds it.
-  if (run && !(run.hasEnded && run.isReusable)) {
+  if (run && (isTimedOut || !canReuse(run))) {
+    run.isReusable = false;
     activity = await new Promise<Activity>((resolve) => {
       run.pong = resolve;
       setTimeout(() => resolve('looping'), PING_MS);
@@ -158,9 +170,13 @@ export async function stopRun(id: number): Promise<void> {
 export function endRun(id: number): void {
   starting.delete(id);
   const run = runs.get(id);
-  if (run) releaseWorker(run.worker, run.isReusable && run.hasEnded === true);
+  if (run) releaseWorker(run.worker, canReuse(run));
   runs.delete(id);
 }
+
+/** A program that's still running can only be left behind at a checkpoint. */
+const canReuse = ({ isReusable, hasEnded, checkpoints, loading }: WorkerRun): boolean =>
+  isReusable && loading === 0 && (hasEnded || checkpoints > 0);
 
 /** Starting a worker keeps a core busy, so it waits until no program is running. */
 function warmWhenIdle(delayMs = 0): void {

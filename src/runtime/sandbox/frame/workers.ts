@@ -9,15 +9,18 @@ declare const WORKER_SCRIPT: string;
 
 /** A worker keeps each program's module and its cluster, so it's replaced after this many programs. */
 const PROGRAMS_PER_WORKER = 100;
+/** A worker that hasn't reset itself within this time is still busy. */
+const RESET_MS = 500;
 
-const reusable: Worker[] = [];
+/** Each resolves once its worker is clean, or to undefined if it had to be ended. */
+const reusable: Promise<Worker | undefined>[] = [];
 const programCounts = new WeakMap<Worker, number>();
 let spare: Promise<Worker> | undefined;
 /** Tells the spare worker to stop warming up. */
 let hurrySpare: (() => void) | undefined;
 
 export async function takeWorker(reusesWorker: boolean): Promise<Worker> {
-  const used = reusesWorker && reusable.pop();
+  const used = reusesWorker && (await reusable.pop());
   if (used) return used;
   const worker = warmSpare();
   hurrySpare?.();
@@ -28,8 +31,23 @@ export async function takeWorker(reusesWorker: boolean): Promise<Worker> {
 export function releaseWorker(worker: Worker, isReusable: boolean): void {
   const programs = (programCounts.get(worker) ?? 0) + 1;
   programCounts.set(worker, programs);
-  if (isReusable && programs < PROGRAMS_PER_WORKER) reusable.push(worker);
+  if (isReusable && programs < PROGRAMS_PER_WORKER) reusable.push(reset(worker));
   else worker.terminate();
+}
+
+async function reset(worker: Worker): Promise<Worker | undefined> {
+  const isClean = await new Promise<boolean>((resolve) => {
+    setTimeout(() => resolve(false), RESET_MS);
+    worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => {
+      if (data.type === 'reset') resolve(data.isClean);
+      // The worker would wait forever for this part of the engine, also in its next program.
+      else if (data.type === 'need') resolve(false);
+    };
+    tellWorker(worker, { type: 'reset' });
+  });
+  if (isClean) return worker;
+  worker.terminate();
+  return undefined;
 }
 
 /** Starts the worker for the next run, unless there is one. A failure is retried on the next call. */

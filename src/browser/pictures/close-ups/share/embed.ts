@@ -21,20 +21,19 @@ export function startEmbed(
   const original = programOf('');
   const store = new PageStore(new Runtimes(fetchAssets(runtimeFolder)));
   let code = original;
-  const request = (): RunRequest => ({
+  const request = (timeoutMs = BOOK_RUN_TIMEOUT_MS): RunRequest => ({
     program: programOfText(code),
-    origin: 'control',
+    trigger: 'control',
     title: 'the book’s program',
     cell: { key: closeUp.program, code },
-    timeoutMs: BOOK_RUN_TIMEOUT_MS,
-    reusesWorker: true,
-    isForPicture: true,
+    timeoutMs,
   });
   store.firstRun = request;
   const state = new CloseUpState(closeUp, scene, store, {
     original,
     change: async (change) => void (code = change(code)),
-    run: () => Promise.all([store.runtimes.warmParts(closeUp.program), store.start(request())]),
+    run: (timeoutMs) =>
+      Promise.all([store.runtimes.warmParts(closeUp.program), store.start(request(timeoutMs))]),
   });
   showLive(figure, state);
 

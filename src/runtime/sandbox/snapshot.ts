@@ -1,0 +1,63 @@
+/**
+ * Undoes what a program has done to the objects that it shares with the next program in its worker, such as
+ * `globalThis.n = 1` or `Math.random = () => 0`.
+ */
+
+// A program can replace these, too.
+const { defineProperty, deleteProperty, getOwnPropertyDescriptor, getPrototypeOf, isExtensible, ownKeys } =
+  Reflect;
+const { is } = Object;
+
+interface Saved {
+  readonly object: object;
+  readonly prototype: object | null;
+  readonly wasExtensible: boolean;
+  readonly properties: ReadonlyMap<PropertyKey, PropertyDescriptor>;
+}
+
+/**
+ * Saves the properties of the roots, and of every object and class that their properties lead to.
+ * @returns a function that restores them. It returns false if that's impossible, as after `Object.freeze(Math)`.
+ */
+export function snapshot(roots: readonly unknown[]): () => boolean {
+  const found = new Set(roots.filter((root): root is object => Object(root) === root));
+  const saved: Saved[] = [];
+  for (const object of found) {
+    const properties = new Map(ownKeys(object).map((key) => [key, descriptorOf(object, key)]));
+    const prototype = getPrototypeOf(object);
+    saved.push({ object, prototype, properties, wasExtensible: isExtensible(object) });
+    if (prototype) found.add(prototype);
+    for (const { value } of properties.values()) if (isObjectOrClass(value)) found.add(value);
+  }
+  return () => {
+    try {
+      for (const each of saved) if (!restore(each)) return false;
+      return true;
+    } catch {
+      return false;
+    }
+  };
+}
+
+const descriptorOf = (object: object, key: PropertyKey): PropertyDescriptor =>
+  getOwnPropertyDescriptor(object, key) ?? {};
+
+/** A browser has thousands of methods, and looking inside each would make every key slower. */
+const isObjectOrClass = (value: unknown): value is object =>
+  typeof value === 'function' ? 'prototype' in value : typeof value === 'object' && value !== null;
+
+function restore({ object, prototype, wasExtensible, properties }: Saved): boolean {
+  if (getPrototypeOf(object) !== prototype || isExtensible(object) !== wasExtensible) return false;
+  for (const key of ownKeys(object)) if (!properties.has(key) && !deleteProperty(object, key)) return false;
+  for (const [key, before] of properties)
+    if (!isSame(before, descriptorOf(object, key)) && !defineProperty(object, key, before)) return false;
+  return true;
+}
+
+const isSame = (a: PropertyDescriptor, b: PropertyDescriptor): boolean =>
+  is(a.value, b.value) &&
+  a.get === b.get &&
+  a.set === b.set &&
+  a.writable === b.writable &&
+  a.enumerable === b.enumerable &&
+  a.configurable === b.configurable;
