@@ -1,13 +1,10 @@
-/** Where the text of what runs inside a runtime comes from; src/build/bundles/build-engine.ts makes these files. */
+/** Loads the files that run inside a runtime. src/build/bundles/build-engine.ts builds them. */
 import { SandboxError } from './failure.ts';
 
-/**
- * Answers with the source text of one built file: 'frame.js', 'engine.js', 'runner.js', 'assets.json' or one of the
- * chunks that the engine loads on demand. A runtime may ask for a name again: whoever answers remembers.
- */
+/** Returns the text of a built file, such as `engine.js`. A runtime may ask for a file again, so a loader should cache it. */
 export type LoadAsset = (name: string) => Promise<string>;
 
-/** The file that holds what every first run needs, text by name. */
+/** This file has everything that a first run needs, as texts by file name. */
 export const FIRST_RUN = 'first-run.json';
 
 /**

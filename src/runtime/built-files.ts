@@ -1,8 +1,8 @@
 /** Built files of the engine, ready to be loaded from blobs. */
 
 /**
- * A built file's text. Its static imports of other built files become `url(name)`, and what it imports on demand is
- * asked of `loader`, a global function that takes the file's name.
+ * Rewrites a built file's imports. A static import becomes `url(name)`, and a dynamic one calls the global function
+ * named `loader`.
  */
 export function relinkChunk(js: string, loader: string, url: (name: string) => string): string {
   return js.replace(chunkImport, (_found, before: string, _quote: string, name: string) =>
@@ -10,7 +10,7 @@ export function relinkChunk(js: string, loader: string, url: (name: string) => s
   );
 }
 
-/** An import of a built file, static or on demand, in whichever quotes the bundler writes. No other text is like it. */
+/** Matches a static or dynamic import of a built file, with any kind of quotes. */
 const chunkImport = /\b(from\s*|import\s*\(?)\s*(["'`])\.\/(engine[\w.-]*\.js)\2/g;
 
 /** The built files that a built file needs before it can be evaluated. */

@@ -1,4 +1,7 @@
-/** Whether a program needs Node.js: it imports a `node:` module or an npm package. Small, because a first run has it. */
+/**
+ * A program needs Node.js if it imports a `node:` module or an npm package. This file is in the first download, so it
+ * uses no parser.
+ */
 import { isYaml } from './card-text.ts';
 
 /**

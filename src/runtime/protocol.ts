@@ -1,9 +1,7 @@
 /**
- * What the page and a running program say to each other; plain data, the same for every runtime.
- *
- * A run is one program (an entry file that imports '#engine' and, if it likes, its sibling files) in a realm of its
- * own. The realm stays alive after the program has ended, so that `Run.kubectl` can talk to its last Cluster, until
- * `Run.kill` or `CellRuntime.dispose` ends it: whoever starts a run kills the one that it replaces.
+ * The messages between the page and a running program. They're plain data, and the same for every runtime. A program
+ * runs in a realm, which is a worker, thread or process. The realm outlives the program, so that the terminal can use
+ * its last Cluster. If you start a run, call `kill` on the one that it replaces.
  */
 import type {
   CommandProgress,
@@ -20,21 +18,21 @@ import type { Rewound, TypedCommand } from './replay/typed-commands.ts';
 
 export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
-/** What a reader sees of a run, in the order in which the program made it. */
+/** One thing that a program printed, displayed or threw. */
 export type Output =
   | { kind: 'log'; level: LogLevel; text: string }
   | { kind: 'view'; view: View; text: string }
   | { kind: 'error'; error: CellError };
 
-/** The reader's own code, what the engine answered or got wrong, or the page and what it is made of. */
+/** An error comes from the reader's program, the engine, or the page. */
 export type ErrorKind = 'cell' | 'engine' | 'page';
 
 /**
- * An error in the reader's words: `message` is one sentence or a few, `hint` what to write instead. `line` and
- * `column` count from 1, in the file as the reader wrote it; they are absent when nobody can say them.
+ * An error as the reader sees it. `hint` says what to write instead. `line` and `column` count from 1 in the reader's
+ * file, and are missing if they're unknown.
  */
 export interface CellError {
-  /** Whose it is: the cell's, if nobody says otherwise. */
+  /** Where the error came from. By default, `errorKind` decides from its name. */
   kind?: ErrorKind;
   /** Set if the sandbox failed, and not the program. */
   failure?: SandboxFailure;
@@ -44,24 +42,24 @@ export interface CellError {
   line?: number;
   column?: number;
   hint?: string;
-  /** The reader's plugin or hook that it is about, by its name; the page shows the line that names it. */
+  /** The name of the reader's plugin or hook that failed. The page uses it to find the line. */
   readerCode?: string;
-  /** The causes that led there, the first one first. */
+  /** The events that led to the error, oldest first. */
   chain?: readonly TraceEvent[];
   /** Set if the program ran out of time. The page offers to run it again with this limit. */
   longerMs?: number;
 }
 
-/** What a command printed, and for a run that can still tell, when it began and ended in the cluster's time. */
+/** A command's output. If the realm was still alive, it also has the command's start and end on the cluster's clock. */
 export type CommandResult = Pick<PromptAnswer, 'stdout' | 'stderr' | 'exitCode'> & Partial<PromptAnswer>;
 
-/** What a prompt or the player asks of a run; `pace` answers to the `command-progress` of the command with that id. */
+/** A request from the terminal or the map. `pace` answers the `command-progress` message with the same id. */
 export type CommandRequest =
   | PromptRequest
   | { kind: 'pace'; verdict: PaceAnswer }
   | ({ kind: 'trace' } & TraceQuestion);
 
-/** What somebody who watches a command wants, the text of a file that it opened, or a line for its program. */
+/** The terminal's answer to a running command: continue, interrupt, the text of an edited file, or a line of input. */
 export type PaceAnswer = 'go on' | 'interrupt' | { readonly saved: string } | { readonly typed: string };
 
 /** Shows what a command does while it runs. Its cluster's clock stands still until this has answered. */
@@ -70,9 +68,9 @@ export type Pace = (progress: CommandProgress) => Promise<PaceAnswer>;
 export type RunMessage =
   | { type: 'output'; output: Output }
   /**
-   * Events of the last Cluster, in batches. `reset` says that a new Cluster begins with this batch; `kept` events have
-   * happened since and stay in the realm until they are asked for. `clusters` is how many the program has made. When
-   * the program ends, its last batch may have `untraced`.
+   * A batch of the last Cluster's events. `reset` marks a new Cluster's first batch, and `clusters` counts the
+   * program's Clusters. `kept` counts the later events, which stay in the realm until the page asks. A program's last
+   * batch may have `untraced`.
    */
   | {
       type: 'trace';
@@ -85,19 +83,19 @@ export type RunMessage =
   /** The program has finished a part of its work, such as one of 30 days. The page may draw the events so far. */
   | { type: 'checkpoint' }
   | { type: 'answer'; id: number; answer: TraceAnswer }
-  /** The built-ins that are the program's own in its last Cluster, by their names. */
+  /** The built-in plugins that the program replaced in its last Cluster. */
   | { type: 'swapped'; names: readonly string[] }
-  /** The cluster's time, now and then while it moves. */
+  /** The cluster's time, sent regularly during a long simulation. */
   | { type: 'clock'; now: number }
   /** The reader's hook or plugin that the engine is about to call. */
   | { type: 'entering'; name: string }
-  /** The program has ended; commands of the prompt may follow. */
+  /** The program has ended. Commands from the terminal may follow. */
   | { type: 'ended'; exitCode: number }
   | { type: 'command-progress'; id: number; progress: CommandProgress }
   | { type: 'command-result'; id: number; result: CommandResult }
   | { type: 'completions'; id: number; completions: Completions };
 
-/** Exit codes that are no program's own, as a shell gives them. */
+/** The exit codes follow a shell's conventions. */
 export const exitCodes = {
   ok: 0,
   failed: 1,
@@ -122,7 +120,7 @@ export interface Program {
   entry: string;
 }
 
-/** What a page asks of the trace that a realm keeps: events by their places, and what etcd held without an event. */
+/** Asks a realm for a range of its events. `untraced` also asks for the objects that etcd got without an event. */
 export interface TraceQuestion {
   from: number;
   to: number;
@@ -138,26 +136,26 @@ export interface TraceAnswer {
   listing?: Listing | undefined;
 }
 
-/** A run that is the unedited program's up to an event, and the edited one's from there (docs/decisions/043-fork.md). */
+/** A fork runs the unedited program up to an event, and the edited one from there (docs/decisions/043-fork.md). */
 export interface Fork {
   original: Program;
   /** The last event of the unedited run. */
   position: number;
-  /** What was typed at the unedited run's prompt. */
+  /** The commands that the reader typed after the unedited run. */
   commands: TypedCommand[];
 }
 
 export interface RunOptions {
   /** Only in the sandbox. */
   fork?: Fork;
-  /** The run ends at an event, to be gone on with at the prompt. Only in the sandbox. */
+  /** Stops the run at an event, so that the terminal can continue from there. Only in the sandbox. */
   rewound?: Rewound;
-  /** Another version of the program goes on, so this one's servers need ports of their own. Only in a WebContainer. */
+  /** Another version of the program is still running, so this one's servers need other ports. Only in a WebContainer. */
   isBeside?: boolean;
   /** The program may run in a used worker, where the engine is already compiled. Only in the sandbox. */
   reusesWorker?: boolean;
   onMessage(message: RunMessage): void;
-  /** For the program and again for each command; counted from the moment at which reader code starts. */
+  /** The time limit for the program, and for each command. Loading doesn't count. */
   timeoutMs: number;
 }
 
@@ -165,20 +163,20 @@ export interface RunningProgram {
   /** Resolves once, when the program has ended or was stopped; never rejects. */
   readonly exit: Promise<number>;
   /**
-   * Runs one line against the program's last Cluster. Waits for the program to end first. Never rejects: a run that
-   * is gone, or that made no Cluster, answers with words in stderr.
+   * Runs a command against the program's last Cluster, once the program has ended. It never rejects: if the realm is
+   * gone or has no Cluster, stderr says so.
    */
   kubectl(line: string): Promise<CommandResult>;
   /** Answers from the trace of the last Cluster once the program has ended; undefined when the realm is gone. */
   ask(question: TraceQuestion): Promise<TraceAnswer | undefined>;
   /**
-   * The same for a prompt, which has files, may look back, and sees what a long command does: `pace` is asked again
-   * and again, and may interrupt it. A command that goes on until it is interrupted is, where there is no `pace`.
+   * Like `kubectl`, but the request can have files and an earlier moment. `pace` gets a long command's progress, and
+   * may interrupt it. Without `pace`, a streaming command such as `get -w` is interrupted at once.
    */
   command(request: Exclude<PromptRequest, { kind: 'complete' }>, pace?: Pace): Promise<CommandResult>;
-  /** What could stand where a line ends. Nothing while a command runs, or when the run is gone. */
+  /** Tab completions for a line. It waits for a running command, and finds none if the realm is gone. */
   complete(line: string, files: readonly string[]): Promise<Completions>;
-  /** Ends the run and its realm, whatever it does. Calling it again does nothing. */
+  /** Ends the run and its realm, even in an endless loop. A second call does nothing. */
   kill(): void;
 }
 
@@ -191,11 +189,11 @@ export interface CellRuntime {
     readonly npm: boolean;
   };
   /**
-   * Gets everything ready for a first run; calling it again waits for the same boot. Rejects with an Error whose
-   * message is for the reader. `run` boots by itself, so this is for those who want to be early.
+   * Prepares for the first run, or rejects with a message for the reader. A second call waits for the same boot.
+   * `run` boots by itself, so this only saves time.
    */
   boot(signal: AbortSignal): Promise<void>;
   run(program: Program, options: RunOptions): RunningProgram;
-  /** Ends every run and frees the frame. A WebContainer cannot be had again until the page is reloaded. */
+  /** Ends every run and removes the frame. A WebContainer can't boot again until the page is reloaded. */
   dispose(): void;
 }

@@ -1,4 +1,4 @@
-/** Whose an error is: each kind has its words and its look. */
+/** Says where an error came from, which decides its label and its color. */
 import type { CellError, ErrorKind } from '../protocol.ts';
 
 export const errorWords: Readonly<Record<ErrorKind, string>> = {
@@ -7,9 +7,9 @@ export const errorWords: Readonly<Record<ErrorKind, string>> = {
   page: 'This page',
 };
 
-/** Made by the runtimes and by the page itself, about themselves. */
+/** The errors that mean that a runtime or the page has failed. */
 const ofThePage = ['NodeExited', 'NotLoaded', 'OutputCut', 'BrowserError', 'Stopped', 'WebContainerError'];
-/** The engine's classes, wherever the program met them. */
+/** The engine's error classes. */
 const ofTheEngine = ['DeadlineError', 'ProcessError', 'StatusError'];
 
 export function errorKind({ kind, name }: CellError): ErrorKind {

@@ -1,10 +1,10 @@
 /**
- * From whatever a program threw to what its reader is told. Pure functions: the browsers' three stack formats are
- * told apart by their text, so that each is tested without its browser.
+ * Turns whatever a program threw into a message for the reader. Stack formats are recognized by their text, so tests
+ * don't need a browser.
  */
 import type { CellError } from '../protocol.ts';
 
-/** An error that is already in the reader's words; a runtime shows it as it is. */
+/** An error whose message is written for the reader, so a runtime shows it unchanged. */
 export class CellException extends Error {
   readonly cellError: CellError;
 
@@ -16,13 +16,13 @@ export class CellException extends Error {
 }
 
 export interface StackFrame {
-  /** What the engine calls the script: a URL, a path, or the name after `//# sourceURL=`. */
+  /** The script's name in the stack: a URL, a path, or its `sourceURL`. */
   url: string;
   line: number;
   column: number;
 }
 
-/** The file of the program that a script's URL stands for, or undefined for a script that is not the reader's. */
+/** Finds the program's file for a script's URL. Returns undefined if the script isn't the reader's. */
 export type Locate = (url: string) => string | ShiftedFile | undefined;
 
 /** A file whose script has other code in front of it. */
@@ -54,7 +54,7 @@ export function parseStack(stack: string): StackFrame[] {
   return frames;
 }
 
-/** Where in the reader's files the innermost of the reader's frames is. */
+/** The position of the innermost stack frame that's in one of the reader's files. */
 export function positionOf(
   stack: string | undefined,
   locate: Locate,
@@ -70,10 +70,7 @@ export function positionOf(
   return {};
 }
 
-/**
- * What a reader is told of a value that was thrown. An error of the engine may carry a `hint`; any value may be
- * thrown, so nothing here trusts its shape.
- */
+/** Describes a thrown value for the reader. A program can throw anything, so every field is checked. */
 export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
   if (thrown instanceof CellException) return { ...positionOf(thrown.stack, locate), ...thrown.cellError };
   if (!isErrorLike(thrown)) {
@@ -91,7 +88,7 @@ export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
   if (error.name === 'FileError')
     return { ...error, file: String(thrown.file), line: Number(thrown.line) || 1, column: 1 };
   if (typeof thrown.hint === 'string') error.hint = thrown.hint;
-  // What a call of the engine failed of is the engine's, and a bug of its own if nobody's code is in it.
+  // A failed call into the engine is the engine's error. If the reader's code isn't involved, it's a bug.
   if (thrown.calledAt !== undefined) error.kind = 'engine';
   if (thrown.cause instanceof Error && positionOf(thrown.cause.stack, locate).file === undefined)
     error.hint ??= "This is a bug in the book's engine, not in your program.";
@@ -111,9 +108,9 @@ interface ErrorLike {
   /** Where a `FileError` is. */
   file?: unknown;
   line?: unknown;
-  /** Of an error of the engine: an Error made where the program called what failed. */
+  /** The engine sets this to an Error whose stack shows where the program made the failed call. */
   calledAt?: unknown;
-  /** Of a process of the engine that has failed: why. */
+  /** The reason why one of the engine's processes failed. */
   cause?: unknown;
   readerCode?: unknown;
   chain?: unknown;
@@ -134,7 +131,7 @@ function shortText(value: unknown): string {
   }
 }
 
-/** One sentence of what a parser said: without its position, which stands beside it, and with an end. */
+/** Turns a parser's message into a sentence. The page shows the position separately, so this removes it. */
 export function syntaxSentence(message: string): string {
   const bare = message
     .replace(/^Uncaught /, '')

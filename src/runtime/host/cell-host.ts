@@ -1,8 +1,7 @@
 /**
- * The part of a runtime that runs beside the program: in the sandbox's worker, in WebContainer's Node, and in Node
- * when the book is built. It opens the engine's door (`host`) and the console to the page, runs the program, cuts
- * what would flood the page, and turns what goes wrong into words at a line of the cell. In order: `startCellHost`
- * when the engine is loaded, `run` once, then a `command` for each line of the prompt.
+ * Runs next to the program, in the sandbox's worker or in Node.js. It connects the engine's `host` and the console to
+ * the page, limits the output, and finds the line of each error. Call `startCellHost` once the engine has loaded,
+ * then `run` once, and then `command` for each line in the terminal.
  */
 import type { Cluster, CommandProgress, Host, View } from '#engine';
 import { CellException, cellErrorFrom, type Locate, positionOf } from '../errors/errors.ts';
@@ -13,28 +12,31 @@ import { useProgramDate } from './program-date.ts';
 import { EVENTS_UNASKED, TraceSender } from './trace-sender.ts';
 
 export interface CellHostOptions {
-  /** The door of the engine that the program will import. */
+  /** The `host` of the engine that the program will import. */
   host: Host;
   locate: Locate;
   post(message: RunMessage): void;
-  /** Milliseconds of the wall clock; only decides when a batch of events is worth posting. */
+  /** The real time in milliseconds. It only affects when messages are posted. */
   now(): number;
 }
 
 export interface CellHost {
   /** `load` imports the program. Resolves when it has ended, after everything is posted. */
   run(load: () => Promise<unknown>): Promise<void>;
-  /** A line of the prompt, or a question about the trace. */
+  /** Runs a line from the terminal, or answers a question about the trace. */
   command(id: number, request: CommandRequest): Promise<void>;
-  /** What the run is doing; asked when its time is over, and only answered if its thread is free. Posts all events. */
+  /**
+   * Says what the run is doing, and posts all its events. The page asks after a time-out, but a looping thread can't
+   * answer.
+   */
   activity(): Activity;
-  /** For what reaches nobody: an unhandled rejection, an error in a callback. */
+  /** Reports an uncaught error or an unhandled rejection. */
   fail(thrown: unknown): void;
   /** Waits for the program to end, or leaves it at its next checkpoint. False if a simulation is still running then. */
   release(): Promise<boolean>;
 }
 
-/** What a program may show before it is cut, and how many events a page gets without asking for more. */
+/** Output beyond these limits is cut off. Further events stay here until the page asks for them. */
 export const outputLimits = {
   outputs: 1_000,
   textChars: 1_000_000,
@@ -42,14 +44,14 @@ export const outputLimits = {
   events: EVENTS_UNASKED,
 } as const;
 
-/** How often a page is told what a long command does. */
+/** A long command reports its progress this often. */
 const PROGRESS_MS = 100;
-/** A simulation that goes on does so more often than this. */
+/** A simulation that hasn't taken a step for this long counts as waiting. */
 const SIMULATING_MS = 300;
-/** How often a page is told the cluster's time, and after how many of its moves the real time is looked at. */
+/** The page gets the cluster's time this often. The real clock is slow to read, so most moves skip that check. */
 const CLOCK_MS = 200;
 const MOVES_PER_LOOK = 64;
-/** Distinct calls of hooks that are told at once; more are told once a millisecond. */
+/** The first calls of hooks are all announced. After this many, at most one per millisecond is. */
 const ENTERINGS_AT_ONCE = 1_000;
 
 export function startCellHost(options: CellHostOptions): CellHost {
@@ -87,7 +89,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
 
   let decided: (verdict: PaceAnswer) => void = () => {};
   let askedAt = options.now();
-  /** A command that does not stream is only shown when it takes long. */
+  /** A command that doesn't stream only reports progress if it's slow. */
   const paced = (id: number, progress: CommandProgress): Promise<PaceAnswer> => {
     if (!progress.streams && !progress.opens && options.now() - askedAt < PROGRESS_MS)
       return Promise.resolve('go on');
@@ -182,8 +184,8 @@ export function startCellHost(options: CellHostOptions): CellHost {
 }
 
 /**
- * Shows what a hook or plugin threw, once for each place and text: it is called for every node and every attempt. What
- * becomes of it is the cluster's matter, so the program has not failed.
+ * Shows each error from a hook or plugin once, although it's thrown for every node and attempt. The cluster handles
+ * the error, so the program hasn't failed.
  */
 function readerErrors(output: (output: Output) => void, locate: Locate) {
   const shown = new Set<string>();
@@ -197,7 +199,7 @@ function readerErrors(output: (output: Output) => void, locate: Locate) {
   };
 }
 
-/** What cannot be sent as it is (a reader's function in an object that an event shows) is sent as JSON. */
+/** Falls back to JSON for a message that can't be cloned, such as an event with a reader's function in it. */
 function cloning(post: (message: RunMessage) => void): (message: RunMessage) => void {
   return (message) => {
     try {
@@ -233,10 +235,10 @@ function tellTime(post: (message: RunMessage) => void, now: () => number): (time
   };
 }
 
-/** Taken before a cell is kept from using it. */
+/** The real `setTimeout`, saved before `forbidGlobals` replaces it. */
 const { setTimeout } = globalThis;
 
-/** Browsers and Node tell of an unhandled rejection a little after the program that caused it has ended. */
+/** Browsers and Node.js report an unhandled rejection a little late, so this waits for it. */
 function unhandledRejections(): Promise<void> {
   return new Promise((resolve) => {
     setTimeout(resolve);
@@ -293,12 +295,12 @@ function limitOne(output: Shown): { output: Shown; chars: number } {
   };
 }
 
-/** A view is plain JSON by contract, but readers reach the door too: what is no view is shown as text. */
+/** A view should be plain JSON, but a program can call `host.output` with anything. Other values are shown as text. */
 function jsonOf(view: View | undefined): string | undefined {
   try {
     return typeof view?.kind === 'string' ? JSON.stringify(view) : undefined;
   } catch {
-    return undefined; // A circle or a BigInt.
+    return undefined; // The view has a cycle or a BigInt.
   }
 }
 
@@ -315,8 +317,8 @@ function redirectConsole(output: (output: Output) => void): void {
 }
 
 /**
- * Tells the page of the hook that is about to run, at once: if it never returns, nothing else can be told. Calls of
- * the same hook in a row are told once.
+ * Announces a hook before it runs, so that the page can name it if it never returns. Repeated calls of the same hook
+ * are announced once.
  */
 function announceEntering(post: (message: RunMessage) => void, now: () => number, flushIfOld: () => void) {
   let last = '';
@@ -331,7 +333,7 @@ function announceEntering(post: (message: RunMessage) => void, now: () => number
       toldAt = now();
       post({ type: 'entering', name });
     },
-    /** A new command begins, with which the page counts its time anew. */
+    /** The page forgets the last hook when a command starts, so it has to be announced again. */
     forget() {
       last = '';
     },

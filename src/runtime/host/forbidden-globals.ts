@@ -1,6 +1,6 @@
 /**
- * What a cell cannot use, each with a sentence that says what to write instead, thrown where the cell calls it.
- * This is for readers; what keeps hostile code away from the network is the frame's policy (sandbox/sandbox.ts).
+ * Replaces the globals that a program can't use with functions that say what to write instead. This only helps
+ * readers. The frame's policy (sandbox/frame-document.ts) is what blocks the network.
  */
 import { CellException } from '../errors/errors.ts';
 
@@ -35,7 +35,7 @@ const forbidden = {
 export function forbidGlobals(): void {
   for (const [name, { message, hint }] of Object.entries(forbidden)) {
     if (!(name in globalThis)) continue;
-    // A function expression, because `new XMLHttpRequest()` must reach the sentence too.
+    // The error's stack points to the program's call.
     const value = () => {
       throw new CellException({ name: 'NotAvailable', message: message(name), hint });
     };

@@ -6,7 +6,7 @@ const DEPTH_MAX = 4;
 const ITEMS_MAX = 100;
 const LINE_WIDTH = 76;
 
-/** Strings as they are, as console.log does with what it is given directly. */
+/** Prints strings without quotes, as `console.log` does for its own arguments. */
 export function formatArguments(values: readonly unknown[]): string {
   return values.map((value) => (typeof value === 'string' ? value : formatValue(value))).join(' ');
 }
@@ -26,7 +26,7 @@ function format(value: unknown, path: readonly object[], indent: string): string
   try {
     return formatObject(value, [...path, value], indent);
   } catch (error) {
-    return `[a value that can't be shown: ${String(error)}]`; // A getter or a proxy of the reader threw.
+    return `[a value that can't be shown: ${String(error)}]`; // The reader's getter or proxy threw.
   }
 }
 

@@ -6,7 +6,7 @@
  */
 import { type AddressInfo, Server, Socket } from 'node:net';
 
-/** The port that a server has, by the one that it wanted. */
+/** Maps the port that a server asked for to the one that it got. */
 const taken = new Map<number, number>();
 
 interface Options {
@@ -19,7 +19,7 @@ const optionsOf = (first: unknown): Options | undefined => {
   return typeof options === 'object' && options !== null ? options : undefined;
 };
 
-/** For all servers and connections that begin after this. */
+/** Applies to all servers and connections that start after this call. */
 export function useOwnPorts(): void {
   const { listen } = Server.prototype;
   const { connect } = Socket.prototype;

@@ -1,8 +1,7 @@
 /**
- * From a reader's TypeScript to JavaScript modules that a browser or Node can load. In this order: types are stripped
- * (lines stay, columns move), imports are read, names that do not exist get a sentence with the fix at their line,
- * and the modules are put in an order in which each comes after those that it imports. What a specifier becomes (a
- * blob, a file) is the caller's part: `relink` in linked-module.ts.
+ * Turns a reader's TypeScript into JavaScript modules. It strips the types without moving any line, checks the
+ * imported names, and sorts the modules so that dependencies come first. The caller then turns specifiers into URLs
+ * with `relink` (linked-module.ts).
  */
 
 import { transform } from 'sucrase';
@@ -22,7 +21,7 @@ export interface EngineNames {
 
 export interface LinkOptions {
   engine: EngineNames;
-  /** Whether a package or a module of Node may be imported; in the sandbox none may. */
+  /** Whether a program may import this package or Node.js module. The sandbox allows none. */
   allows?(specifier: string): boolean;
 }
 
@@ -108,7 +107,7 @@ function strip(source: string, file: string): string {
   }
 }
 
-/** The stripper drops a namespace without a word, and Node refuses it: it is no erasable syntax. */
+/** sucrase silently drops a namespace, and Node.js rejects it, so it's an error in every runtime. */
 function refuseNamespaces(source: string, file: string): void {
   const found = /^[ \t]*(?:export[ \t]+)?(?:namespace|module)[ \t]+[\w$.]+[ \t]*\{/m.exec(source);
   if (!found) return;
@@ -145,7 +144,7 @@ function unknownImport(specifier: string, program: Program): string {
   return `'${specifier}' isn't available here. You can import '#engine' and the files next to this one.`;
 }
 
-/** Whether each name that the statement imports is there to be imported. */
+/** Checks that each imported name is exported. */
 function checkNames(
   module: LinkedModule,
   statement: ImportStatement,
@@ -193,7 +192,7 @@ function namesOf(module: LinkedModule): EngineNames {
   };
 }
 
-/** An error at a place of the stripped text. */
+/** Creates an error from a position in the stripped text. */
 function errorAt(
   name: string,
   message: string,

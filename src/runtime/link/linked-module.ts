@@ -1,18 +1,18 @@
-/** A module whose types are gone: where its imports lead, and where its columns are in the reader's text. */
+/** Resolves the imports of a module whose types are stripped, and maps its columns back to the reader's text. */
 
 import type { CellError, RunMessage } from '../protocol.ts';
 import type { ImportStatement } from './module-syntax.ts';
 
 export interface LinkedModule {
   file: string;
-  /** The text as the reader wrote it, and with its types gone. */
+  /** The text as the reader wrote it. `js` is the same text without types. */
   source: string;
   js: string;
-  /** Those of `js`, in order. */
+  /** The imports in `js`, in order. */
   imports: readonly ImportStatement[];
 }
 
-/** The module's text with what `url` answers in the place of each specifier. One it doesn't know stays. */
+/** Replaces each specifier with the result of `url`, unless that's undefined. */
 export function relink(
   { file, js, imports }: LinkedModule,
   url: (target: string) => string | undefined,
@@ -51,7 +51,7 @@ export function originalPosition(error: CellError, modules: readonly LinkedModul
   return { ...error, column };
 }
 
-/** The same for a message of a run: only errors have a position. */
+/** Applies `originalPosition` if the message is an error. */
 export function withOriginalPosition(message: RunMessage, modules: readonly LinkedModule[]): RunMessage {
   if (message.type !== 'output' || message.output.kind !== 'error') return message;
   return {
@@ -64,9 +64,8 @@ export function withOriginalPosition(message: RunMessage, modules: readonly Link
 }
 
 /**
- * Where a column of a stripped line is in the line as it was written. Where types became blanks, it's the same. Where
- * they were taken away, the word at that column is looked for from the end of the line: as many of its kind follow it
- * in both.
+ * Maps a column in a stripped line to the line as it was written. If types were replaced with spaces, the column
+ * stays. Otherwise, this finds the same word by counting its occurrences from the end of the line.
  */
 export function originalColumn(sourceLine: string, jsLine: string, column: number): number {
   if (sourceLine.length === jsLine.length) return column;

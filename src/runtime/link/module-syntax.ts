@@ -10,12 +10,12 @@ import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
 
 export interface ImportStatement {
   kind: 'static' | 'dynamic' | 'meta';
-  /** Undefined where it is computed. */
+  /** Undefined if the specifier is computed. */
   specifier: string | undefined;
   /** Where the whole statement or expression begins and ends. */
   start: number;
   end: number;
-  /** Where the specifier is, if it is known; its quotes belong to it in a dynamic import only. */
+  /** The specifier's position. It only includes the quotes in a dynamic import. */
   specifierStart: number;
   specifierEnd: number;
 }
@@ -70,7 +70,7 @@ export function undeclaredNames(js: string): { name: string; start: number }[] {
     .filter(({ name }) => !declared.has(name));
 }
 
-/** The parser has made a name of this `import`. */
+/** Recognizes `import.meta`, whose `import` the parser treats as a name. */
 function isMeta(js: string, tokens: readonly Token[], at: number): boolean {
   const [before, token, next] = [tokens[at - 1], tokens[at], tokens[at + 1]];
   if (token?.type !== tt.name || next?.type !== tt.dot || textOf(js, token) !== 'import') return false;
@@ -96,7 +96,7 @@ function dynamicImport(js: string, tokens: readonly Token[], at: number): Import
   };
 }
 
-/** The statement that begins with this token, up to its specifier and what is said of it (`with { … }`). */
+/** Reads the statement that starts at this token, including its specifier and any `with { … }`. */
 function staticImport(js: string, tokens: readonly Token[], at: number): ImportStatement[] {
   const from = tokens.findIndex(({ type }, index) => index > at && type === tt.string);
   const specifier = tokens[from];
@@ -158,7 +158,7 @@ function listedNames(js: string, tokens: readonly Token[], opening: number): str
   return names;
 }
 
-/** Of `const a = 1, { b, c: [d] } = e`: a, b and d. */
+/** Returns a, b and d for `const a = 1, { b, c: [d] } = e`. */
 function declaredNames(js: string, tokens: readonly Token[], first: number): string[] {
   const names: string[] = [];
   for (let at = first, depth = 0; at < tokens.length; at++) {

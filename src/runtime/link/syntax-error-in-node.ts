@@ -1,10 +1,10 @@
-/** Node's rejection of an import does not say where the syntax error is that the stripper let pass; its parser does. */
+/** Finds a syntax error that sucrase missed. A failed import in Node.js has no position, but `vm.Script` reports one. */
 import { Script } from 'node:vm';
 import type { RunMessage } from '../protocol.ts';
 import { type LinkedModule, originalPosition } from './linked-module.ts';
 import { neverCalled } from './module-body.ts';
 
-/** The message as it is, or with the place of the syntax error that it tells. */
+/** Adds the position if the message is a syntax error without one. */
 export function withSyntaxErrorPlace(message: RunMessage, modules: readonly LinkedModule[]): RunMessage {
   if (message.type !== 'output' || message.output.kind !== 'error') return message;
   const { error } = message.output;

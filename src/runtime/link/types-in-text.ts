@@ -1,13 +1,13 @@
 /**
- * Where the types of a program are, so that a page can run the program without a TypeScript parser. The build writes it
- * into the page (`data-types`): gaps and lengths in turn, counted in characters from the beginning.
+ * Finds a program's types, so that the page can run it without a parser. The build writes the result into the page,
+ * as alternating gaps and lengths in characters.
  */
 import { parse } from 'sucrase/dist/parser/index.js';
 import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { readSource } from './link.ts';
 import { withoutTypes } from './without-types.ts';
 
-/** Undefined for a text that is more than types and JavaScript, or that can't be read. */
+/** Returns undefined if the text has a syntax error, or needs more than its types removed. */
 export function typesInText(source: string): string | undefined {
   const linked = readLinked(source);
   if (!linked) return undefined;

@@ -1,4 +1,4 @@
-/** A program as the book has it: the build has found its types, so blanks take their place and nothing is parsed. */
+/** Links an unedited program without a parser. The build has found its types, so this replaces them with spaces. */
 
 import type { Program } from '../protocol.ts';
 import { type LinkedModule, resolve } from './linked-module.ts';
@@ -31,7 +31,7 @@ export function withoutTypes(file: string, source: string, types: string): Linke
   return { file, source, js, imports: importsOf(js) };
 }
 
-/** The build makes sure that they're what the parser finds (types-in-text.ts). */
+/** The build checks that this finds the same imports as the parser (types-in-text.ts). */
 const importsOf = (js: string): LinkedModule['imports'] =>
   [...js.matchAll(/^(?:import|export)\b[^'"`;=(]*(['"])([^'"]+)\1|\bimport\((['"])([^'"]+)\3/gm)].map(
     ({ 0: text, 2: name, 4: asked = '', index }) => {

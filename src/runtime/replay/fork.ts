@@ -1,11 +1,8 @@
 /**
- * "Run from here": a run from zero with the same seed in which the edited cell's hooks and plugins take over after a
- * given event. Loaded into the realm of such a run only. docs/decisions/043-fork.md
- *
- * The unedited cell runs first, for reference. Then it is loaded once more and makes the cluster, with hooks that have
- * seen nothing yet, and is held at the first thing that it awaits. The edited cell is loaded, is given that same cluster
- * by `new Cluster`, and drives the run. Each event up to the chosen one is compared with the reference; at that event
- * the cluster is told to use the edited cell's hooks and plugins.
+ * "Run from here" repeats a run, and switches to the edited hooks and plugins after a given event
+ * (docs/decisions/043-fork.md). First, the unedited program runs as a reference. It's then loaded again to create a
+ * cluster with unused hooks, and is paused at its first `await`. The edited program gets that cluster from `new
+ * Cluster`, and drives the run. Up to the switch, each event has to match the reference.
  */
 import type { Cluster, ClusterOptions, Host, TraceEvent } from '#engine';
 import { hold, mute, retype } from './rewind.ts';
@@ -18,7 +15,7 @@ export interface ForkEngine {
   deepEqual(a: unknown, b: unknown): boolean;
 }
 
-/** Each loads the program, with what it is to find under the name `Cluster`. Resolves when the program has ended. */
+/** Each function runs a program with the given class as its `Cluster`, and resolves when the program has ended. */
 export interface ForkPrograms {
   reference(): Promise<unknown>;
   original(Cluster: ForkEngine['Cluster']): Promise<unknown>;
@@ -26,13 +23,13 @@ export interface ForkPrograms {
 }
 
 export interface ForkRequest {
-  /** The last event of the unedited run; what follows it is the edited cell's. */
+  /** The last event of the unedited run. The edited program takes over after it. */
   readonly position: number;
-  /** What was typed at the prompt after the program had ended: it is typed again. */
+  /** The terminal's commands from after the program's end, which the fork repeats. */
   readonly commands: readonly TypedCommand[];
 }
 
-/** Why a run cannot go on from there, in words for the reader; the page then runs the edited cell from zero. */
+/** Tells the reader why a run can't fork there. The page then runs the edited program from the start. */
 export class ForkRefused extends Error {
   override readonly name = 'ForkRefused';
 }
@@ -74,7 +71,7 @@ export async function fork(
           `You changed the cluster's \`${different}\`. While it runs, you can only replace hooks, plugins and faults.`,
         );
       }
-      new engine.Cluster(given); // Hooks that do not go together are told as ever, before anything runs.
+      new engine.Cluster(given); // Invalid options get their usual error before anything runs.
       edited = given;
       unmute();
       release();
@@ -117,7 +114,7 @@ interface Held {
   readonly release: () => void;
 }
 
-/** The cluster of the unedited cell before anything has happened; its program waits for ever. */
+/** Returns the unedited program's new cluster. That program then waits forever. */
 async function holdOriginal(engine: ForkEngine, programs: ForkPrograms): Promise<Held> {
   let made: Held | undefined;
   let ended = false;
@@ -133,19 +130,19 @@ async function holdOriginal(engine: ForkEngine, programs: ForkPrograms): Promise
     ended = true;
   });
   while (!ended && !made) await engine.host.macrotask();
-  await engine.host.macrotask(); // What the program does between `new Cluster` and its first await.
+  await engine.host.macrotask(); // Lets the program get from `new Cluster` to its first await.
   if (!made) throw new ForkRefused("The original program doesn't create a Cluster.");
   return made;
 }
 
-/** The class with another way to make one. */
+/** The `Cluster` class with its constructor replaced. */
 function standIn({ Cluster }: ForkEngine, make: (options: ClusterOptions) => Cluster): ForkEngine['Cluster'] {
   return new Proxy(Cluster, {
     construct: (_target, [options = {}]: [ClusterOptions?]) => make(options),
   });
 }
 
-/** The first option that differs and is no hook, plugin or fault. */
+/** The first option that differs, apart from hooks, plugins and faults. */
 function differentOption(
   engine: ForkEngine,
   before: ClusterOptions,
@@ -172,5 +169,5 @@ const inWords = ({ at, actor, kind, data }: TraceEvent): string => {
   return `${line === undefined ? `${actor}, ${kind},` : `\`${line}\``} at ${at / 1_000} ms`;
 };
 
-/** Whatever goes wrong in the unedited cell has been told when it ran by itself. */
+/** The unedited program's errors were already shown in its own run. */
 function ignore(): void {}

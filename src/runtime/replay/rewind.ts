@@ -1,7 +1,6 @@
 /**
- * A write at an earlier moment of the player: the run is done again up to that event, with the same seed, and then
- * waits for what somebody types instead. What came after has not happened. Loaded into the realm of such a run only.
- * docs/decisions/043-fork.md
+ * Lets a command change the past. It repeats the run up to an event, drops the rest, and waits for the terminal
+ * (docs/decisions/043-fork.md).
  */
 
 import type { Cluster, Host } from '#engine';
@@ -9,7 +8,7 @@ import type { Rewound, TypedCommand } from './typed-commands.ts';
 
 type CommandResult = Awaited<ReturnType<Cluster['kubectl']>>;
 
-/** What a program awaits of a Cluster. */
+/** The methods of `Cluster` that a program awaits. */
 const calls = [
   'kubectl',
   'request',
@@ -22,7 +21,7 @@ const calls = [
   'whatIf',
 ] as const satisfies (keyof Cluster)[];
 
-/** From now on nobody is answered. Returns the function that ends it. */
+/** Keeps the cluster's methods from resolving. Returns a function that undoes this. */
 export function hold(cluster: Cluster): () => void {
   const never = (): Promise<never> => new Promise(() => {});
   for (const call of calls) Object.defineProperty(cluster, call, { value: never, configurable: true });
@@ -31,7 +30,7 @@ export function hold(cluster: Cluster): () => void {
   };
 }
 
-/** Does again what was typed at a prompt, in the same time. Returns what it printed, unless it only let time pass. */
+/** Repeats a terminal command with its original timing. Returns its output, unless it was a `sleep`. */
 export async function retype(cluster: Cluster, command: TypedCommand): Promise<CommandResult | undefined> {
   const { kind, line, endedAt, interruptedAfter, stdin, files, env } = command;
   if (kind === 'sleep') {
@@ -47,8 +46,8 @@ export async function retype(cluster: Cluster, command: TypedCommand): Promise<C
 }
 
 /**
- * Resolves when the clock stands at the last event of the last stretch. Rejects with an Error in words when the program
- * does not come to it, because it does something else this time.
+ * Resolves when the run reaches the end of the last stretch. If the program behaves differently this time and never
+ * gets there, it rejects with a message for the reader.
  */
 export async function rewind(
   host: Host,
@@ -60,7 +59,7 @@ export async function rewind(
   let clusters = 0;
   let cluster: Cluster | undefined;
   let emitted = (): void => {};
-  /** At that very event everybody stops waiting. */
+  /** All waits end at exactly that event. */
   const stretchEnd = (position: number): Promise<true> =>
     new Promise((resolve) => {
       emitted = () => {
@@ -84,7 +83,7 @@ export async function rewind(
   let before = program;
   for (const { commands, position } of stretches) {
     const typed = async (): Promise<void> => {
-      await before().catch(() => {}); // What the program failed of was told when it ran by itself.
+      await before().catch(() => {}); // The program's errors were already shown in its first run.
       if (cluster) for (const command of commands) await retype(cluster, command);
     };
     const there = await Promise.race([stretchEnd(position), typed()]);
@@ -94,7 +93,7 @@ export async function rewind(
   unmute();
 }
 
-/** Nothing is shown of what runs again. Returns the function that ends it. */
+/** Hides the repeated run's output. Returns a function that shows output again. */
 export function mute(host: Host): () => void {
   const { output, clusterCreated, readerError } = host;
   const levels = ['log', 'info', 'warn', 'error', 'debug'] as const;

@@ -1,7 +1,7 @@
-/** A program whose Clusters have another seed: the same in every runtime, because it is a program too. */
+/** Gives a program another seed by adding files to it, which works in every runtime. */
 import type { Program } from '../protocol.ts';
 
-/** The program, begun with a file that gives the seed to each Cluster that has none of its own. */
+/** The new entry sets the default seed, and then imports the program. */
 export function withSeed(program: Program, seed: number): Program {
   const at = program.entry.lastIndexOf('/') + 1;
   const [folder, name] = [program.entry.slice(0, at), program.entry.slice(at)];

@@ -1,23 +1,23 @@
-/** What readers have typed at the prompt of a run, and where they went back to type. */
+/** The commands that a reader has typed in the terminal, and the moments that they went back to. */
 import type { Micros } from '#engine';
 
-/** One command of a prompt, with what makes it the same when it is run again. Times are the cluster's. */
+/** A terminal command, with everything that's needed to repeat it. Times are on the cluster's clock. */
 export interface TypedCommand {
-  /** Behind the word `kubectl`, or the span of a `sleep`. */
+  /** The text after `kubectl`, or the duration of a `sleep`. */
   readonly line: string;
   readonly kind: 'kubectl' | 'sleep';
   readonly startedAt: Micros;
   readonly endedAt: Micros;
   readonly interruptedAfter?: Micros;
   readonly stdin?: string;
-  /** Those that the command names. */
+  /** The files that the command names. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Environment variables, such as the `KUBE_EDITOR` that saves again what was saved. */
+  /** Environment variables, such as a `KUBE_EDITOR` that repeats the reader's edit. */
   readonly env?: Readonly<Record<string, string>>;
   readonly exitCode: number;
 }
 
-/** A part of a run that ends at an event: the program or the stretch before, and what was typed after it. */
+/** The commands between two forks, and the event at which the later fork cut them off. */
 export interface Stretch {
   readonly commands: readonly TypedCommand[];
   /** The last event that counts. */
@@ -25,8 +25,8 @@ export interface Stretch {
 }
 
 export interface Rewound {
-  /** Which Cluster of the program the events are of; the first is 1. */
+  /** Which of the program's Clusters the events belong to, counted from 1. */
   readonly cluster: number;
-  /** Each fork is one of the run before. */
+  /** Each stretch continues from the end of the one before it. */
   readonly stretches: readonly Stretch[];
 }

@@ -1,12 +1,12 @@
-/** From what was typed at a prompt to a cell: the program that the prompt talked to, and a line for each command. */
+/** Turns a terminal session into a program, by adding a line for each command. */
 
 import type { Micros } from '#engine';
 import type { Program } from '../protocol.ts';
 import type { Stretch, TypedCommand } from './typed-commands.ts';
 
 /**
- * The program with the commands at its end: run, it does what was done, at the same times. Undefined when the program
- * keeps its Cluster in no variable, so that no line could name it.
+ * Appends the commands to the program, with their original timing. Returns undefined if no variable holds the
+ * program's Cluster.
  */
 export function typedProgram(program: Program, commands: readonly TypedCommand[]): Program | undefined {
   const source = program.files[program.entry] ?? '';
@@ -19,8 +19,8 @@ export function typedProgram(program: Program, commands: readonly TypedCommand[]
 }
 
 /**
- * What was typed in a run that has forked, as if it had been typed in one go. Undefined where a fork has cut the program
- * or a command short: no line does that.
+ * Joins the commands from before and after each fork. Returns undefined if a fork cut the program or a command short,
+ * because code can't express that.
  */
 export function typedAcross(
   stretches: readonly Stretch[],

@@ -1,6 +1,6 @@
-/** Counts down to when something is over; while it is paused, no time passes. */
+/** A timer that can be paused. */
 export interface Countdown {
-  /** Counts anew, once it is not paused. */
+  /** Restarts the timer. If it's paused, it stays paused. */
   start(ms: number): void;
   stop(): void;
   pause(): void;
@@ -8,7 +8,7 @@ export interface Countdown {
 }
 
 export function createCountdown(over: () => void): Countdown {
-  /** Milliseconds left when it began to count, or went on; undefined while nothing is counted. */
+  /** The milliseconds that were left at `since`. Undefined while the timer is stopped. */
   let left: number | undefined;
   let since = 0;
   let paused = false;

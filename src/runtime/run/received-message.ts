@@ -1,12 +1,12 @@
 /**
- * What arrives from a realm in which reader code runs. Hostile code finds the realm's way out and posts whatever it
- * likes, so nothing is believed before it has the shape that the rest of the page reads.
+ * Checks the shape of each message from a realm. A hostile program can post anything, so the page only reads messages
+ * that pass.
  */
 import type { TraceEvent, UntracedWrite } from '#engine';
 import { isJsonObject } from '../../engine/api/object.ts';
 import type { CellError, Output, RunMessage } from '../protocol.ts';
 
-/** The message, or undefined if it is none. Views are checked where they are drawn (render-output.ts). */
+/** Returns undefined for an invalid message. Views are checked when they're drawn. */
 export function receivedMessage(value: unknown): RunMessage | undefined {
   if (!isJsonObject(value)) return undefined;
   switch (value['type']) {
@@ -142,12 +142,12 @@ function isEvent(value: unknown): value is TraceEvent {
 
 type JsonRecord = Record<string, unknown>;
 
-/** Whether all of these are there and of that type. */
+/** Whether each of these fields exists and has that type. */
 function has(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
   return names.every((name) => typeof value[name] === type);
 }
 
-/** Whether those of these that are there are of that type. */
+/** Whether each of these fields is missing or has that type. */
 function maybe(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
   return names.every((name) => value[name] === undefined || has(value, type, name));
 }

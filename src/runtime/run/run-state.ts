@@ -1,6 +1,6 @@
 /**
- * The life of one run as the page sees it, the same for every runtime: starting → running → ended (the realm lives
- * on for the prompt) → gone. It counts the time that reader code may take, and has words for what ended a run.
+ * The page's side of one run, in any runtime. A run starts, runs and ends, and its realm stays for the terminal until
+ * it's killed. This file enforces the time limit, and explains a time-out.
  */
 import type { CommandProgress, Completions } from '#engine';
 import { placeReaderCode, withReaderCodePlace } from '../errors/reader-code-place.ts';
@@ -23,37 +23,34 @@ import { receivedMessage } from './received-message.ts';
 /** What a runtime does for a run. */
 export interface RunControls {
   command(id: number, request: CommandRequest): void;
-  /** Sees whether the realm's thread is free, ends it, and answers with `RunState.stopped`. */
+  /** Checks what the realm is doing, ends it, and then calls `RunState.stopped`. */
   stop(isTimedOut: boolean): void;
   /** Ends the realm at once; also called when `stop` has not been answered in time. */
   end(): void;
 }
 
-/**
- * What a run was doing when its time was over: its thread was free (it waits for something), or free now and then while
- * the engine simulated, or not free at all.
- */
+/** What a run was doing when it timed out: waiting with an idle thread, simulating, or blocking its thread. */
 export type Activity = 'waiting' | 'simulating' | 'looping';
 
-/** What a runtime tells of a run. */
+/** A runtime calls these methods to report on a run. */
 export interface RunState {
   readonly run: RunningProgram;
   /** Reader code begins now. */
   started(): void;
-  /** The realm waits for a file of the engine; until it is there, no time is counted. */
+  /** Pauses the time limit while the realm waits for a part of the engine. */
   loading(): void;
   loaded(): void;
-  /** What the realm posts, whatever it is: what is no message is dropped. */
+  /** Takes anything that the realm posts, and drops invalid messages. */
   message(message: unknown): void;
   /** The realm is gone; this is what it was doing. */
   stopped(activity: Activity): void;
-  /** The realm is gone, or never was, for this reason. */
+  /** The realm was lost, or couldn't start. */
   failed(error: CellError): void;
 }
 
 /** A realm that has not ended this long after it was told to is ended by force. */
 const STOP_MS = 1_000;
-/** Longer than a realm takes to say that it's busy, and the silence between two times that it tells. */
+/** Longer than the gap between two `clock` messages, plus the wait for a busy realm's answer. */
 const CLOCK_SILENT_MS = 1_500;
 
 const noCompletions: Completions = { from: 0, candidates: [] };
@@ -74,7 +71,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   let entered: string | undefined;
   let commands = 0;
   let checkpoints = 0;
-  /** The cluster's time, and when it was last heard of. */
+  /** The cluster's last reported time, and when that report arrived. */
   let clusterTime = 0;
   let clusterTimeAt = Number.NEGATIVE_INFINITY;
   /** A thread that's busy can't say what it does, but a cluster whose clock moves isn't an endless loop. */
@@ -87,7 +84,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     exited = resolve;
   });
 
-  /** After this nothing is told any more. `result` is for the commands that were still being waited for. */
+  /** Ends the run for good. Commands that are still waiting get `result`. */
   const leave = (exitCode: number, result: CommandResult) => {
     phase = 'gone';
     countdown.stop();
@@ -104,7 +101,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   const fail = (error: CellError, exitCode: number) => {
     if (phase === 'gone') return;
     const placed = placeReaderCode(error, program);
-    // A realm that is lost after its program has ended is missed by nobody but the prompt.
+    // If the program has already ended, only the terminal needs to know.
     if (!ended) options.onMessage({ type: 'output', output: { kind: 'error', error: placed } });
     leave(exitCode, { stdout: '', stderr: `${error.message}\n`, exitCode });
   };
@@ -141,7 +138,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     return result;
   };
 
-  /** The time that a command may take is counted anew from each answer: as long as it tells of itself, it is no loop. */
+  /** A command that reports progress isn't stuck, so each report restarts its time limit. */
   const paced = async (id: number, progress: CommandProgress): Promise<void> => {
     countdown.stop();
     const verdict = (await pace?.(progress)) ?? (progress.streams ? 'interrupt' : 'go on');
@@ -157,7 +154,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       command,
       async complete(line, files) {
         await exit;
-        // The cluster's time passes by short commands, so one is often on its way.
+        // The terminal moves the clock with short `sleep` commands, so one is often running.
         await lastCommand;
         if (phase !== 'alive') return noCompletions;
         const id = ++commands;
@@ -264,13 +261,13 @@ function timeoutError(
   };
 }
 
-/** What a runtime says when a run posts without end. */
+/** The error for a run that posts too many messages. */
 export const floodError: CellError = {
   name: 'OutputCut',
   message: 'Stopped because the program sent too many messages.',
 };
 
-/** Waits for `promise` no longer than the caller wants; the work goes on for others. */
+/** Rejects when the signal aborts. The work behind `promise` continues. */
 export function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason);

@@ -18,7 +18,7 @@ export type PageToFrame =
   /** Ends the run. */
   | { type: 'end'; run: number };
 
-/** A program. One that's made of texts of the book says where its types are, so that nothing needs to parse it. */
+/** An unedited program comes with the positions of its types, so the frame doesn't need the parser. */
 export interface SentProgram extends Program {
   readonly types?: TypesByFile;
 }
@@ -34,7 +34,7 @@ export type FrameToPage =
   | { type: 'broken'; failure: SandboxFailure }
   | { type: 'failed'; run: number; failure: SandboxFailure }
   | { type: 'need'; name: string }
-  /** Reader code begins now: the time it may take is counted from here. */
+  /** The reader's code starts now, and so does its time limit. */
   | { type: 'started'; run: number }
   /** Waiting for a part of the engine doesn't count toward the time limit. */
   | { type: 'loading' | 'loaded'; run: number }
@@ -84,17 +84,17 @@ export interface PastModules {
   rewound?: Rewound;
 }
 
-/** The modules of a fork, by URL. Those of `original` and of the run itself find their Cluster under a global name. */
+/** The URLs of a fork's modules. The original and the edited program get their `Cluster` from `FORK_CLUSTERS`. */
 export interface ForkModules extends ForkRequest {
   reference: string;
   original: string;
 }
 
-/** The object that has the Cluster of `original` and `edited`, while their modules are loaded. */
+/** The global that holds the `Cluster` classes for a fork's two programs while they load. */
 export const FORK_CLUSTERS = 'onePodForkClusters';
 
-/** How a worker asks for a chunk of the engine: a global function, because chunks are linked before it exists. */
+/** The global function that loads a part of the engine. It's a global because parts are linked before their worker exists. */
 export const CHUNK_LOADER = 'onePodLoadChunk';
 
-/** What the stack of an error calls the reader's file. */
+/** The prefix of the reader's files in a stack trace. */
 export const CELL_SCHEME = 'cell:///';

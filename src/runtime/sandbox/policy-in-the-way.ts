@@ -1,10 +1,9 @@
 /**
- * Why the sandbox does not start, if a Content-Security-Policy is why. The site's own policy lets cells run; a server
- * may send a stricter one beside it, and then both hold. The frame's document inherits them and cannot tell what they
- * refused, but the page can try the same things in itself.
+ * Finds out whether a Content-Security-Policy blocks the sandbox. A server can add a stricter policy to the site's
+ * own, and the frame inherits both. A blocked frame can't report anything, so the page tries the same things itself.
  */
 
-/** An inline script that does nothing; the site's own policy knows its hash, so that only another one refuses it. */
+/** An inline script that does nothing. The site's policy has its hash, so only another policy can block it. */
 export const PROBE = '0';
 
 const ANSWER_MS = 1_000;

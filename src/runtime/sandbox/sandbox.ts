@@ -1,8 +1,7 @@
 /**
- * The page's side of the sandbox, the runtime of every cell unless a reader chooses another. Reader code runs in a
- * worker of a frame that has an opaque origin and a policy without network, so it reaches neither the page, nor what
- * the site stores, nor any server; it needs no headers and works on plain http and offline. This file is small: what
- * is large (the engine, the parser) is loaded when a first cell is about to run.
+ * The page's side of the sandbox, which is the default runtime. Programs run in a worker, inside a frame with an
+ * opaque origin and no network, so they can't reach the page, its storage or a server. The sandbox needs no headers,
+ * and works over plain HTTP and offline. The engine and the parser load on demand.
  */
 
 import type { LoadAsset } from '../assets.ts';
@@ -40,7 +39,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     return opening;
   };
 
-  /** A frame that was flooded, or hangs, goes with the runs that it has begun; the others get a fresh one. */
+  /** Replaces a frame that hangs or is flooded. The runs that it has started fail, and the others move to the new frame. */
   const replaceFrame = () => {
     frame?.then((opened) => opened.close(), ignore);
     frame = undefined;
@@ -174,18 +173,18 @@ function parsed(json: string): unknown {
 function ignore(): void {}
 
 interface Frame {
-  /** Resolves when a first run would begin at once; runs may be sent before. */
+  /** Resolves when the first worker is ready. You can send runs before that. */
   ready: Promise<void>;
   send(message: PageToFrame): void;
   close(): void;
 }
 
-/** The page fetches for the frame, so what it is asked for must lie in the folder of what was built. */
+/** The page downloads files for the frame, so it only accepts names in the runtime's folder. */
 const BUILT_FILE = /^[\w-]+\.js$/;
 const BOOT_MS = 15_000;
-/** A frame that has said nothing for this long may have been forbidden to. */
+/** If a new frame is silent for this long, a policy may have blocked its script. */
 const SILENT_MS = 1_500;
-/** Shorter than what a run state waits for a realm to stop. */
+/** This has to be shorter than `STOP_MS` in run-state.ts. */
 const ANSWER_MS = 900;
 
 async function openFrame(options: SandboxOptions, receive: (message: FrameToPage) => void): Promise<Frame> {
@@ -202,7 +201,7 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
     port.close();
     element.remove();
   };
-  // What is sent before the frame listens waits in the port.
+  // The port queues messages until the frame listens.
   const send = (message: PageToFrame) => port.postMessage(message);
 
   const ready = new Promise<void>((resolve, reject) => {

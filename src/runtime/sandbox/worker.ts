@@ -1,6 +1,6 @@
 /**
- * The thread in which a cell runs: a classic worker, because a module worker does not start in an opaque origin. It is
- * started before it is needed, loads the engine, and then waits for a program.
+ * The thread that runs programs. It starts early, loads the engine, and waits. It's a classic worker, because module
+ * workers don't start in an opaque origin.
  */
 
 import { type CellHost, startCellHost } from '../host/cell-host.ts';

@@ -4,7 +4,7 @@
 export interface BootFacts {
   /** StackBlitz's frame has answered. Without an answer, the frame was blocked, or the site's key was refused. */
   readonly connected: boolean;
-  /** What the frame has warned of. */
+  /** The frame's warning, if it sent one. */
   readonly warning?: string | undefined;
   /** The client has sent a key. On localhost, it needs none. */
   readonly hasKey: boolean;

@@ -1,6 +1,6 @@
 import type { FileSystemTree } from '@webcontainer/api';
 
-/** Text by path, as WebContainer mounts it. */
+/** Turns texts by path into the tree that a WebContainer mounts. */
 export function fileTree(files: Readonly<Record<string, string>>): FileSystemTree {
   const root: FileSystemTree = {};
   for (const [path, contents] of Object.entries(files)) {

@@ -41,7 +41,7 @@ interface Boot {
 }
 
 const BOOT_TIMEOUT_MS = 60_000;
-/** From then on, the words name the likely cause. */
+/** After this long, the status names the likely cause of the delay. */
 const SLOW_MS = 15_000;
 /** A frame that has loaded, and then stays silent for this long, is probably the browser's error page. */
 const SILENT_MS = 8_000;
@@ -82,8 +82,8 @@ export function followContainer(show: (state: ContainerState) => void, signal?: 
 }
 
 /**
- * What comes of some work in the container. Rejects with an Error for the reader if the container breaks or is restarted
- * meanwhile: the work would never end.
+ * Waits for some work in the container. If the container breaks or restarts, that work never ends, so this rejects
+ * with a message for the reader.
  */
 export async function unlessLost<T>(work: Promise<T>): Promise<T> {
   const over = new AbortController();
@@ -147,7 +147,7 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
 }
 
 async function boots(apiKey: string | undefined, facts: BootObserver): Promise<WebContainer> {
-  // `start` has to return before anything is told.
+  // `start` has to return before any listener is called.
   await Promise.resolve();
   const impossible = await whyImpossible();
   if (impossible) throw new Error(impossible);

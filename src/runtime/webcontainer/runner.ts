@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { lineFromNode, readToNode, type ToNode } from './lines.ts';
 import type { FromThread } from './thread.ts';
 
-/** How much is kept of what a program writes to stdout and stderr by itself. */
+/** How much of a program's direct writes to stdout and stderr is kept. */
 const PRINTED_MAX = 2_000;
 /** How long a thread gets to end. A WebContainer can't end one that's in an endless loop. */
 const END_MS = 1_000;

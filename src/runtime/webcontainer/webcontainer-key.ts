@@ -1,6 +1,6 @@
 /**
- * The build's PUBLIC_WEBCONTAINER_KEY: StackBlitz's key for the site, which is public as every key of a page is. Left out
- * of the build, the client sends none; set to nothing, the book offers no WebContainer at all (docs/runtimes.md).
+ * StackBlitz's key for the site, from the build's PUBLIC_WEBCONTAINER_KEY. It isn't secret. If the variable is unset,
+ * the client sends no key. If it's empty, the book offers no WebContainer (docs/runtimes.md).
  */
 export const webContainerKey: string | undefined = import.meta.env.PUBLIC_WEBCONTAINER_KEY;
 

@@ -23,7 +23,7 @@ import { selfTest } from './self-test.ts';
 
 /** As in the sandbox's frame. */
 const MESSAGES_MAX = 5_000;
-/** A program that is free answers within this time, through a terminal or a file. */
+/** A program that isn't looping answers within this time. */
 const PING_MS = 500;
 /** How long the fast path gets to run its self-test. */
 const SELF_TEST_MS = 10_000;
