@@ -49,7 +49,7 @@ waived:
     - But if you typed
     - You wrote the first
     - The kubelet wrote the other
-    - It had an image
+    - And once containerd had
     - The scheduler and the kubelet never
   direction:
     - They're still watching

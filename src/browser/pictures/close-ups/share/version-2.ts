@@ -156,6 +156,7 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   runc: step({
     defaults: { image: 'nginx', command: ['ngnix', '-v'] },
+    settings: ({ image, command }) => ({ image, command: command[0] === 'ngnix' ? ['ngnix'] : command }),
   }),
 
   pleg: step({

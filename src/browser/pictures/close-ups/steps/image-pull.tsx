@@ -6,9 +6,12 @@ import { type Facts, read } from './image-pull/facts.ts';
 import { settings } from './image-pull/settings.ts';
 import { stops } from './image-pull/stops.tsx';
 
-const images = ['nginx', 'nginx:1.30', 'nginx:typo', 'example.com/nginx'].map(
-  (image): Option => [image, image],
-);
+const images: readonly Option[] = [
+  ['nginx', 'nginx'],
+  ['nginx:1.30', ':1.30'],
+  ['nginx:typo', ':typo'],
+  ['example.com/nginx', 'example.com/'],
+];
 const stocks: readonly Option[] = [
   [[], 'nothing'],
   [['nginx:latest'], 'nginx:latest'],

@@ -21,8 +21,9 @@ const redisAfter: Place = mapped(
   },
 );
 
-const failingPreBind = `  preBind: ({ metadata: { name } }) =>
-    name === 'nginx' ? Status.error('no luck') : undefined,`;
+const failingPreBind = `  preBindPreFlight: ({ metadata: { name } }) =>
+    name === 'nginx' ? undefined : Status.skip(),
+  preBind: () => Status.error('no luck'),`;
 
 export const settings: Places = {
   cpu: field('nginx.yaml', 'spec.containers.0.resources.requests.cpu', { absent: '' }),
