@@ -1,18 +1,36 @@
-/** All four events of a Deployment with three replicas. The goal is two seconds. */
+/** All four events of a Deployment with three replicas, and of ten. The goals are two seconds, and ten times one's CPU time. */
 import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
 import { usualSetup } from '../../src/explain/rehearsal/report.ts';
 import { app, budget } from '../rehearsal/manifests.ts';
 import { type Bench, median } from './bench.ts';
 
+async function measure(deployments: number): Promise<{ ms: number; cpuMs: number }> {
+  const text = Array.from({ length: deployments }, (_, index) => `web-${index}`)
+    .map(
+      (name) => app({ name }) + budget({ maxUnavailable: 1, selector: { matchLabels: { app: name } } }, name),
+    )
+    .join('');
+  const [began, usage] = [performance.now(), process.cpuUsage()];
+  await rehearse(text, usualSetup, { isQuick: true });
+  const { user, system } = process.cpuUsage(usage);
+  return { ms: performance.now() - began, cpuMs: (user + system) / 1_000 };
+}
+
 export const bench: Bench = {
   name: 'rehearsal',
   async run() {
-    const times: number[] = [];
-    for (let round = 0; round < 4; round++) {
-      const before = performance.now();
-      await rehearse(app() + budget({ maxUnavailable: 1 }), usualSetup, { isQuick: true });
-      times.push(performance.now() - before);
-    }
-    return { firstMs: median(times.slice(0, 1)), laterMs: median(times.slice(1)), goalMs: 2_000 };
+    const first = await measure(1);
+    const later = [await measure(1), await measure(1), await measure(1)];
+    const ten = await measure(10);
+    // The engine is still warming up in the first rounds, which would flatter the ratio.
+    const warm = [await measure(1), await measure(1), await measure(1)];
+    return {
+      firstMs: Math.round(first.ms),
+      laterMs: median(later.map(({ ms }) => ms)),
+      goalMs: 2_000,
+      tenCpuMs: Math.round(ten.cpuMs),
+      tenToOne: median(warm.map(({ cpuMs }) => ten.cpuMs / cpuMs)),
+      tenToOneGoal: 10,
+    };
   },
 };

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import schema from '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json' with { type: 'json' };
 import Ajv from 'ajv-draft-04';
 import { afterAll, expect, test } from 'vitest';
-import { app, budget } from '../rehearsal/manifests.ts';
+import { app, avoiding, budget, object } from '../rehearsal/manifests.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rehearse-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -37,7 +37,7 @@ test('a folder with files from Windows fails with 1, and names the line', () => 
 test('one replica on stdin gets one quiet line, and 0', () => {
   const { status, stdout } = rehearse(['-'], app({ spec: { replicas: 1 } }));
   expect(status).toBe(0);
-  expect(stdout).toContain('We found nothing worse.');
+  expect(stdout).toContain('We played the first start, a rollout, a drain and the loss of a node');
   expect(stdout).not.toContain('###');
 });
 
@@ -50,12 +50,6 @@ function saved(text: string): string {
 
 test.for([
   [blocked, 1, { ruleId: 'budget', level: 'error' }, blamed],
-  [
-    blocked.replace('metadata:', 'metadata:\n  annotations: {one-pod/accept: "race, budget"}'),
-    0,
-    { ruleId: 'budget', level: 'note', suppressions: [{ kind: 'inSource' }] },
-    blamed + 1,
-  ],
   ['a: [', 2, { ruleId: 'input', level: 'error' }, 1],
 ] as const)('SARIF follows its schema, and has the line (%#)', ([text, exitCode, result, startLine]) => {
   const { status, stdout } = rehearse([saved(text), '--format', 'sarif']);
@@ -65,6 +59,39 @@ test.for([
   expect([status, ajv.errors]).toEqual([exitCode, null]);
   const physicalLocation = { artifactLocation: { uri: 'a%2C%20b.txt' }, region: { startLine } };
   expect(log.runs[0].results[0]).toMatchObject({ ...result, locations: [{ physicalLocation }] });
+  const words = { text: expect.stringMatching(/\w/) };
+  expect(log.runs[0].tool.driver.rules[0]).toEqual({
+    id: result.ruleId,
+    shortDescription: words,
+    fullDescription: words,
+    help: words,
+  });
+});
+
+test('an accepted finding passes, and has no result in SARIF', () => {
+  const text = blocked.replace('metadata:', 'metadata:\n  annotations: {one-pod/accept: "race, budget"}');
+  const { status, stdout } = rehearse(['-', '--format', 'sarif'], text);
+  expect(status).toBe(0);
+  expect(JSON.parse(stdout).runs[0]).toMatchObject({
+    results: [{ ruleId: 'one-replica', level: 'note' }],
+    properties: { accepted: [expect.stringContaining('The budget needs')] },
+  });
+});
+
+test('too few nodes only fail if the number is the reader’s', () => {
+  const text = app({ pod: avoiding('web'), spec: { replicas: 5 } });
+  expect(rehearse(['-', '--format', 'github'], text)).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^::warning .*at least 5 nodes/),
+  });
+  expect(rehearse(['-', '--nodes', '3'], text).status).toBe(1);
+});
+
+test.for(['text', 'json'])('in %s, a manifest’s value can’t be a command for GitHub’s runner', (format) => {
+  const custom = object('example.com/v1', 'Note', {}, 'a\n  ::notice::b ##[warning]c');
+  const { stdout } = rehearse(['-', '--format', format], custom);
+  expect(stdout).toContain('::notice::b');
+  expect(stdout).not.toMatch(/^\s*::|##\[/m);
 });
 
 test('for GitHub, each finding is one command', () => {
@@ -72,7 +99,7 @@ test('for GitHub, each finding is one command', () => {
     .stdout.trim()
     .split('\n');
   expect(lines[0]).toContain(`::error file=a%2C b.txt,line=${blamed},title=`);
-  expect(lines.filter((line) => !line.startsWith('::'))).toEqual([]);
+  expect(lines.map((line) => line.split(' ')[0])).toEqual(['::error', '::notice', '::notice']);
 });
 
 test('an outage only fails with --fail-on', () => {
@@ -95,6 +122,7 @@ test.for([
   ['-', 'a: [', "stdin: That isn't valid YAML"],
   ['-', budget({}), 'nothing to rehearse'],
   ['-', app({ spec: { replica: 2 } }), 'unknown field'],
+  ['-', blocked + budget({}), 'The other copy is at stdin:'],
   ['missing.yaml', '', "There's no file or folder missing.yaml"],
 ] as const)('input that it cannot use fails with 2 (%#)', ([path, input, message]) => {
   const { status, stderr } = rehearse([path], input);

@@ -43,6 +43,24 @@ export function app({
 export const budget = (spec: object, name = 'web'): string =>
   object('policy/v1', 'PodDisruptionBudget', { selector: { matchLabels: labels }, ...spec }, name);
 
+export const autoscaler = (maxReplicas: number): string =>
+  object('autoscaling/v2', 'HorizontalPodAutoscaler', {
+    scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
+    minReplicas: 1,
+    maxReplicas,
+  });
+
+/** The part of a Pod's spec that keeps it off the nodes that have a Pod of this app. */
+export const avoiding = (name: string): object => ({
+  affinity: {
+    podAntiAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: name } } },
+      ],
+    },
+  },
+});
+
 /** Files by path. The base is fine, but with the one replica of `prod`, its budget blocks a drain. */
 export const overlays: Readonly<Record<string, string>> = {
   'base/app.yaml': app() + budget({ minAvailable: 1 }),

@@ -6,12 +6,12 @@ import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
 import * as remedies from '../../src/explain/rehearsal/remedies.ts';
 import {
   quietLine,
-  ruleOf,
   type Setup,
   usualSetup,
   type WorkloadReport,
 } from '../../src/explain/rehearsal/report.ts';
-import { app, budget, labels, object } from './manifests.ts';
+import { ruleOf } from '../../src/explain/rehearsal/rules.ts';
+import { app, autoscaler, budget, labels, object } from './manifests.ts';
 
 async function first(text: string, setup: Partial<Setup> = {}, isQuick = true): Promise<WorkloadReport> {
   const { workloads } = await rehearse(text, { ...usualSetup, ...setup }, { isQuick });
@@ -116,7 +116,7 @@ test.for<[string, string, string[], Partial<Setup>?]>([
     { startSeconds: 60 },
   ],
   ['a single worker', worker, []],
-  ['a database without a volume', probed({ image: 'postgres:17' }), ['depends no-volume']],
+  ['a database without a volume', probed({ image: 'postgres:17' }), ['depends empty-database']],
   ['a database’s client', probed({ image: 'postgres:17', command: ['psql'] }), []],
   ['a claim from another file', mounting(disk), ['depends attached-elsewhere']],
   ['that claim with Recreate', mounting(disk, recreate), []],
@@ -184,13 +184,13 @@ test('an autoscaler without its target isn’t sent to an unrelated workload', (
 
 test('without a Service, it says that requests weren’t checked', async () => {
   expect(quietLine(await first(withoutService(app()) + budget({ maxUnavailable: 1 })))).toMatch(
-    /^We didn't check requests/,
+    /We didn't check requests/,
   );
 });
 
 test('with a claim from another file, it says that the disk wasn’t checked', async () => {
   expect(quietLine(await first(mounting(disk)))).toMatch(
-    /has to go\. We didn't check whether the disk of the claim `web`/,
+    /We didn't check whether the disk of the claim `web`/,
   );
 });
 
@@ -211,24 +211,30 @@ describe('a fix', () => {
   };
 
   test.for([
-    ['a server', app({ spec: single }), 1],
-    ['a hostPath', mounting(folder), 0],
-    ['an NFS share', mounting({ nfs: { server: 'nas', path: '/' } }), 0],
-    ['an emptyDir', mounting({ emptyDir: {} }), 1],
-    ['a worker', worker, 0],
-    [
-      'a worker with metrics',
-      app({ spec: single, service: { ports: [{ name: 'metrics', port: 8080 }] } }),
-      0,
-    ],
-    ['a GPU', probed(gpu), 0],
-    ['a database in memory', probed({ image: 'redis:7' }), 0],
-  ] as const)('only adds a Pod where that’s safe: %s', ([, text, offered]) => {
-    const [, subject] = planned(text);
-    expect([remedies.newPodFirst(subject, true).length, remedies.secondReplica(subject).length]).toEqual([
-      offered,
-      offered,
-    ]);
+    ['an app that we know nothing about', app({ spec: single }), 0],
+    ['an autoscaler that may run two', app({ spec: single }) + autoscaler(2), 1],
+    ['an autoscaler that may not', app({ spec: single }) + autoscaler(1), 0],
+    ['a hostPath', mounting(folder) + autoscaler(2), 0],
+    ['an NFS share', mounting({ nfs: { server: 'nas', path: '/' } }) + autoscaler(2), 0],
+    ['an emptyDir', mounting({ emptyDir: {} }) + autoscaler(2), 1],
+    ['a GPU', probed(gpu) + autoscaler(2), 0],
+  ] as const)('only adds a replica where the manifest allows two: %s', ([, text, offered]) => {
+    expect(remedies.secondReplica(planned(text)[1])).toHaveLength(offered);
+  });
+
+  test.for([
+    [{ type: 'Recreate' }, 0],
+    [{ rollingUpdate: { maxSurge: 0, maxUnavailable: 3 } }, 0],
+    [{ rollingUpdate: { maxSurge: 1, maxUnavailable: 3 } }, 1],
+  ] as const)('only runs two versions at once if the strategy already does: %j', ([strategy, offered]) => {
+    expect(remedies.newPodFirst(planned(app({ spec: { strategy } }))[1])).toHaveLength(offered);
+  });
+
+  test('frees a stuck disk without changing the strategy’s type', async () => {
+    const { findings } = await first(mounting(disk) + claim(), {}, false);
+    expect(findings[0]?.fix?.diff.join('').replace(/[+ ]+/g, ' ')).toBe(
+      ' strategy: rollingUpdate: maxSurge: 0 maxUnavailable: 1',
+    );
   });
 
   test('copies spec.selector, without the version', () => {
@@ -245,9 +251,14 @@ describe('a fix', () => {
     expect(remedies.selectPods(...planned(app({ service: { selector } })), place)).toHaveLength(offered);
   });
 
-  test('keeps a budget that protects data or a quorum', () => {
-    for (const text of [mounting(folder), app({ kind: 'StatefulSet', spec: { replicas: 2 } })])
-      expect(remedies.oneAtATime(planned(text)[1], 2)).toEqual([]);
+  test.for([
+    [mounting(folder, {}), 0],
+    [app({ spec: single }), 0],
+    [app({ spec: { replicas: 2 } }), 1],
+    [app({ kind: 'StatefulSet', spec: { replicas: 2 } }), 0],
+    [app({ kind: 'StatefulSet' }), 1],
+  ] as const)('keeps a budget that protects data, an only Pod or a quorum (%#)', ([text, offered]) => {
+    expect(remedies.oneAtATime(planned(text)[1], 2)).toHaveLength(offered);
   });
 
   test('adds its sleep to the grace period', () => {

@@ -21,7 +21,8 @@ test('on a phone, an overlay is built, and its fix brings the verdict into view'
   test.slow();
   for (const [name, text] of Object.entries(overlays)) {
     mkdirSync(dirname(info.outputPath('shop', name)), { recursive: true });
-    writeFileSync(info.outputPath('shop', name), text);
+    // A budget only gets a fix if it covers more than one Pod.
+    writeFileSync(info.outputPath('shop', name), text.replace(/(replicas|minAvailable): 1/, '$1: 2'));
   }
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('rehearsal/');

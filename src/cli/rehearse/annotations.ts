@@ -3,13 +3,16 @@ import { isAbsolute, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import manifest from '../../../package.json' with { type: 'json' };
 import type { BadInput } from '../../explain/manifest/bad-input.ts';
-import { acceptHint, type Finding, type Report, ruleOf, worstFirst } from '../../explain/rehearsal/report.ts';
+import { type Finding, type Report, worstFirst } from '../../explain/rehearsal/report.ts';
+import { acceptHint, descriptionOf, ruleOf, rules } from '../../explain/rehearsal/rules.ts';
 import { BadFile, type FileLine } from '../../explain/rehearsal/sources/disk.ts';
 import type { Sources } from '../../explain/rehearsal/sources/sources.ts';
 import { STDIN } from './files.ts';
 
 export interface Annotation {
   readonly rule: string;
+  /** What the rule is about, whatever the workload. */
+  readonly description: string;
   readonly level: 'error' | 'warning' | 'note';
   readonly title: string;
   readonly text: string;
@@ -35,6 +38,7 @@ export function annotationsOf(
       ];
       return {
         rule: ruleOf(finding),
+        description: descriptionOf(finding),
         level,
         title: `${kind} ${name}${isAccepted ? ' (accepted)' : ''}: ${title}`,
         text: paragraphs.filter(Boolean).join('\n\n'),
@@ -46,7 +50,8 @@ export function annotationsOf(
 }
 
 export const annotationOfError = (error: BadInput, sources: Sources | undefined): Annotation => ({
-  rule: 'input',
+  rule: rules.input[0],
+  description: rules.input[1],
   level: 'error',
   title: error.message,
   text: error.quote ?? '',
@@ -67,22 +72,32 @@ function uriOf(file: string): string {
 export function sarifOf(annotations: readonly Annotation[], assumptions: readonly string[]): string {
   // In SARIF's plain text, brackets make a link.
   const messageOf = (text: string): object => ({ text: text.trim().replace(/[[\]]/g, '\\$&') });
-  const rules = [...new Set(annotations.map(({ rule }) => rule))].map((id) => ({ id }));
-  const results = annotations.map(({ rule, level, title, text, at, isAccepted }) => ({
+  // GitHub ignores SARIF's `suppressions`. It only closes an alert whose result is gone.
+  const open = annotations.filter(({ isAccepted }) => !isAccepted);
+  const accepted = annotations.filter(({ isAccepted }) => isAccepted).map(({ title }) => title);
+  const described = [...new Map(open.map(({ rule, description }) => [rule, description]))].map(
+    ([id, text]) => ({
+      id,
+      shortDescription: { text },
+      fullDescription: { text },
+      help: { text: `${text} Each result's message has the details.` },
+    }),
+  );
+  const results = open.map(({ rule, level, title, text, at }) => ({
     ruleId: rule,
     level,
     message: messageOf(`${title}\n\n${text}`),
     locations: at && [
       { physicalLocation: { artifactLocation: { uri: uriOf(at.file) }, region: { startLine: at.line } } },
     ],
-    suppressions: isAccepted ? [{ kind: 'inSource' }] : [],
+    suppressions: [],
   }));
-  const tool = { driver: { name: 'one-pod rehearse', version: manifest.version, rules } };
+  const tool = { driver: { name: 'one-pod rehearse', version: manifest.version, rules: described } };
   return JSON.stringify(
     {
       $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
       version: '2.1.0',
-      runs: [{ tool, results, properties: { assumptions } }],
+      runs: [{ tool, results, properties: { assumptions, accepted } }],
     },
     null,
     2,

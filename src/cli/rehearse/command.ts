@@ -1,8 +1,10 @@
 /** `one-pod rehearse`: rehearses a manifest, and prints the findings. */
 import { parseArgs } from 'node:util';
 import { BadInput } from '../../explain/manifest/bad-input.ts';
+import { DifferentCopies } from '../../explain/rehearsal/copies.ts';
 import { rehearse } from '../../explain/rehearsal/rehearse.ts';
 import {
+  eventNames,
   type Finding,
   NODES_MAX,
   type Report,
@@ -21,12 +23,14 @@ import { surroundings } from '../surroundings.ts';
 import { UsageError } from '../user-error.ts';
 import { annotationOfError, annotationsOf, sarifOf, workflowCommandsOf } from './annotations.ts';
 import { readArguments } from './files.ts';
+import { inertJson, inertText, printable, statusPrinter } from './output.ts';
 
 export const help = `Usage: one-pod rehearse FILE... [OPTIONS]
 
 Applies a manifest to a simulated cluster, and tries a rollout, a drain of the
 nodes and the loss of a node. A FILE can be a folder, or "-" for stdin. A
-folder with a kustomization is built first, as with kubectl -k.
+folder with a kustomization is built first, as with kubectl -k. Your images
+don't run, so take the findings as advice.
 
 Exits with 1 for a finding at the --fail-on level or above, with 2 if the input
 can't be used, and otherwise with 0. To accept a finding, annotate its workload
@@ -39,7 +43,8 @@ Options:
                      "outage", "depends" (on your app), or "quiet" for all
   --format FORMAT    "text" (default), "json", "sarif" or "github"
   --json             The same as --format json
-  --nodes COUNT      The number of workers, up to ${NODES_MAX} (default: ${usualSetup.nodes})
+  --nodes COUNT      The number of workers, up to ${NODES_MAX}. Without it, we guess ${usualSetup.nodes},
+                     and only warn about what more nodes might avoid.
   --start SECONDS    How long your app takes to start (default: ${usualSetup.startSeconds})
   --sigterm WHAT     On SIGTERM, your app "stops" listening (default), "lingers"
                      for 5 seconds, or "ignores" it
@@ -51,7 +56,7 @@ const options = {
   namespace: { type: 'string', short: 'n' },
   'fail-on': { type: 'string', default: 'fatal' },
   quick: { type: 'boolean' },
-  nodes: { type: 'string', default: String(usualSetup.nodes) },
+  nodes: { type: 'string' },
   start: { type: 'string', default: String(usualSetup.startSeconds) },
   sigterm: { type: 'string', default: usualSetup.sigterm },
 } as const;
@@ -71,7 +76,8 @@ export async function run(args: string[]): Promise<number> {
   if (json && format !== 'json') throw new UsageError('Use either --json or --format.');
   const level = oneOf('--fail-on', values['fail-on'], ranks);
   const setup: Setup = {
-    nodes: wholeNumber('--nodes', values.nodes, 1, NODES_MAX),
+    nodes: wholeNumber('--nodes', values.nodes ?? String(usualSetup.nodes), 1, NODES_MAX),
+    guessesNodes: values.nodes === undefined,
     startSeconds: wholeNumber('--start', values.start, 0, START_SECONDS_MAX),
     sigterm: oneOf('--sigterm', values.sigterm, Object.keys(sigterms) as Setup['sigterm'][]),
     namespace,
@@ -79,23 +85,27 @@ export async function run(args: string[]): Promise<number> {
   const fails = (finding: Finding): boolean =>
     !finding.isAccepted && urgencyOf(finding) <= ranks.indexOf(level);
   const annotate = format === 'sarif' ? sarifOf : format === 'github' ? workflowCommandsOf : undefined;
+  const inert = format === 'sarif' ? inertJson : printable;
   let sources: Sources | undefined;
   try {
     sources = await readArguments(positionals);
-    const report = withOverlays(await rehearse(sources.text, setup, { isQuick: values.quick }), sources);
+    const report = withOverlays(
+      await rehearse(sources.text, setup, { isQuick: values.quick, onStatus: statusPrinter() }),
+      sources,
+    );
     const nameLine = lineNamer(sources);
-    if (annotate) console.log(printable(annotate(annotationsOf(report, sources, fails), caveatsOf(report))));
-    else if (format === 'json') console.log(JSON.stringify(jsonOf(report, nameLine), null, 2));
-    else console.log(printable(reportText(report, { site: surroundings.site, nameLine })));
+    if (annotate) console.log(inert(annotate(annotationsOf(report, sources, fails), caveatsOf(report))));
+    else if (format === 'json') console.log(inertJson(JSON.stringify(jsonOf(report, nameLine), null, 2)));
+    else console.log(inertText(reportText(report, { site: surroundings.site, nameLine })));
     return report.workloads.some(({ findings }) => findings.some(fails)) ? 1 : 0;
   } catch (thrown) {
-    const error = asBadInput(thrown);
+    const error = withFirstCopy(asBadInput(thrown), sources);
     const place = sources && error.line ? `${lineNamer(sources)(error.line)}: ` : '';
-    if (annotate) console.log(printable(annotate([annotationOfError(error, sources)], [])));
+    if (annotate) console.log(inert(annotate([annotationOfError(error, sources)], [])));
     // GitHub also reads commands from stderr, and the quote may have the manifest's own lines.
     if (format !== 'github')
       console.error(
-        printable(`one-pod rehearse: ${place}${error.message}${error.quote ? `\n${error.quote}` : ''}`),
+        inertText(`one-pod rehearse: ${place}${error.message}${error.quote ? `\n${error.quote}` : ''}`),
       );
     return 2;
   }
@@ -109,8 +119,11 @@ function asBadInput(error: unknown): BadInput {
   return new BadInput(code === 'ENOENT' ? `There's no file or folder ${path}.` : message);
 }
 
-/** A manifest's own lines could hold commands for the terminal. */
-const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd');
+/** Names the file with the other copy, which only the command knows. */
+const withFirstCopy = (error: BadInput, sources: Sources | undefined): BadInput =>
+  error instanceof DifferentCopies && sources
+    ? new BadInput(error.message, `The other copy is at ${lineNamer(sources)(error.firstLine)}.`, error.line)
+    : error;
 
 const lineNamer =
   ({ locate }: Sources) =>
@@ -156,7 +169,7 @@ function jsonOf(report: Report, nameLine: (number: number) => string): object {
   const { nodes, startSeconds, sigterm } = report.setup;
   return {
     version: 1,
-    outcomes: workloads[0]?.outcomes,
+    outcomes: workloads[0]?.outcomes ?? Object.fromEntries(eventNames.map((event) => [event, null])),
     workloads,
     setup: { nodes, startSeconds, sigterm },
     assumptions: caveatsOf(report),

@@ -20,14 +20,23 @@ function isAboutCustomKind(error: string): boolean {
   return type !== undefined && isCustom(type);
 }
 
-/** Returns the custom resources that kubectl skipped. Throws BadInput if it rejects anything else. */
+const isAboutSize = (error: string): boolean => clueOfRejection(error).kind === 'too large to apply';
+
+export interface Applied {
+  /** The custom resources that our cluster doesn't know. */
+  readonly skipped: readonly KubeObject[];
+  /** The documents that are too large for client-side apply, which copies each object into an annotation. */
+  readonly tooLarge: readonly number[];
+}
+
+/** Throws BadInput if kubectl rejects an object for another reason than those in `Applied`. */
 export async function applyValid(
   cluster: Cluster,
   manifest: AdaptedManifest,
   namespace?: string,
-): Promise<KubeObject[]> {
-  const apply = async (text: string): Promise<string[]> => {
-    const command = `apply -f ${FILE}${namespace ? ` --namespace ${namespace}` : ''}`;
+): Promise<Applied> {
+  const apply = async (text: string, flags = ''): Promise<string[]> => {
+    const command = `apply -f ${FILE}${flags}${namespace ? ` --namespace ${namespace}` : ''}`;
     const { stderr, exitCode } = await cluster.kubectl(command, { files: { [FILE]: text } });
     return exitCode === 0 ? [] : errorsIn(stderr);
   };
@@ -35,14 +44,20 @@ export async function applyValid(
   // kubectl's messages don't always name their object. And without its Namespace, every object fails.
   const suspects = errors.every(isAboutCustomKind) ? [] : [...manifest.objects.entries()];
   suspects.sort(([, a], [, b]) => Number(b.kind === 'Namespace') - Number(a.kind === 'Namespace'));
+  const tooLarge: number[] = [];
   for (const [document, object] of suspects) {
-    const own = await apply(toYaml(object));
+    let own = await apply(toYaml(object));
+    if (own.some(isAboutSize)) {
+      tooLarge.push(document);
+      own = await apply(toYaml(object), ' --server-side');
+    }
     if (!own.every(isAboutCustomKind)) throw rejection(manifest, object, document, own.join('\n'));
   }
   const unknown = errors.flatMap((error) => unknownKindIn(error) ?? []);
-  return manifest.objects.filter((object) =>
+  const skipped = manifest.objects.filter((object) =>
     unknown.some(({ kind, apiVersion }) => kind === object.kind && apiVersion === object.apiVersion),
   );
+  return { skipped, tooLarge };
 }
 
 function rejection(

@@ -1,4 +1,5 @@
 /** Reads pasted text as a manifest, and says what's wrong with text that isn't one. */
+import { jsonIfValid } from '../../engine/api/encoding/json-if-valid.ts';
 import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
 import { BadInput, checkSize, DOCUMENTS_MAX } from './bad-input.ts';
@@ -66,14 +67,25 @@ export function partsOf(pasted: string): Pick<Manifest, 'text' | 'parts'> {
   }
 }
 
+/** JSON escapes an emoji as two halves, which YAML refuses. The emoji itself means the same in both. */
+function withWholeEmoji(part: string): string {
+  if (!/^\s*\{\s*"/.test(part) || jsonIfValid(part) === undefined) return part;
+  return part.replace(/\\\\|(\\ud[89ab]\w\w\\ud[c-f]\w\w)/gi, (whole, pair) =>
+    pair ? JSON.parse(`"${pair}"`) : whole,
+  );
+}
+
 function split(text: string): Pick<Manifest, 'text' | 'parts'> {
   let nextLine = 1;
-  const parts = text.split(/^---(?=\s|$)/m).map((part) => {
-    const firstLine = nextLine;
-    nextLine += part.split('\n').length - 1;
-    return { text: part, ...parsed(part, firstLine, text), firstLine };
-  });
-  return { text, parts };
+  const parts = text
+    .split(/^---(?=\s|$)/m)
+    .map(withWholeEmoji)
+    .map((part) => {
+      const firstLine = nextLine;
+      nextLine += part.split('\n').length - 1;
+      return { text: part, ...parsed(part, firstLine, text), firstLine };
+    });
+  return { text: parts.map((part) => part.text).join('---'), parts };
 }
 
 function itemsOf(value: unknown, path: Path): { object: KubeObject; path: Path }[] {

@@ -5,6 +5,7 @@ import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
 import { parseReference } from '../../engine/api/image-reference.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, series } from '../words.ts';
+import { customPodOwner, customResourcesIn } from './custom-resources.ts';
 import { lateLabels } from './late-labels.ts';
 import type { Place } from './lines.ts';
 import { commonNamespace, type Mismatch, mismatch, namespaceAdvice } from './mismatch.ts';
@@ -15,7 +16,7 @@ import { templatePath } from './workloads.ts';
 type Labels = Readonly<Record<string, string>>;
 
 /** Controllers add these to a template's labels. */
-const ADDED_LABELS =
+export const ADDED_LABELS =
   /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name|(?:rollouts-)?pod-template-hash|controller-revision-hash)$/;
 
 const unmet = (selector: Labels, { labels }: Template): [string, string][] =>
@@ -27,18 +28,21 @@ export const selectedBy = (owner: KubeObject, selector: Labels, templates: reado
 export const labelText = (labels: readonly (readonly [string, unknown])[]): string =>
   code(labels.map((label) => label.join('=')).join());
 
+const isClose = (wrong: readonly [string, string][], { labels }: Template): boolean =>
+  wrong.every(([key, value]) =>
+    Object.entries(labels).some((label) => isNear(label.join('='), `${key}=${value}`)),
+  );
+
 /** The workload that a selector is probably meant for: one with nearly those labels, with its owner's name, or the only one. */
 export function meantWorkload(
   owner: KubeObject,
   selector: Labels,
   templates: readonly Template[],
+  objects: readonly KubeObject[],
 ): Template | undefined {
-  const isClose = (template: Template): boolean =>
-    unmet(selector, template).every(([key, value]) =>
-      Object.entries(template.labels).some((label) => isNear(label.join('='), `${key}=${value}`)),
-    );
+  if (customPodOwner(owner, selector, objects)) return undefined;
   return (
-    templates.find(isClose) ??
+    templates.find((each) => isClose(unmet(selector, each), each)) ??
     templates.find(({ workload }) => workload.metadata.name === owner.metadata.name) ??
     (templates.length === 1 ? templates[0] : undefined)
   );
@@ -52,6 +56,8 @@ function isOnlyFor(
   objects: readonly KubeObject[],
 ): boolean {
   if (service.metadata.name === meant.workload.metadata.name || wrong.length === 0) return true;
+  // An operator may create the Pods, with labels of its own.
+  if (!isClose(wrong, meant) && customResourcesIn(objects, namespaceOf(service)).length > 0) return false;
   const hasOwnService = wellFormed<Service>(objects, 'Service').some(
     ([other]) =>
       other.spec?.selector &&
@@ -73,7 +79,7 @@ function selectsNothing(
   templates: readonly Template[],
   objects: readonly KubeObject[],
 ): Mismatch {
-  const meant = meantWorkload(owner, selector, templates);
+  const meant = meantWorkload(owner, selector, templates, objects);
   const text = `The ${owner.kind} ${code(owner.metadata.name)} selects ${labelText(Object.entries(selector))}, which matches no Pod in ${meant && meant.namespace !== namespaceOf(owner) ? 'its namespace' : 'this manifest'}.`;
   const late = templates
     .map((each) => lateLabels(owner, selector, each, objects))

@@ -1,17 +1,17 @@
 /** Runs the four events once, each on a new cluster. */
 
-import { BadInput } from '../manifest/bad-input.ts';
 import { busiestNode } from './commands.ts';
 import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './events.ts';
 import type { Fault } from './fault.ts';
-import { faultOf, sideFaultOf, warningsOf } from './faults.ts';
+import { faultOf, warningsOf } from './faults.ts';
 import { hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
-import { type Plan, planOf, type Subject } from './plan.ts';
+import { type Plan, refitted, type Subject } from './plan.ts';
 import { badness, type Ending, type EventName, type EventResult, eventNames, isFatal } from './report.ts';
 import { sentenceOf } from './sentences.ts';
 import { shotsOf } from './shots.ts';
+import { sideFaultOf } from './side-faults.ts';
 import { Stage } from './stage.ts';
-import { asWarning, unknownBehind } from './unknowns.ts';
+import { asWarning, unknownBehind, withNodeCount } from './unknowns.ts';
 import { claimsOf, waitsForDisk } from './unlucky-node.ts';
 import { unnoticedFaultOf } from './unnoticed-faults.ts';
 
@@ -25,44 +25,43 @@ export interface Entry {
 
 export interface Day {
   readonly entries: Entry[];
-  skipped: Stage['skipped'];
 }
 
-/** @param onEvent is called after each event, with the day so far */
-export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}): Promise<Day> {
-  const day: Day = { entries: [], skipped: [] };
+export interface DayListener {
+  /** Is called after each event, with the day so far. */
+  onEvent?(day: Day): void;
+  /** Is called many times while an event plays. */
+  onNews?(event: EventName): void;
+}
+
+export async function playDay(plan: Plan, { onEvent, onNews }: DayListener = {}): Promise<Day> {
+  const day: Day = { entries: [] };
+  let playing: EventName = 'start';
+  const stageFor = (own: Plan): Stage => new Stage(own, () => onNews?.(playing));
   const skip = ({ key }: Subject, event: EventName, sentence: string): void =>
     void day.entries.push({ key, result: { event, ending: null, sentence, shots: [] }, faults: [] });
-  const unlucky = await unluckyEntries(plan);
+  const unlucky = await unluckyEntries(plan, stageFor);
   const unluckyEntry = ({ key }: Subject, event: EventName): Entry | undefined =>
     unlucky.find((entry) => entry.key === key && entry.result.event === event);
   const play = async (event: EventName, act: typeof start, stage: Stage, subjects: readonly Subject[]) => {
+    playing = event;
     if (subjects.length > 0)
       await act(stage, subjects, async (subject, ending) => {
-        day.entries.push(
-          (!isFatal(ending) && unluckyEntry(subject, event)) ||
-            (await entryOf(stage, subject, event, ending)),
-        );
+        const entry = await entryOf(stage, subject, event, ending);
+        const isCertain = entry.faults.some(({ rank }) => rank === 'fatal');
+        day.entries.push((!isCertain && unluckyEntry(subject, event)) || entry);
       });
-    onEvent(day);
+    onEvent?.(day);
   };
   const started = async (): Promise<Stage> => {
-    const stage = new Stage(plan);
+    const stage = stageFor(plan);
     await start(stage, plan.subjects, () => {});
     stage.begin();
     return stage;
   };
 
-  const first = new Stage(plan);
-  if (plan.subjects.length === 0) {
-    // If the only workload is invalid, kubectl's message says more.
-    await first.apply();
-    throw new BadInput(
-      "There's nothing to rehearse. Add a Deployment, StatefulSet, DaemonSet or Pod that keeps running.",
-    );
-  }
+  const first = stageFor(plan);
   await play('start', start, first, plan.subjects);
-  day.skipped = first.skipped;
   const running = plan.subjects.filter((each) => first.isWhole(each) && !unluckyEntry(each, 'start'));
   const victims = new Map(running.map((each) => [each, busiestNode(first.fleetOf(each))]));
   for (const subject of plan.subjects) {
@@ -90,10 +89,11 @@ export async function playDay(plan: Plan, onEvent: (day: Day) => void = () => {}
 }
 
 /** The starts and rollouts that get stuck if the scheduler picks another node than the one that has the disk. */
-async function unluckyEntries({ manifest, setup, subjects }: Plan): Promise<Entry[]> {
+async function unluckyEntries(plan: Plan, stageFor: (plan: Plan) => Stage): Promise<Entry[]> {
+  const { setup, subjects } = plan;
   const hasClaim = (subject: Subject): boolean => claimsOf(subject).length > 0;
   if (setup.nodes === 1 || !subjects.some(hasClaim)) return [];
-  const stage = new Stage(planOf(manifest.text, setup, { isUnlucky: true }));
+  const stage = stageFor(refitted({ ...plan, isUnlucky: true }));
   const entries: Entry[] = [];
   const play = (event: EventName, act: typeof start, tried: readonly Subject[]): Promise<void> =>
     act(stage, tried, async (subject, ending) => {
@@ -111,16 +111,21 @@ async function unluckyEntries({ manifest, setup, subjects }: Plan): Promise<Entr
   return entries;
 }
 
-async function entryOf(stage: Stage, subject: Subject, event: EventName, ending: Ending): Promise<Entry> {
+export async function entryOf(
+  stage: Stage,
+  subject: Subject,
+  event: EventName,
+  ending: Ending,
+): Promise<Entry> {
   const cause = ending === 'ok' ? undefined : await stage.causeOf(subject);
   const played: Played = { stage, subject, event, ending, cause, takes: stage.takesOf(subject) };
   const found = faultOf(played);
-  const unknown = found?.rank === 'fatal' ? unknownBehind(played, found) : undefined;
+  const unknown = found && unknownBehind(played, found);
   const warning = found && unknown ? [asWarning(found, unknown)] : [];
   const doubt = unknown ?? doubtAbout(played);
   const sentence = doubt ? `We can't tell. ${doubt}` : sentenceOf(played);
   const faults = [
-    ...(doubt ? warning : [found, sideFaultOf(played)]),
+    ...(doubt ? warning : [found && withNodeCount(played, found), sideFaultOf(played)]),
     unnoticedFaultOf(played),
     ...warningsOf(played),
   ].flatMap((fault) => fault ?? []);

@@ -1,3 +1,4 @@
+import type { PodDisruptionBudget } from '#engine';
 import type { Place } from '../manifest/lines.ts';
 import type { Remedy } from './remedies.ts';
 import type { Finding } from './report.ts';
@@ -7,6 +8,8 @@ export interface Fault extends Pick<Finding, 'id' | 'rank' | 'title' | 'text' | 
   /** The field that's most to blame comes last. */
   readonly places: readonly Place[];
   readonly remedies: readonly Remedy[];
+  /** Set if more Pods might avoid the fault. If there's a `budget`, any Pods that it selects would do. */
+  readonly needsMorePods?: { readonly budget?: PodDisruptionBudget } | undefined;
   /** The name of a budget that would have prevented the outage, if it selected any Pod. */
   readonly idleBudget?: string | undefined;
 }

@@ -6,12 +6,10 @@ import type { Place } from '../manifest/lines.ts';
 import { namespaceOf, wellFormed } from '../manifest/templates.ts';
 import { workloadKey } from '../questions/fleet.ts';
 import { type Cause, cause, withBestFix } from '../why/causes/cause.ts';
-import { missingRequestIn } from '../why/messages/clues.ts';
 import { code, count } from '../words.ts';
 import { deadEndOf, type Played } from './events.ts';
 import type { Fault } from './fault.ts';
 import { hasDeadRoute, hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
-import type { Autoscaler } from './plan.ts';
 import { impatientProbe, readyTooEarly } from './probe-faults.ts';
 import * as remedies from './remedies.ts';
 import { field, strategyOf } from './remedies.ts';
@@ -33,9 +31,12 @@ export function faultOf(played: Played): Fault | undefined {
     isEarly &&
     (ending === 'loses-requests' || (ending === 'outage' && microsWhile(takes, hasOutage) === 0))
   )
-    return readyTooEarly(played);
+    return unreadyAddresses(played, readyTooEarly(played));
   if (ending === 'loses-requests')
-    return stage.wanted(subject) === 1 ? quiet('race', 'A rollout can lose a few requests.') : losing(played);
+    return unreadyAddresses(
+      played,
+      stage.wanted(subject) === 1 ? quiet('race', 'A rollout can lose a few requests.') : losing(played),
+    );
   const isDown = ending === 'never-recovers' || (ending === 'outage' && event !== 'rollout');
   if (isDown && stage.plan.setup.nodes === 1)
     return quiet('one node', 'With one node, its Pods have nowhere else to go.');
@@ -89,7 +90,7 @@ function unreachable({ stage, subject }: Played): Fault | undefined {
 
 /** The mismatches that no ending is blamed on. The first workload also gets those that belong to none. */
 export function warningsOf({ stage, subject, event, ending, cause }: Played): Fault[] {
-  const { mismatches, subjects } = stage.plan;
+  const { mismatches, allSubjects: subjects } = stage.plan;
   const blamed = ending === 'unreachable' ? deadEndOf(stage, subject) : cause;
   return mismatches.flatMap((each, index) => {
     const owner = subjects.find(({ document }) => document === each.workload) ?? subjects[0];
@@ -119,7 +120,7 @@ function stuck(played: Played): Fault {
     remedies: !canReorder
       ? []
       : isSingle && subject.kind === 'Deployment'
-        ? [remedies.recreate(subject)]
+        ? [remedies.onlyPodFirst(subject)]
         : [remedies.oldPodFirst(subject)],
   };
 }
@@ -153,7 +154,7 @@ function blocked(played: Played): Fault {
   const budgets = budgetsOf(played).filter(({ selects }) => selects);
   const [first] = budgets;
   if (!first) return { ...stuck(played), title: "A Pod doesn't leave its node.", step: 28 };
-  if (budgets.length > 1)
+  if (budgets.some(({ budget }) => budget !== first.budget))
     return {
       ...common,
       id: 'budgets',
@@ -163,6 +164,7 @@ function blocked(played: Played): Fault {
       remedies: [],
     };
   const { currentHealthy = 0, desiredHealthy = 0 } = first.budget.status ?? {};
+  const { minAvailable } = first.budget.spec ?? {};
   const obstacle = played.cause && faultFrom(played.cause, 'fatal');
   const isSingle = stage.wanted(subject) === 1;
   const second = isSingle ? remedies.secondReplica(subject) : [];
@@ -173,9 +175,10 @@ function blocked(played: Played): Fault {
     title: `The budget needs ${count(desiredHealthy, 'ready Pod')}, and you have ${currentHealthy}.`,
     text: obstacle
       ? `The drain waits for a replacement that can't start. ${obstacle.title} ${obstacle.text}`
-      : "So it refuses every eviction, and the node can't be emptied for an upgrade.",
+      : `So it refuses every eviction, and the node can't be emptied for an upgrade.${isSingle ? ' With one replica, a drain can only finish if the budget allows an outage.' : ''}`,
     places: [replicasOf(played), ...first.limits, ...(obstacle?.places ?? [])],
     remedies: [...second, ...looser],
+    needsMorePods: minAvailable && minAvailable !== '100%' ? { budget: first.budget } : undefined,
   };
 }
 
@@ -183,14 +186,11 @@ function allAtOnce(played: Played): Fault {
   const { subject } = played;
   const isRecreate =
     (subject.workload.spec as { strategy?: { type?: string } }).strategy?.type === 'Recreate';
-  // For a database, a Pod with a GPU, or a worker that must not run twice, stopping first is the point.
-  if (
-    (sharesFolder(subject) ||
-      remedies.isDatabase(subject) ||
-      remedies.deviceOf(subject) ||
-      !remedies.takesRequests(subject)) &&
-    played.stage.wanted(subject) === 1
-  )
+  const isSingle = played.stage.wanted(subject) === 1;
+  const hasPort =
+    subject.services.length > 0 || subject.containers.some(({ container }) => container.ports?.length);
+  // A Pod with a disk or a device has to stop first, and one without a port has no clients.
+  if (isSingle && (sharesFolder(subject) || remedies.deviceOf(subject) || !hasPort))
     return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
   return {
     id: 'strategy',
@@ -198,10 +198,11 @@ function allAtOnce(played: Played): Fault {
     title: isRecreate
       ? '`Recreate` stops every old Pod first.'
       : 'The strategy lets every Pod be unavailable at once.',
-    text: 'No old Pod is left by the time a new one is ready.',
+    text: `No old Pod is left by the time a new one is ready.${remedies.stopsFirst(subject) ? ` That's the right choice if two ${isSingle ? 'copies' : 'versions'} of your app must not run at once.` : ''}`,
     step: 27,
     places: [replicasOf(played), field(subject.document, strategyOf(subject))],
-    remedies: remedies.newPodFirst(subject, isRecreate),
+    remedies: remedies.newPodFirst(subject),
+    needsMorePods: isRecreate ? undefined : {},
   };
 }
 
@@ -269,6 +270,7 @@ function lost(played: Played): Fault {
     const hasDisk = hasLastingVolume(subject);
     return {
       id: 'stateful',
+      needsMorePods: {},
       rank: isDown ? 'outage' : 'quiet',
       title: "A StatefulSet's Pod on a dead node isn't replaced until you step in.",
       text: `If the node is off for good, delete its Node, give it the taint \`node.kubernetes.io/out-of-service\`, or delete the Pod with \`--force\`.${hasDisk ? ' With a zonal disk, the new Pod also needs another node in that zone.' : ''}`,
@@ -308,60 +310,19 @@ function losing({ subject, takes }: Played): Fault {
   };
 }
 
-/** Faults that don't change an event's ending. */
-export function sideFaultOf(played: Played): Fault | undefined {
-  if (played.event === 'start') return blindAutoscaler(played);
-  return played.event === 'rollout' ? slowHook(played) : undefined;
-}
-
-function blindAutoscaler({ stage, subject: { autoscaler, containers } }: Played): Fault | undefined {
-  if (!autoscaler) return undefined;
-  const stored = stage.watch
-    .list<Autoscaler>('HorizontalPodAutoscaler')
-    .find((each) => workloadKey(each) === workloadKey(autoscaler[0]));
-  const resource = missingRequestIn(JSON.stringify(stored?.status));
-  if (!resource) return undefined;
-  return {
-    id: 'autoscaler',
-    rank: 'depends',
-    title: "The autoscaler can't measure the Pods.",
-    text: `Its target is a share of the ${code(resource)} request, and a container has none. It won't add Pods for that.`,
-    step: 26,
-    places: [
-      ...containers.map(({ place }) => ({ ...place, path: [...place.path, 'resources'] })),
-      field(autoscaler[1], 'spec.metrics'),
-    ],
-    remedies: [],
-  };
-}
-
-/** The kubelet sends SIGTERM when the hook is done, or else when the grace period is over. */
-function slowHook({ stage, subject, takes }: Played): Fault | undefined {
-  const grace = subject.spec.terminationGracePeriodSeconds ?? 30;
-  const hooked = subject.containers.filter(({ container }) => container.lifecycle?.preStop);
-  const take = takes.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));
-  const pod = take?.fleet.pods.find(({ state }) => state === 'stopping');
-  const began = stage.cluster.now - (takes.at(-1)?.micros ?? 0);
-  const late = hooked.find(({ container }) => {
-    const signal = stage.cluster.trace
-      .ofKind('container.signaled')
-      .find(({ data }) => data.pod === pod?.key && data.container === container.name);
-    return signal && take && signal.at - began - take.micros >= grace * 1e6;
-  });
-  if (!late) return undefined;
-  const sleep = Number(
-    /sleep\D{1,12}(\d+)/.exec(JSON.stringify(late.container.lifecycle?.preStop))?.[1] ?? grace,
+/** If a Service ignores readiness, neither a probe nor a hook can help, so that Service gets the blame for `fault`. */
+function unreadyAddresses({ subject }: Played, fault: Fault): Fault {
+  const found = subject.services.find(
+    ([{ spec }]) => spec?.publishNotReadyAddresses && spec.clusterIP !== 'None',
   );
+  if (!found) return fault;
   return {
-    id: 'slow hook',
-    rank: 'depends',
-    title: 'The preStop hook uses up the grace period.',
-    text: `After ${grace} s, the kubelet gives up on the hook. Your app then has 2 s between SIGTERM and SIGKILL.`,
-    step: 25,
-    places: [
-      subject.at('terminationGracePeriodSeconds'),
-      { ...late.place, path: [...late.place.path, 'lifecycle', 'preStop'] },
-    ],
-    remedies: [remedies.longerGrace(subject, sleep + 30)],
+    id: 'unready addresses',
+    rank: fault.rank,
+    title: '`publishNotReadyAddresses` keeps starting and stopping Pods in the Service.',
+    text: `So ${code(found[0].metadata.name)} sends requests to Pods that aren't listening. That's fine if the Pods only use this Service to find each other.`,
+    step: 24,
+    places: [field(found[1], 'spec.publishNotReadyAddresses')],
+    remedies: [],
   };
 }

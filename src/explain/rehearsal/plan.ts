@@ -14,10 +14,11 @@ import { readManifest } from '../manifest/read.ts';
 import { type Budget, labelText, meantWorkload, selectedBy } from '../manifest/service-mismatches.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from '../manifest/templates.ts';
 import { portsByContainer, undeclaredPorts } from '../manifest/undeclared-ports.ts';
-import { isHelmHook } from '../manifest/workloads.ts';
+import { isHelmHook, wantedBy } from '../manifest/workloads.ts';
 import { workloadKey } from '../questions/fleet.ts';
-import { code } from '../words.ts';
-import { type EventName, type Setup, sigterms } from './report.ts';
+import { code, count } from '../words.ts';
+import { checkCopies } from './copies.ts';
+import type { EventName, Setup } from './report.ts';
 import { uncheckedWorkloads } from './unchecked.ts';
 import { claimsOf } from './unlucky-node.ts';
 import { type NodeData, nodeDataOf } from './volumes.ts';
@@ -26,6 +27,7 @@ export interface Autoscaler extends KubeObject {
   readonly spec?: {
     readonly scaleTargetRef?: { kind?: string; name?: string };
     readonly minReplicas?: number;
+    readonly maxReplicas?: number;
   };
   readonly status?: { readonly conditions?: readonly { status: string; message?: string }[] };
 }
@@ -48,7 +50,10 @@ export interface Subject extends Template {
 export interface Plan {
   readonly manifest: AdaptedManifest;
   readonly setup: Setup;
+  /** The workloads to play, and the objects that the cluster gets. groups.ts narrows both down. */
   readonly subjects: readonly Subject[];
+  readonly applied: AdaptedManifest;
+  readonly allSubjects: readonly Subject[];
   readonly fit: Fit;
   readonly mismatches: readonly Mismatch[];
   /** All nodes are in one zone, and the scheduler separates Pods that share a disk. */
@@ -65,34 +70,23 @@ const keepsRunning = ({ workload, spec, containers, replicas }: Template): boole
   ((spec.restartPolicy ?? 'Always') === 'Always' ||
     containers.some(({ container }) => container.ports?.length));
 
-/** Throws BadInput if the text can't be read, or asks for too many Pods. */
-export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): Plan {
-  const manifest = inNamespace(adapted(readManifest(text), { namespace: setup.namespace }), setup.namespace);
+/** Throws BadInput if the text can't be read, has two different copies of an object, or asks for too many Pods. */
+export function planOf(text: string, setup: Setup): Plan {
+  const written = readManifest(text);
+  checkCopies(written, setup.namespace || 'default');
+  const manifest = inNamespace(adapted(written, { namespace: setup.namespace }), setup.namespace);
   const { objects } = manifest;
   const templates = templatesOf(objects);
-  // If an object is there twice, kubectl applies the second one over the first.
-  const running = new Map(templates.filter(keepsRunning).map((each) => [workloadKey(each.workload), each]));
-  const subjects = [...running.values()].map((each) => subjectOf(each, objects, templates));
-  const counts = subjects.map(({ kind, replicas, autoscaler }) =>
-    kind === 'DaemonSet' ? setup.nodes : Math.max(replicas, autoscaler?.[0].spec?.minReplicas ?? 0),
-  );
-  if (counts.reduce((sum, each) => sum + each, 0) > REPLICAS_MAX)
+  const copyKey = ({ workload, document }: Template): unknown =>
+    isHelmHook(workload) ? document : workloadKey(workload);
+  const distinct = [...new Map(templates.map((each) => [copyKey(each), each])).values()];
+  const pods = distinct.reduce((sum, each) => sum + podsOf(each, objects, setup), 0);
+  if (pods > REPLICAS_MAX)
     throw new BadInput(
-      `That asks for more than ${REPLICAS_MAX} Pods, which is the limit. Try fewer replicas.`,
+      `That asks for ${count(pods, 'Pod')} at once, and the limit is ${REPLICAS_MAX}. Lower \`replicas\` or \`parallelism\`, or rehearse fewer workloads.`,
     );
-
-  const fit = fitCluster(objects, {
-    workers: setup.nodes,
-    zones: isUnlucky ? 1 : 3,
-    provisioner: ZONAL_DISKS,
-  });
-  // As on a managed cluster, there are only workers. A control-plane node would count as a domain for spreading.
-  const needsControlPlane = templates.some(({ spec: { nodeSelector, affinity } }) =>
-    /node-role\.kubernetes\.io\/(?:control-plane|master)"(?!,"operator":"DoesNot)/.test(
-      JSON.stringify([nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution]),
-    ),
-  );
-  const nodes = nodeOptions(fit.options.nodes).filter((node) => needsControlPlane || isWorker(node));
+  const subjects = distinct.filter(keepsRunning).map((each) => subjectOf(each, objects, templates));
+  const fit = fitFor(objects, setup);
   const standIns = {
     ...fit.options.standIns,
     healthy: true,
@@ -100,7 +94,6 @@ export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): 
     replaced: templates.flatMap(({ containers }) =>
       containers.map(({ container }) => `${container.name}=${container.image}`),
     ),
-    server: { startSeconds: setup.startSeconds, stopSeconds: sigterms[setup.sigterm].seconds },
   };
   const assumptions = [
     "A stand-in replaces each container's program. It listens on its own and its Services' ports, and passes its probes. Commands don't run, except for a hook's `sleep`.",
@@ -115,8 +108,8 @@ export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): 
           "A zone can have several nodes. So we also tried the start and the rollout in one zone, with the scheduler's unluckiest pick for each disk.",
         ]
       : []),
-    ...uncheckedWorkloads(templates, [...running.values()]),
-    ...(needsControlPlane ? ["Besides the workers, there's one control-plane node."] : []),
+    ...uncheckedWorkloads(distinct.filter((each) => !keepsRunning(each))),
+    ...(needsControlPlane(templates) ? ["Besides the workers, there's one control-plane node."] : []),
   ];
   return {
     manifest,
@@ -124,10 +117,51 @@ export function planOf(text: string, setup: Setup, { isUnlucky = false } = {}): 
     subjects,
     mismatches: mismatchesOf(objects, manifest.guesses),
     assumptions,
-    isUnlucky,
-    fit: { ...fit, options: { nodes, standIns } },
+    allSubjects: subjects,
+    applied: manifest,
+    isUnlucky: false,
+    fit: { ...fit, options: { ...fit.options, standIns } },
   };
 }
+
+/** How many Pods a workload asks for at a time. */
+function podsOf(template: Template, objects: readonly KubeObject[], setup: Setup): number {
+  const { kind, spec } = template.workload;
+  if (kind === 'DaemonSet') return setup.nodes;
+  const wanted = spec?.jobTemplate ? wantedBy({ ...spec.jobTemplate, kind: 'Job' }) : template.replicas;
+  return Math.max(0, wanted ?? 1, autoscalerOf(template, objects)?.[0].spec?.minReplicas ?? 0) || 0;
+}
+
+const needsControlPlane = (templates: readonly Template[]): boolean =>
+  templates.some(({ spec: { nodeSelector, affinity } }) =>
+    /node-role\.kubernetes\.io\/(?:control-plane|master)"(?!,"operator":"DoesNot)/.test(
+      JSON.stringify([nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution]),
+    ),
+  );
+
+function fitFor(objects: readonly KubeObject[], setup: Setup, zones = 3): Fit {
+  const fit = fitCluster(objects, { workers: setup.nodes, zones, provisioner: ZONAL_DISKS });
+  // As on a managed cluster, there are only workers. A control-plane node would count as a domain for spreading.
+  const keepsAll = needsControlPlane(templatesOf(objects));
+  const nodes = nodeOptions(fit.options.nodes).filter((node) => keepsAll || isWorker(node));
+  return { ...fit, options: { ...fit.options, nodes } };
+}
+
+/** Fits the nodes again, after a change to `applied` or `isUnlucky`. */
+export function refitted(plan: Plan): Plan {
+  const { applied, setup, isUnlucky, fit } = plan;
+  const { nodes = setup.nodes } = fitFor(applied.objects, setup, isUnlucky ? 1 : 3).options;
+  return { ...plan, fit: { ...fit, options: { ...fit.options, nodes } } };
+}
+
+const autoscalerOf = (
+  { workload, namespace }: Template,
+  objects: readonly KubeObject[],
+): Subject['autoscaler'] =>
+  wellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').find(([each]) => {
+    const { kind, name } = each.spec?.scaleTargetRef ?? {};
+    return namespaceOf(each) === namespace && kind === workload.kind && name === workload.metadata.name;
+  });
 
 /** Gives the objects the namespace that `kubectl apply --namespace` will. The text stays as it is. */
 function inNamespace(manifest: AdaptedManifest, namespace: string | undefined): AdaptedManifest {
@@ -167,7 +201,7 @@ function subjectOf(
   objects: readonly KubeObject[],
   templates: readonly Template[],
 ): Subject {
-  const { workload, namespace } = template;
+  const { workload } = template;
   const { kind, metadata } = workload;
   const unknownIn = (owner: KubeObject, selector: Record<string, string> = {}): string | undefined => {
     const late = lateLabels(owner, selector, template, objects);
@@ -189,11 +223,7 @@ function subjectOf(
     const selected = selectedBy(service, selector, templates);
     return selected.length > 0
       ? selected.includes(template)
-      : meantWorkload(service, selector, templates) === template;
-  });
-  const autoscaler = wellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').find(([each]) => {
-    const target = each.spec?.scaleTargetRef;
-    return namespaceOf(each) === namespace && target?.kind === kind && target.name === metadata.name;
+      : meantWorkload(service, selector, templates, objects) === template;
   });
   return {
     ...template,
@@ -203,7 +233,7 @@ function subjectOf(
     services,
     peers: peersOf(template, services, templates),
     nodeData: kind === 'DaemonSet' ? undefined : nodeDataOf(template, objects),
-    autoscaler,
+    autoscaler: autoscalerOf(template, objects),
     unknowns,
   };
 }

@@ -1,47 +1,52 @@
 /**
  * Rehearses a manifest. In order:
  *
- * 1. plan.ts fits a cluster to the manifest, and day.ts plays the four events of events.ts.
- * 2. faults.ts finds the cause of each ending, in the state that the cluster was left in.
+ * 1. plan.ts fits a cluster to the manifest, whole-manifest.ts applies it once, and groups.ts splits it up.
+ * 2. For each group, day.ts plays the four events of events.ts. faults.ts finds the cause of each ending.
  * 3. The day runs again with another app, to see how far each ending holds.
  * 4. It runs once more for each of a fault's remedies. The first one that passes is the fix.
  */
 import { stringify } from 'yaml';
 import { host } from '#engine';
 import { BadInput } from '../manifest/bad-input.ts';
-import { skippedWords } from '../manifest/kinds.ts';
 import { count } from '../words.ts';
-import { type Day, type Entry, playDay } from './day.ts';
+import { type Day, type DayListener, type Entry, playDay } from './day.ts';
 import { edited } from './edit.ts';
+import { groupsOf } from './groups.ts';
 import { type Plan, planOf, type Subject } from './plan.ts';
 import { blamedLine, quotedLines } from './quoted-lines.ts';
 import type { Remedy } from './remedies.ts';
 import {
-  ACCEPT_ANNOTATION,
   appWords,
   badness,
   type EventResult,
   eventNames,
+  eventTitles,
   type Finding,
   type Fix,
   isFatal,
   type Report,
-  ruleOf,
   type Setup,
   urgencyOf,
+  type WorkloadReport,
 } from './report.ts';
-import { uncheckedDisk, uncheckedPolicy, uncheckedRequests } from './unchecked.ts';
+import { ACCEPT_ANNOTATION, accepts } from './rules.ts';
+import { uncheckedWords } from './unchecked.ts';
 import { touchesGuess } from './unknowns.ts';
+import { checkWhole } from './whole-manifest.ts';
 
 /** A liveness probe with the default settings allows 20 seconds. */
 const SLOW_START_SECONDS = 15;
-/** Each one takes another run of the whole manifest. */
-const REMEDIES_MAX = 6;
+/** Each remedy takes another day for its group, and another reading of the whole manifest. */
+const GROUP_REMEDIES_MAX = 6;
+const REMEDIES_MAX = 20;
 
 export interface RehearsalOptions {
   /** Leaves out the other app and the fixes. */
   readonly isQuick?: boolean | undefined;
   onProgress?(report: Report): void;
+  /** Is called many times a second, with words such as "Trying a fix: a rollout". */
+  onStatus?(status: string): void;
 }
 
 /** Throws BadInput if the text can't be used. */
@@ -60,68 +65,116 @@ export async function rehearse(text: string, setup: Setup, options: RehearsalOpt
 async function run(
   plan: Plan,
   gaps: ReadonlySet<string>,
-  { isQuick, onProgress }: RehearsalOptions,
+  { isQuick, onProgress, onStatus }: RehearsalOptions,
 ): Promise<Report> {
-  const fixes = new Map<string, Fix>();
-  const otherSetup = contrastTo(plan.setup);
-  let other: Day | undefined;
-  const report = (day: Day, stage: Report['stage']): Report => {
-    const workloads = plan.subjects.map((subject) => {
-      const { key, kind, name, services } = subject;
-      const entries = eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
-      const results = entries.map(({ result }) =>
-        other ? scoped(result, entryIn(other, key, result.event)?.result, otherSetup) : result,
-      );
-      const findings = findingsOf(plan, subject, entries, other).map((finding) => {
-        const fix = fixes.get(`${key} ${finding.id}`);
-        return fix ? { ...finding, fix } : finding;
-      });
-      const service = services.find(([{ spec }]) => spec?.clusterIP !== 'None')?.[0].metadata.name;
-      const unchecked = [
-        uncheckedRequests(
-          subject,
-          services.map(([each]) => each),
-        ),
-        uncheckedPolicy(subject, plan.manifest.objects),
-        uncheckedDisk(subject, plan.manifest.objects),
-      ]
-        .filter(Boolean)
-        .join(' ');
-      return { key, kind, name, service, results, findings, unchecked };
-    });
-    const left = day.skipped.length > 0 ? [skippedWords(day.skipped)] : [];
-    const made = {
-      setup: plan.setup,
-      workloads,
-      assumptions: [...plan.assumptions, ...left, ...[...gaps].slice(0, 3)],
-      stage,
-    };
-    onProgress?.(made);
-    return made;
+  const { groups, assumptions, amend } = await checkWhole(plan, () => onStatus?.('Applying the manifest'));
+  const runs = groups.map((group): GroupRun => ({ plan: group, day: { entries: [] }, fixes: new Map() }));
+  const report = (stage: Report['stage']): Report => ({
+    setup: plan.setup,
+    workloads: plan.subjects.flatMap((subject) =>
+      runs
+        .filter((group) => group.plan.subjects.includes(subject))
+        .map((group) => workloadReport(group, subject, amend)),
+    ),
+    assumptions: [...assumptions, ...[...gaps].slice(0, 3)],
+    stage,
+  });
+  const listener = (task: string, group: GroupRun): DayListener => {
+    const which = runs.length > 1 ? ` for group ${runs.indexOf(group) + 1} of ${runs.length}` : '';
+    return { onNews: (event) => onStatus?.(`${task}${which}: ${eventTitles[event].toLowerCase()}`) };
   };
 
-  const day = await playDay(plan, (sofar) => report(sofar, 'events'));
-  if (isQuick) return report(day, 'done');
-  report(day, 'other app');
-  other = await playDay(planOf(plan.manifest.text, otherSetup));
-  const open = report(day, 'fixes')
-    .workloads.flatMap(({ key, findings }) => findings.map((finding) => ({ key, finding })))
-    .filter(({ finding }) => !finding.isAccepted)
-    .sort((a, b) => urgencyOf(a.finding) - urgencyOf(b.finding));
-  const candidates = open.flatMap(({ key, finding }) => {
-    const fault = day.entries
-      .flatMap((entry) => (entry.key === key ? entry.faults : []))
-      .find(({ id }) => id === finding.id);
-    return (fault?.remedies ?? []).map((remedy) => ({ key, finding, remedy }));
-  });
-  for (const { key, finding, remedy } of candidates.slice(0, REMEDIES_MAX)) {
-    const fix = !fixes.has(`${key} ${finding.id}`) && (await proven(plan, day, key, finding, remedy));
-    if (!fix) continue;
-    fixes.set(`${key} ${finding.id}`, fix);
-    report(day, 'fixes');
+  for (const group of runs)
+    await playDay(group.plan, {
+      ...listener('Playing the events', group),
+      onEvent(day) {
+        group.day = day;
+        onProgress?.(report('events'));
+      },
+    });
+  if (!isQuick) {
+    onProgress?.(report('other app'));
+    for (const group of runs)
+      group.other = await playDay(
+        { ...group.plan, setup: contrastTo(plan.setup) },
+        listener('Trying another app', group),
+      );
+    onProgress?.(report('fixes'));
+    const candidates = runs.flatMap((group) =>
+      candidatesOf(group).sort(mostUrgentFirst).slice(0, GROUP_REMEDIES_MAX),
+    );
+    for (const candidate of candidates.sort(mostUrgentFirst).slice(0, REMEDIES_MAX)) {
+      const { group, key, finding } = candidate;
+      const fix =
+        !group.fixes.has(`${key} ${finding.id}`) &&
+        (await proven(candidate, listener('Trying a fix', group)));
+      if (!fix) continue;
+      group.fixes.set(`${key} ${finding.id}`, fix);
+      onProgress?.(report('fixes'));
+    }
   }
-  return report(day, 'done');
+  const done = report('done');
+  onProgress?.(done);
+  return done;
 }
+
+/** What we know so far about a group of workloads. */
+interface GroupRun {
+  readonly plan: Plan;
+  day: Day;
+  /** The day with the other app. */
+  other?: Day;
+  /** By a workload's key and a finding's id. */
+  readonly fixes: Map<string, Fix>;
+}
+
+function workloadReport(
+  { plan, day, other, fixes }: GroupRun,
+  subject: Subject,
+  amend: (entry: Entry) => Entry,
+): WorkloadReport {
+  const { key, kind, name, services } = subject;
+  const entries = entriesOf(day, key).map(amend);
+  const contrast = other && { entries: other.entries.map(amend) };
+  const results = entries.map(({ result }) =>
+    contrast ? scoped(result, entryIn(contrast, key, result.event)?.result, contrastTo(plan.setup)) : result,
+  );
+  const findings = findingsOf(plan, subject, entries, contrast).map((finding) => {
+    const fix = fixes.get(`${key} ${finding.id}`);
+    return fix ? { ...finding, fix } : finding;
+  });
+  const service = services.find(([{ spec }]) => spec?.clusterIP !== 'None')?.[0].metadata.name;
+  const unchecked = uncheckedWords(
+    subject,
+    services.map(([each]) => each),
+    plan.manifest.objects,
+  );
+  return { key, kind, name, service, results, findings, unchecked };
+}
+
+/** A remedy that might fix a finding of the workload with this key. */
+interface Candidate {
+  readonly group: GroupRun;
+  readonly key: string;
+  readonly finding: Finding;
+  readonly remedy: Remedy;
+}
+
+const mostUrgentFirst = (a: Candidate, b: Candidate): number => urgencyOf(a.finding) - urgencyOf(b.finding);
+
+const candidatesOf = (group: GroupRun): Candidate[] =>
+  group.plan.subjects.flatMap((subject) => {
+    const entries = entriesOf(group.day, subject.key);
+    return findingsOf(group.plan, subject, entries, group.other)
+      .filter(({ isAccepted }) => !isAccepted)
+      .flatMap((finding) => {
+        const fault = entries.flatMap(({ faults }) => faults).find(({ id }) => id === finding.id);
+        return (fault?.remedies ?? []).map((remedy) => ({ group, key: subject.key, finding, remedy }));
+      });
+  });
+
+const entriesOf = (day: Day, key: string): Entry[] =>
+  eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
 
 const entryIn = ({ entries }: Day, key: string, event: string): Entry | undefined =>
   entries.find((entry) => entry.key === key && entry.result.event === event);
@@ -186,23 +239,18 @@ function findingsOf(
     const known = findings.get(each.id) ?? each;
     findings.set(each.id, { ...known, events: [...new Set([...known.events, ...each.events])] });
   }
-  const accepted = String(subject.workload.metadata.annotations?.[ACCEPT_ANNOTATION] ?? '').split(/[\s,]+/);
+  const accepted = String(subject.workload.metadata.annotations?.[ACCEPT_ANNOTATION] ?? '');
   return [...findings.values()]
-    .map(
-      (each): Finding =>
-        accepted.includes(ruleOf(each)) ? { ...each, rank: 'quiet', isAccepted: true } : each,
-    )
+    .map((each): Finding => (accepts(accepted, each) ? { ...each, rank: 'quiet', isAccepted: true } : each))
     .sort(byUrgency);
 }
 
 /** A remedy passes if the fault is gone, its events end well, and nothing else gets worse. */
 async function proven(
-  plan: Plan,
-  before: Day,
-  key: string,
-  finding: Finding,
-  remedy: Remedy,
+  { group, key, finding, remedy }: Candidate,
+  listener: DayListener,
 ): Promise<Fix | undefined> {
+  const { plan, day: before } = group;
   const { title, cost, edits, adds, settlesFor = 'loses-requests' } = remedy;
   if (touchesGuess(remedy, plan.manifest.guesses)) return undefined;
   try {
@@ -210,7 +258,11 @@ async function proven(
     const added = adds ? `---\n${stringify(adds, { version: '1.1' })}` : '';
     if (!change || change.diff.length + added.length === 0) return undefined;
     const manifest = added ? `${change.manifest.trimEnd()}\n${added}` : change.manifest;
-    const after = await playDay(planOf(manifest, plan.setup));
+    const changed = groupsOf(planOf(manifest, plan.setup)).find(({ subjects }) =>
+      subjects.some((each) => each.key === key),
+    );
+    if (!changed) return undefined;
+    const after = await playDay(changed, listener);
     const passes = before.entries.every((was) => {
       const { result, observed, faults = [] } = entryIn(after, was.key, was.result.event) ?? {};
       const ending = result?.ending;

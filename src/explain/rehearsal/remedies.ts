@@ -32,24 +32,9 @@ export const strategyOf = ({ kind }: Subject): string =>
 type Labels = Readonly<Record<string, string>>;
 
 const MONITORING_PORTS = /metric|prom|health|probe|live|read[iy]|debug|pprof|telemetry|monitor|admin|manage/;
-const DATABASES =
-  /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mongo(?:db)?|redis|valkey|memcached|rabbitmq|etcd|zookeeper|kafka|nats|minio|influxdb|(?:elastic|open)search)(?:[:@]|$)/;
 /** Labels that tell an app's Pods apart on purpose, as in `color: green` or `role: primary`. */
 const VARIANT_LABELS = /version|revision|track|colou?r|slot|role|component|tier|env/;
 const SLEEP_SECONDS = 5;
-
-/** A worker has no port, or only one for its metrics and probes. */
-export function takesRequests({ services, containers }: Subject): boolean {
-  const ports =
-    services.length > 0
-      ? services.flatMap(([{ spec }]) => spec?.ports ?? [])
-      : containers.flatMap(({ container }) => container.ports ?? []);
-  return ports.some(({ name = '' }) => !MONITORING_PORTS.test(name));
-}
-
-/** Two copies behind one Service would each get half of the writes. */
-export const isDatabase = ({ containers }: Subject): boolean =>
-  containers.some(({ container, isInit }) => !isInit && DATABASES.test(container.image ?? ''));
 
 /** A device that the Pod asks for, such as `nvidia.com/gpu`. Our nodes have a spare one, but few real clusters do. */
 export const deviceOf = ({ containers }: Template): string | undefined =>
@@ -60,15 +45,22 @@ export const deviceOf = ({ containers }: Template): string | undefined =>
 const fewestReplicas = ({ autoscaler, replicas }: Subject): number =>
   autoscaler?.[0].spec?.minReplicas ?? replicas;
 
-/** Whether nothing in the manifest suggests that an extra Pod would get in the first one's way. */
-const canRunTwice = (subject: Subject): boolean =>
+/** With `Recreate` or no surge, the author may be keeping two Pods or two versions apart on purpose. */
+export function stopsFirst({ workload }: Subject): boolean {
+  const { strategy } = workload.spec as {
+    strategy?: { type?: string; rollingUpdate?: { maxSurge?: unknown } };
+  };
+  return strategy?.type === 'Recreate' || /^0%?$/.test(String(strategy?.rollingUpdate?.maxSurge));
+}
+
+/** Whether the Deployment already starts a new Pod next to an old one, and the two compete for nothing. */
+const hasRoomForAnother = (subject: Subject): boolean =>
   subject.kind === 'Deployment' &&
+  !stopsFirst(subject) &&
   !sharesFolder(subject) &&
-  !isDatabase(subject) &&
   !deviceOf(subject) &&
   !subject.spec.hostNetwork &&
-  !subject.containers.some(({ container }) => container.ports?.some(({ hostPort }) => hostPort)) &&
-  (fewestReplicas(subject) > 1 || (subject.services.length > 0 && takesRequests(subject)));
+  !subject.containers.some(({ container }) => container.ports?.some(({ hostPort }) => hostPort));
 
 /** `spec.selector` can't change, while a template's label such as `version: v1.4.2` does with each release. */
 function selectorOf({ kind, workload, labels }: Subject): { readonly matchLabels?: Labels } {
@@ -97,60 +89,41 @@ export const oldPodFirst = (subject: Subject): Remedy => ({
   ],
 });
 
-/** For one replica. If an autoscaler adds more, `Recreate` would stop them all. */
-export const recreate = (subject: Subject): Remedy => ({
-  title: 'Stop the old Pod before the new one starts',
-  cost: 'With one Pod, each rollout has an outage.',
-  edits: subject.autoscaler
-    ? oldPodFirst(subject).edits
-    : [
-        set(subject.document, 'spec.strategy.type', 'Recreate'),
-        set(subject.document, 'spec.strategy.rollingUpdate'),
-      ],
+/** Server-side apply refuses a change to `Recreate`, because the live Deployment keeps its default `rollingUpdate`. */
+export const onlyPodFirst = (subject: Subject): Remedy => ({
+  ...oldPodFirst(subject),
+  title: 'Stop the old Pod first',
+  cost: 'With one Pod, each rollout has an outage. On the same node, the new Pod can start while the old one is still shutting down.',
   settlesFor: 'outage',
 });
 
-export function newPodFirst(subject: Subject, isRecreate: boolean): Remedy[] {
-  if (!canRunTwice(subject)) return [];
-  const { document } = subject;
-  const edits = isRecreate
-    ? [set(document, 'spec.strategy.type', 'RollingUpdate')]
-    : [
-        set(document, 'spec.strategy.rollingUpdate.maxSurge', 1),
-        set(document, 'spec.strategy.rollingUpdate.maxUnavailable', 0),
-      ];
+export function newPodFirst(subject: Subject): Remedy[] {
+  if (!hasRoomForAnother(subject)) return [];
   return [
     {
       title: 'Start a new Pod before an old one stops',
       cost: "Two versions of your app will run side by side. Don't do this if they can't, as during some database migrations.",
-      edits,
+      edits: [set(subject.document, 'spec.strategy.rollingUpdate.maxUnavailable', 0)],
     },
   ];
 }
 
+/** We only know that an app works with two copies if its autoscaler may already run two. */
 export function secondReplica(subject: Subject): Remedy[] {
-  const { strategy } = subject.workload.spec as {
-    strategy?: { type?: string; rollingUpdate?: { maxSurge?: unknown } };
-  };
-  const staysSingle =
-    strategy?.type === 'Recreate' || /^0%?$/.test(String(strategy?.rollingUpdate?.maxSurge));
-  if (staysSingle || !canRunTwice(subject)) return [];
-  const { autoscaler, document } = subject;
-  const edit = autoscaler ? set(autoscaler[1], 'spec.minReplicas', 2) : set(document, 'spec.replicas', 2);
-  return [{ title: 'Run a second Pod', cost: 'Your app has to work with two copies.', edits: [edit] }];
+  const { autoscaler } = subject;
+  if (!autoscaler || (autoscaler[0].spec?.maxReplicas ?? 1) < 2 || !hasRoomForAnother(subject)) return [];
+  const edits = [set(autoscaler[1], 'spec.minReplicas', 2)];
+  return [{ title: 'Run a second Pod', cost: 'Two Pods then run even when the app is idle.', edits }];
 }
 
 export function oneAtATime(subject: Subject, budget: number): Remedy[] {
-  const replicas = fewestReplicas(subject);
-  // The budget may be all that keeps a Pod with its data, or keeps the quorum of a database with one or two members.
-  if (subject.nodeData || ((subject.kind === 'StatefulSet' || isDatabase(subject)) && replicas < 3))
-    return [];
+  // The budget may be all that protects an only Pod, a Pod's data on its node, or a quorum of two.
+  if (subject.nodeData || fewestReplicas(subject) < (subject.kind === 'StatefulSet' ? 3 : 2)) return [];
   return [
     {
       title: 'Let one Pod go at a time',
-      cost: replicas === 1 ? 'Each drain has an outage.' : "You'll have one Pod fewer during a drain.",
+      cost: "You'll have one Pod fewer during a drain.",
       edits: [set(budget, 'spec.maxUnavailable', 1), set(budget, 'spec.minAvailable')],
-      ...(replicas === 1 && { settlesFor: 'outage' }),
     },
   ];
 }

@@ -1,6 +1,7 @@
 /** What a rehearsal is asked, and what it answers. All of it is plain JSON. Sentences have `code` in backticks. */
 import type { Fleet } from '../questions/fleet.ts';
 import type { ExplainingStep } from '../why/steps.ts';
+import { series } from '../words.ts';
 
 export const eventTitles = {
   start: 'First start',
@@ -38,6 +39,8 @@ export const sigterms = {
 
 export interface Setup {
   readonly nodes: number;
+  /** The command got no `--nodes`, so a failure that more nodes might avoid is only a warning. */
+  readonly guessesNodes?: boolean;
   /** At 0, the app is ready when its probe first asks. */
   readonly startSeconds: number;
   readonly sigterm: keyof typeof sigterms;
@@ -120,20 +123,6 @@ export interface Finding {
   readonly fix?: Fix;
 }
 
-/** On a workload, it lists the rules whose findings a team accepts: `one-pod/accept: budget, host-path`. */
-export const ACCEPT_ANNOTATION = 'one-pod/accept';
-
-/** A finding's name in that annotation and in SARIF: `anti-affinity` for the id `antiAffinity`. */
-export const ruleOf = ({ id }: Pick<Finding, 'id'>): string =>
-  id
-    .replace(/ `.*/s, '')
-    .replace(/([a-z])([A-Z])/g, '$1-$2')
-    .replaceAll(' ', '-')
-    .toLowerCase();
-
-export const acceptHint = (kind: string, finding: Finding): string =>
-  `To accept this, annotate the ${kind} with \`${ACCEPT_ANNOTATION}: ${ruleOf(finding)}\`.`;
-
 export interface WorkloadReport {
   readonly key: string;
   readonly kind: string;
@@ -143,7 +132,7 @@ export interface WorkloadReport {
   readonly results: readonly EventResult[];
   /** The most urgent comes first. */
   readonly findings: readonly Finding[];
-  /** Sentences about what we didn't check, such as requests. It may be empty. */
+  /** Sentences about what we assumed or didn't check, such as requests. It may be empty. */
   readonly unchecked: string;
 }
 
@@ -168,19 +157,28 @@ export function worstFirst({ workloads }: Report): WorkloadReport[] {
   );
 }
 
-/** In one line: the findings that most manifests have, the accepted ones, and what we didn't check. */
+/** In one line: the findings that most manifests have, the accepted ones, what we played, and what we assumed. */
 export function quietLine(workload: WorkloadReport): string {
   const quiet = workload.findings
     .filter(({ rank }) => rank === 'quiet')
     .map(({ title, isAccepted }) => (isAccepted ? `Accepted: ${title}` : title));
-  return [...quiet, conclusionOf(workload), workload.unchecked].filter(Boolean).join(' ');
+  return [...quiet, playedWords(workload), workload.unchecked].filter(Boolean).join(' ');
 }
 
-function conclusionOf({ findings, results, unchecked }: WorkloadReport): string {
-  if (findings.some(({ rank }) => rank !== 'quiet')) return '';
-  if (results.some(({ isWorseForOtherApp }) => isWorseForOtherApp))
-    return 'An app that starts or stops differently does worse.';
-  if (results.some(({ ending }) => ending === null)) return "We didn't get a verdict for every event.";
-  if (unchecked) return '';
-  return findings.length > 0 ? 'We found nothing worse.' : 'We found nothing to fix.';
+const eventNouns: Readonly<Record<EventName, string>> = {
+  start: 'the first start',
+  rollout: 'a rollout',
+  drain: 'a drain',
+  'node-loss': 'the loss of a node',
+};
+
+function playedWords({ findings, results }: WorkloadReport): string {
+  const played = results.filter(({ shots }) => shots.length > 0).map(({ event }) => eventNouns[event]);
+  const isWorse =
+    findings.every(({ rank }) => rank === 'quiet') &&
+    results.some(({ isWorseForOtherApp }) => isWorseForOtherApp);
+  return `We played ${series(played)} with a stand-in for your app.${isWorse ? ' An app that starts or stops differently does worse.' : ''}`;
 }
+
+export const NOTHING_PLAYED =
+  'We played no event, because this manifest has no Deployment, StatefulSet, DaemonSet or Pod that keeps running.';

@@ -2,7 +2,7 @@
 import { host } from '#engine';
 import { BadInput, type Problem } from '../manifest/bad-input.ts';
 import { rehearse } from './rehearse.ts';
-import type { Report, Setup } from './report.ts';
+import { NOTHING_PLAYED, type Report, type Setup } from './report.ts';
 import type { Disk } from './sources/disk.ts';
 import { SeveralOverlays } from './sources/kustomize.ts';
 import { filesOfFolder, readSources } from './sources/sources.ts';
@@ -41,7 +41,8 @@ export async function showRehearsal(manifest: string, setup: Setup): Promise<voi
   // The page has no use for the traces, and they'd keep every cluster in memory.
   host.clusterCreated = () => {};
   try {
-    await rehearse(manifest, setup, { onProgress: (report) => send({ report }) });
+    const { workloads } = await rehearse(manifest, setup, { onProgress: (report) => send({ report }) });
+    if (workloads.length === 0) send({ problem: { message: NOTHING_PLAYED } });
   } catch (error) {
     if (!(error instanceof BadInput)) throw error;
     send({ problem: { message: error.message, quote: error.quote } });

@@ -1,8 +1,8 @@
 /** A new cluster with the manifest on it. It records how each workload's fleet changes. */
-import { Cluster, type KubeObject, type Pod } from '#engine';
+import { Cluster, type Pod } from '#engine';
 import type { Event } from '../../engine/api/generated/core-v1.ts';
 import { readKinds } from '../../engine/export/fields.ts';
-import { applyValid } from '../manifest/apply.ts';
+import { type Applied, applyValid } from '../manifest/apply.ts';
 import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../manifest/diagnosis.ts';
 import { prepare } from '../manifest/fit.ts';
 import { type Workload, wantedBy } from '../manifest/workloads.ts';
@@ -11,6 +11,7 @@ import { stateOf } from '../questions/pod-state.ts';
 import type { Cause } from '../why/causes/cause.ts';
 import { clueIn } from '../why/messages/clues.ts';
 import type { Plan, Subject } from './plan.ts';
+import { sigterms } from './report.ts';
 import { UnluckyNode } from './unlucky-node.ts';
 
 export interface Take {
@@ -32,8 +33,7 @@ export class Stage {
   readonly cluster: Cluster;
   readonly watch = new FleetWatch();
   readonly plan: Plan;
-  /** The custom resources that our cluster doesn't know. */
-  skipped: readonly KubeObject[] = [];
+  readonly #onNews: (() => void) | undefined;
   readonly #takes = new Map<Subject, Take[]>();
   readonly #lastJson = new Map<Subject, string>();
   /** A Pod that crashes goes through the same states again and again, which isn't news. */
@@ -41,17 +41,24 @@ export class Stage {
   #newsAt = 0;
   #began = 0;
 
-  constructor(plan: Plan) {
+  /** @param onNews is called whenever a Pod reaches a new state */
+  constructor(plan: Plan, onNews?: () => void) {
     this.plan = plan;
+    this.#onNews = onNews;
+    const server = {
+      startSeconds: plan.setup.startSeconds,
+      stopSeconds: sigterms[plan.setup.sigterm].seconds,
+    };
     this.cluster = new Cluster({
       ...plan.fit.options,
+      standIns: { ...plan.fit.options.standIns, server },
       ...(plan.isUnlucky && { scheduler: { score: [{ plugin: UnluckyNode, weight: 100 }] } }),
       explainsWaits: false,
     });
   }
 
   /** Throws BadInput if kubectl rejects an object. */
-  async apply(): Promise<void> {
+  async apply(): Promise<Applied> {
     const { cluster, watch, plan } = this;
     await cluster.sleep('0s');
     for (const { kv } of cluster.trace.untraced) watch.store(kv.key, kv.value);
@@ -59,7 +66,7 @@ export class Stage {
     cluster.trace.subscribe((event) => watch.take(event) && this.#record());
     await prepare(cluster, plan.fit);
     this.begin();
-    this.skipped = await applyValid(cluster, plan.manifest, plan.setup.namespace);
+    return applyValid(cluster, plan.applied, plan.setup.namespace);
   }
 
   /** Starts a new recording. */
@@ -183,7 +190,9 @@ export class Stage {
       this.#takes.set(subject, takes);
       const before = this.#seen.size;
       for (const { uid, state } of fleet.pods) this.#seen.add(`${uid} ${state}`);
-      if (this.#seen.size > before) this.#newsAt = now;
+      if (this.#seen.size === before) continue;
+      this.#newsAt = now;
+      this.#onNews?.();
     }
   }
 }

@@ -1,15 +1,58 @@
-/** What a rehearsal didn't check, so that "we found nothing" doesn't promise too much. */
+/** What a rehearsal assumed or didn't check, so that a report without findings doesn't promise too much. */
 
-import type { Service } from '../../engine/api/generated/core-v1.ts';
+import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
 import type { NetworkPolicy } from '../../engine/api/generated/networking-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { labelSelector } from '../../engine/api/selectors.ts';
+import { customScaler } from '../manifest/custom-resources.ts';
 import { namespaceOf, type Template, wellFormed } from '../manifest/templates.ts';
-import { workloadKey } from '../questions/fleet.ts';
-import { code, series } from '../words.ts';
-import { outsideClaimOf } from './volumes.ts';
+import { code, count, named, series } from '../words.ts';
+import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
 
-export function uncheckedRequests({ spec }: Template, services: readonly Service[]): string | undefined {
+export const uncheckedWords = (
+  template: Template,
+  services: readonly Service[],
+  objects: readonly KubeObject[],
+): string =>
+  [
+    ...template.containers.map(({ container }) => assumedProbes(container)),
+    assumedReplicas(template, objects),
+    !hasLastingVolume(template) &&
+      'No volume outlasts a Pod, so each new Pod starts empty. We assumed that the app has no data to keep.',
+    uncheckedRequests(template, services),
+    uncheckedPolicy(template, objects),
+    uncheckedDisk(template, objects),
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+function assumedProbes({
+  name,
+  ports = [],
+  startupProbe,
+  readinessProbe,
+  livenessProbe,
+}: Container): string | undefined {
+  const asked = [startupProbe, readinessProbe, livenessProbe]
+    .flatMap((probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port ?? [])
+    .map((port) => String(ports.find((each) => each.name === port)?.containerPort ?? port));
+  if (asked.length === 0) return undefined;
+  const declared = ports.map(({ containerPort }) => String(containerPort));
+  const assumed = `We assumed that ${code(name)} answers its probes on ${named('port', [...new Set(asked)])}`;
+  return declared.length > 0 && asked.some((port) => !declared.includes(port))
+    ? `${assumed}, although it only declares ${series(declared.map(code))}. If it doesn't, the Pod never gets ready, or keeps restarting.`
+    : `${assumed}.`;
+}
+
+function assumedReplicas(template: Template, objects: readonly KubeObject[]): string | undefined {
+  const scaler = customScaler(template, objects);
+  return (
+    scaler &&
+    `We assumed ${count(template.replicas, 'replica')}, but the ${scaler.kind} ${code(scaler.metadata.name)} may set another number.`
+  );
+}
+
+function uncheckedRequests({ spec }: Template, services: readonly Service[]): string | undefined {
   const because = (reason: string): string => `We didn't check requests, because ${reason}.`;
   const proxied = services.filter((service) => service.spec?.clusterIP !== 'None');
   const ports = proxied.flatMap((service) => service.spec?.ports ?? []);
@@ -21,7 +64,7 @@ export function uncheckedRequests({ spec }: Template, services: readonly Service
 }
 
 /** A NetworkPolicy depends on the clients' namespaces and labels, which we don't know. */
-export function uncheckedPolicy(
+function uncheckedPolicy(
   { namespace, labels }: Template,
   objects: readonly KubeObject[],
 ): string | undefined {
@@ -35,7 +78,7 @@ export function uncheckedPolicy(
   );
 }
 
-export function uncheckedDisk(template: Template, objects: readonly KubeObject[]): string | undefined {
+function uncheckedDisk(template: Template, objects: readonly KubeObject[]): string | undefined {
   const unknown = outsideClaimOf(template, objects);
   return (
     unknown &&
@@ -43,20 +86,14 @@ export function uncheckedDisk(template: Template, objects: readonly KubeObject[]
   );
 }
 
-/** Sentences about the workloads that get no verdict, such as Jobs, or that are there twice. */
-export function uncheckedWorkloads(all: readonly Template[], rehearsed: readonly Template[]): string[] {
+/** Sentences about the workloads that get no verdict, such as Jobs. */
+export function uncheckedWorkloads(skipped: readonly Template[]): string[] {
   const names = (templates: readonly Template[]): string =>
     series(templates.map(({ workload: { kind, metadata } }) => `the ${kind} ${code(metadata.name)}`));
-  const keys = rehearsed.map(({ workload }) => workloadKey(workload));
-  const skipped = all.filter((each) => !rehearsed.includes(each));
-  const repeated = skipped.filter(({ workload }) => keys.includes(workloadKey(workload)));
-  const idle = skipped.filter((each) => !repeated.includes(each) && each.replicas === 0);
-  const others = skipped.filter((each) => !repeated.includes(each) && !idle.includes(each));
+  const idle = skipped.filter(({ replicas }) => replicas === 0);
+  const others = skipped.filter((each) => !idle.includes(each));
   return [
     idle.length > 0 ? `There are no replicas to check in ${names(idle)}.` : [],
     others.length > 0 ? `We only rehearse Pods that keep running, so we didn't check ${names(others)}.` : [],
-    repeated.length > 0
-      ? `The manifest has ${names(repeated)} more than once. We only checked the last copy.`
-      : [],
   ].flat();
 }

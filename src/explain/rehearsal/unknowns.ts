@@ -1,17 +1,23 @@
 /** A failure only counts if the manifest alone proves it. Otherwise, it's a warning. */
+import type { KubeObject } from '../../engine/api/object.ts';
+import { customPodOwner, customResourcesIn, customScaler } from '../manifest/custom-resources.ts';
 import { type Guess, guessesIn } from '../manifest/placeholders.ts';
 import type { Cause } from '../why/causes/cause.ts';
-import { code, named } from '../words.ts';
+import { code, count, named } from '../words.ts';
 import type { Played } from './events.ts';
 import type { Fault } from './fault.ts';
 import type { Remedy } from './remedies.ts';
 
-/** The workload's own Pods are in the way, on the number of nodes that the reader chose. */
+/** The workload's own Pods are in the way. `withNodeCount` decides whether that's a failure. */
 const ownRules: readonly Cause['kind'][] = ['ports', 'antiAffinity', 'avoided', 'spread', 'volumePlace'];
 const references: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
 
 /** A sentence about what a failure depends on, if we can't know it. */
 export function unknownBehind(played: Played, fault: Fault): string | undefined {
+  const custom = customResourceBehind(played, fault);
+  if (custom)
+    return `It depends on the ${custom.kind} ${code(custom.metadata.name)}, whose operator we don't run.`;
+  if (fault.rank !== 'fatal') return undefined;
   const variables = [...new Set(guessesBehind(played, fault).flatMap((guess) => guess.variables))];
   if (variables.length > 0) return `It depends on ${named('placeholder', variables)}.`;
   const { cause, event, ending } = played;
@@ -26,6 +32,54 @@ export function unknownBehind(played: Played, fault: Fault): string | undefined 
   if (cause.step === 19 || isProgramUnknown) return "It depends on your image, which we don't have.";
   const isMissing = event === 'start' && cause.blame === 'missing' && !ownRules.includes(cause.kind);
   return isMissing ? 'Your cluster may have what ours lacks.' : undefined;
+}
+
+/** A custom resource that may add Pods, or create what a Pod is waiting for. */
+function customResourceBehind({ stage, subject, cause }: Played, fault: Fault): KubeObject | undefined {
+  const { objects } = stage.plan.manifest;
+  if (fault.rank === 'quiet') return undefined;
+  if (fault.needsMorePods) {
+    const { budget } = fault.needsMorePods;
+    const labels = budget?.spec?.selector?.matchLabels;
+    return customScaler(subject, objects) ?? (budget && labels && customPodOwner(budget, labels, objects));
+  }
+  const { object, name } = (cause && references.includes(cause.kind) && cause.clues[0]) || {};
+  if (!object || !name) return undefined;
+  return customResourcesIn(objects, subject.namespace).find((each) => {
+    const text = JSON.stringify(each).toLowerCase();
+    return text.includes(`"${name}"`) && text.includes(object.toLowerCase());
+  });
+}
+
+/** Says so if more nodes might avoid a failure. It's then a warning, unless the reader chose the number. */
+export function withNodeCount({ stage, subject, cause, event }: Played, fault: Fault): Fault {
+  const { setup, subjects } = stage.plan;
+  // A DaemonSet grows with the cluster, and a Pod that names its nodes has no use for others.
+  const { nodeName, nodeSelector, affinity } = subject.spec;
+  const required = [nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution];
+  const isPinned =
+    subject.kind === 'DaemonSet' ||
+    nodeName ||
+    /kubernetes\.io\/hostname"(?!,"operator":"NotIn)/.test(JSON.stringify(required));
+  // Another node in a disk's zone helps in a drain. A dead node keeps its disk either way.
+  const lacksNode =
+    cause?.kind === 'volumePlace'
+      ? event === 'drain'
+      : cause && [...ownRules, 'podCount'].includes(cause.kind);
+  if (!lacksNode || isPinned || (fault.rank !== 'fatal' && fault.id !== 'stranded')) return fault;
+  const isOnePerNode = subjects.length === 1 && (fault.id === 'ports' || fault.id === 'antiAffinity');
+  const needed = stage.wanted(subject) + (event === 'start' ? 0 : 1);
+  const need =
+    isOnePerNode && needed > setup.nodes
+      ? `It needs at least ${count(needed, 'node')}`
+      : 'It may work with more nodes or zones';
+  return setup.guessesNodes
+    ? {
+        ...fault,
+        rank: 'depends',
+        text: `${fault.text} ${need}, and we guessed that you have ${setup.nodes}. Give your own number with \`--nodes\`.`,
+      }
+    : { ...fault, text: `${fault.text} ${need}.` };
 }
 
 /** The `--namespace` that would end a failure. A manifest that creates its namespace is meant to work without the flag. */

@@ -44,7 +44,7 @@ function dataLost({ subject }: Played): Fault | undefined {
   );
   if (!database || hasLastingVolume(subject)) return undefined;
   return {
-    id: 'no volume',
+    id: 'empty database',
     rank: 'depends',
     title: 'Each new Pod starts with an empty database.',
     text: `${code(database.container.name)} has no volume that outlasts its Pod, so a rollout or a drain deletes its data. That's fine if you don't need to keep it.`,

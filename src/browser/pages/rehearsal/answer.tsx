@@ -1,7 +1,6 @@
 /** The answer: four rows, and the findings of the one that's selected. */
 import type { ComponentChildren, ComponentProps } from 'preact';
 import {
-  acceptHint,
   type EventName,
   eventNames,
   eventTitles,
@@ -9,6 +8,7 @@ import {
   quietLine,
   type WorkloadReport,
 } from '../../../explain/rehearsal/report.ts';
+import { acceptHint } from '../../../explain/rehearsal/rules.ts';
 import { stepPaths } from '../../../explain/why/steps.ts';
 import { Badge } from '../../pictures/shapes/process.tsx';
 import { Sentence } from '../why/sentence.tsx';

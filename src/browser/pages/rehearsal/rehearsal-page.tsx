@@ -1,7 +1,7 @@
 /** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { quietLine, worstFirst } from '../../../explain/rehearsal/report.ts';
+import { worstFirst } from '../../../explain/rehearsal/report.ts';
 import { reportText } from '../../../explain/rehearsal/report-text.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { keptForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
@@ -104,7 +104,7 @@ function Workloads({ store }: StoreProps): ComponentChildren {
     >
       {worstFirst(report).map((each, index, { length }) => (
         <option key={each.key} value={each.key}>
-          {`${index + 1} of ${length}: ${each.kind} ${each.name}. ${(each.findings[0]?.title ?? (report.stage === 'events' ? '' : quietLine(each))).replaceAll('`', '')}`}
+          {`${index + 1} of ${length}: ${each.kind} ${each.name}. ${(each.findings[0]?.title ?? '').replaceAll('`', '')}`}
         </option>
       ))}
     </select>

@@ -1,0 +1,29 @@
+/** Keeps a manifest's own text from acting as a command, and shows that a long rehearsal is still going. */
+
+/** Replaces the control characters that a terminal would obey. */
+export const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd');
+
+/** GitHub's runner obeys a line that starts with `::`, and one that has `##[` anywhere. */
+export const inertText = (text: string): string =>
+  printable(text)
+    .replace(/^([^\S\n]*)::/gm, '$1\\::')
+    .replaceAll('##[', '##\\[');
+
+/** The same for JSON, whose values stay as they are. Its strings have no line breaks. */
+export const inertJson = (json: string): string =>
+  json.replace(/[\x7f-\x9f]|(?<=##)\[/g, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+const FIRST_STATUS_MS = 2_000;
+const NEXT_STATUS_MS = 5_000;
+
+/** Returns a function that prints a status to stderr every few seconds. A short rehearsal prints none. */
+export function statusPrinter(): (status: string) => void {
+  const began = performance.now();
+  let due = FIRST_STATUS_MS;
+  return (status) => {
+    const elapsed = performance.now() - began;
+    if (elapsed < due) return;
+    due = elapsed + NEXT_STATUS_MS;
+    console.error(`${status} (${Math.round(elapsed / 1_000)} s)`);
+  };
+}

@@ -1,0 +1,31 @@
+/** A rehearsal's fix has to work on the live object, also with server-side apply, which Helm 4 uses. */
+import { expect, test } from 'vitest';
+import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
+import { usualSetup } from '../../src/explain/rehearsal/report.ts';
+import { app, budget, object } from '../rehearsal/manifests.ts';
+import { realCluster } from './real-cluster.ts';
+
+const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] };
+const claim = object('v1', 'PersistentVolumeClaim', {
+  accessModes: ['ReadWriteOnce'],
+  resources: { requests: { storage: '1Gi' } },
+});
+
+test('server-side apply accepts the fixes for a stuck disk, a budget and a strategy', async (context) => {
+  const cluster = await realCluster(context);
+  await cluster.apply(app());
+  await expect(cluster.apply(app({ spec: { strategy: { type: 'Recreate' } } }))).rejects.toThrow(
+    'rollingUpdate: Forbidden',
+  );
+  for (const [text, fixed] of [
+    [app({ pod, spec: { replicas: 1 } }) + claim, 'maxSurge: 0'],
+    [app() + budget({ minAvailable: 3 }), 'maxUnavailable: 1'],
+    [app({ spec: { strategy: { rollingUpdate: { maxUnavailable: 3 } } } }), 'maxUnavailable: 0'],
+  ] as const) {
+    const { workloads } = await rehearse(text, usualSetup);
+    await cluster.kubectl('delete deployments,pdb --all');
+    await cluster.apply(text);
+    await cluster.apply(workloads[0]?.findings[0]?.fix?.manifest ?? '');
+    expect(await cluster.kubectl('get deployments,pdb -o yaml')).toContain(fixed);
+  }
+});

@@ -1,0 +1,20 @@
+/** Each line of rules.list has a name that teams may have in an annotation, and the id of a finding that it accepts. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { accepts, rules } from '../../src/explain/rehearsal/rules.ts';
+
+test("the rehearsal's rule names keep their meaning", () => {
+  const released = readFileSync(new URL('rules.list', import.meta.url), 'utf8')
+    .trim()
+    .split(/\r?\n/);
+  const names = new Set(Object.values(rules).flatMap(([name, , ...former]) => [name, ...former]));
+  const current = Object.keys(rules).flatMap((id) =>
+    [...names].filter((name) => accepts(name, { id })).map((name) => `${name}: ${id}`),
+  );
+  expect(current.sort(), 'add a line for a new rule, but never change one').toEqual(released);
+});
+
+test('no two rules have the same name', () => {
+  const names = Object.values(rules).map(([name]) => name);
+  expect(names).toEqual([...new Set(names)]);
+});
