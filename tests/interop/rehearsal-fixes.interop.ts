@@ -6,6 +6,7 @@ import { app, budget, object } from '../rehearsal/manifests.ts';
 import { realCluster } from './real-cluster.ts';
 
 const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] };
+const container = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
 const claim = object('v1', 'PersistentVolumeClaim', {
   accessModes: ['ReadWriteOnce'],
   resources: { requests: { storage: '1Gi' } },
@@ -18,7 +19,7 @@ test('server-side apply accepts the fixes for a stuck disk, a budget and a strat
     'rollingUpdate: Forbidden',
   );
   for (const [text, fixed] of [
-    [app({ pod, spec: { replicas: 1 } }) + claim, 'maxSurge: 0'],
+    [app({ pod, container, spec: { replicas: 1 } }) + claim, 'maxSurge: 0'],
     [app() + budget({ minAvailable: 3 }), 'maxUnavailable: 1'],
     [app({ spec: { strategy: { rollingUpdate: { maxUnavailable: 3 } } } }), 'maxUnavailable: 0'],
   ] as const) {

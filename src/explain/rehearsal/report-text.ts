@@ -49,10 +49,10 @@ function workloadText(workload: WorkloadReport): string[] {
     ({ event, ending, sentence, scope, isWorseForOtherApp }) =>
       `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}${isWorseForOtherApp ? ` ${scope}` : ''}`,
   );
-  return [`## ${nameOf(workload)}`, rows.join('\n'), quietLine(workload)];
+  return [`## ${workloadWords(workload)}`, rows.join('\n'), quietLine(workload)];
 }
 
-function nameOf({ key, kind, name }: WorkloadReport): string {
+function workloadWords({ key, kind, name }: WorkloadReport): string {
   const [, namespace] = key.split('/');
   return `${kind} ${code(name)}${namespace === 'default' ? '' : ` in ${code(namespace)}`}`;
 }
@@ -99,7 +99,7 @@ function ruleText(first: Sighting, all: readonly Sighting[], options: TextOption
     const width = Math.max(0, ...lines.map(({ number }) => nameLine(number).length));
     const isNewFix = all.find(({ finding }) => finding.fix?.title === fix?.title) === sighting;
     return [
-      [`${nameOf(sighting.workload)} (${rank}):`, ...(hasOneTitle ? [] : [title]), ...own].join(' '),
+      [`${workloadWords(sighting.workload)} (${rank}):`, ...(hasOneTitle ? [] : [title]), ...own].join(' '),
       ...fenced(
         '',
         lines.map(({ number, text }) => `${nameLine(number).padStart(width)}  ${text}`),
