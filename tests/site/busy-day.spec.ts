@@ -67,7 +67,7 @@ test('a large cluster can be stopped after its first days, and a larger one is r
   await expect(card).toContainText('up to 200 nodes');
   await drop(card, cloudExport(60, 900));
   await expect(closeUp).toContainText('×10');
-  await card.locator('button.stop').click();
+  await closeUp.getByRole('button', { name: 'Stop', exact: true }).click();
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   await expect(closeUp).toContainText('×10');
   await expect(closeUp.locator('[data-days="30"]')).toHaveCount(0);

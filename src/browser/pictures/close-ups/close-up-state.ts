@@ -72,6 +72,7 @@ export class CloseUpState {
     if (run.cell?.key !== this.drawnProgram.peek()) this.#picked.value = undefined;
     if (run.cell?.key === this.closeUp.program) this.#ran.value = run.cell.code;
     this.#run.value = run;
+    if (run.status === 'pending' && this.#runs.hasNext) queueMicrotask(() => this.stop());
   }
 
   readonly #without = computed(() =>
@@ -113,6 +114,9 @@ export class CloseUpState {
     () =>
       this.#runs.isBusy.value || (this.#store.isPending.value && this.#isDrawable(this.#store.latest.value)),
   );
+
+  /** The picture already shows the pending run, such as the first of its 30 days. */
+  readonly isFillingIn: ReadonlySignal<boolean> = computed(() => this.#run.value?.status === 'pending');
 
   /** A control's run is under way. */
   readonly isMoving: ReadonlySignal<boolean> = this.#runs.isBusy;
@@ -197,6 +201,11 @@ export class CloseUpState {
     return this.#change((text) => text, 'typed');
   }
 
+  /** Stops a run that's still filling in, which may go on for seconds. What it has drawn stays. */
+  stop(): void {
+    if (this.#store.run.peek()?.status === 'pending') this.#store.stop();
+  }
+
   pick(subject: string): void {
     this.#picked.value = subject;
     // The build only drew one subject.
@@ -209,8 +218,7 @@ export class CloseUpState {
       this.#wanted.value = change(shown);
       return this.#runs.request(async () => {
         await this.#program.change(change, reason, shown);
-        // A run that's drawn while it's pending may go on for seconds.
-        if (this.#store.run.peek()?.status === 'pending') this.#store.stop();
+        this.stop();
       });
     });
   }

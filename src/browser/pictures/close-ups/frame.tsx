@@ -22,6 +22,8 @@ export interface FrameProps extends StageProps {
   /** The text hasn't explained the goal's idea yet. */
   readonly isGoalHidden?: boolean | undefined;
   readonly isPending?: boolean;
+  /** Set while the picture is filling in with the pending run. */
+  readonly stop?: (() => void) | undefined;
   /** The clock hasn't reached the end of a new run yet. */
   readonly isReplaying?: boolean;
   /** The reader is working with the picture, so a screen reader should read its captions. */
@@ -60,7 +62,8 @@ export function Frame(props: FrameProps): ComponentChildren {
   const isAttempt = program !== untried && program !== props.original && props.whose?.kind !== 'text';
   const [showsCode, setShowsCode] = useState(false);
   const controls = { settings, set: actions?.set };
-  const isWaiting = useLasting(isPending === true);
+  const isWaiting = useLasting(isPending === true && !props.stop);
+  const canStop = useLasting(props.stop !== undefined);
   const hasNext = goal + 1 < closeUp.goals.length;
   const ownItems: MenuItem[] = [
     {
@@ -96,6 +99,11 @@ export function Frame(props: FrameProps): ComponentChildren {
       <div class="close-up-picture" data-waiting={isWaiting || undefined}>
         <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
         {isWaiting && <b class="close-up-busy">Running…</b>}
+        {canStop && (
+          <button type="button" class="close-up-busy" onClick={props.stop}>
+            Stop
+          </button>
+        )}
       </div>
       {showsCode && (
         <pre class="close-up-code" tabIndex={0}>

@@ -49,6 +49,7 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
       label={state.label.value}
       whose={text?.whose.value}
       isGoalHidden={text?.isGoalHidden.value}
+      stop={state.isFillingIn.value ? () => state.stop() : undefined}
       isPending={state.isPending.value}
       isReplaying={!playback.hasEnded.value}
       hasFocus={hasFocus.value}

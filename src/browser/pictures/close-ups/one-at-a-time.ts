@@ -13,6 +13,11 @@ export class OneAtATime {
     this.#task = task;
   }
 
+  /** Another run is waiting for this one to end. */
+  get hasNext(): boolean {
+    return this.#isWanted;
+  }
+
   /** @param prepare what has to be done before this run, such as changing the program */
   async request(prepare?: () => Promise<void>): Promise<void> {
     this.#openRequests.value++;

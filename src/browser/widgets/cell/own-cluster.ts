@@ -1,5 +1,5 @@
 /** A card with a cluster.yaml takes a pasted or dropped export before its editor can, so the raw text is never saved. */
-import type { JSX } from 'preact';
+import type { HTMLAttributes } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Cell } from './cell.ts';
 
@@ -8,7 +8,7 @@ export const CLUSTER_FILE = 'cluster.yaml';
 /** kubectl prints a List, in YAML or JSON. One that was cut off still starts like one. */
 const EXPORT = /^(?:items:\s*\n\s*- |\s*"items": *\[)/m;
 
-export function clusterHandlers(cell: Cell): JSX.HTMLAttributes<HTMLDivElement> {
+export function clusterHandlers(cell: Cell): HTMLAttributes<HTMLDivElement> {
   if (fileIn(cell.text.value, CLUSTER_FILE) === undefined) return {};
   const take = (event: Event, data: DataTransfer | null): void => {
     const text = data?.getData('text/plain') ?? '';

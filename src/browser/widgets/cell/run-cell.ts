@@ -29,7 +29,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   if (run && explain) {
     const wasAskedFor = run.trigger === 'button';
     batch(() => {
-      cell.say(...statusOf(run, running.signal.aborted));
+      cell.say(...statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id));
       // The next move of a control has stopped this run, so its result would only flicker.
       if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
       explain.showResult(cell, run, wasAskedFor);
