@@ -66,7 +66,7 @@ export default defineConfig({
     ...(site ? [sitemap({ filter: isText })] : []),
     pages(),
     search(),
-    ...(isDraft ? [] : [offline(), workshopPack(), sitePackage()]),
+    ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
   ],
   markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs] }) },
   build: { inlineStylesheets: 'never' },

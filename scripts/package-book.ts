@@ -6,6 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
 import { builtPack } from '../src/build/workshop-pack/pack.ts';
 import { archiveOf } from '../src/cli/book/archive.ts';
+import { PACKAGE_FILE } from '../src/cli/book/tarball.ts';
 
 const BOOK = 'one-pod/book/';
 
@@ -22,8 +23,9 @@ export function currentPack(): string {
 
 export function archiveOfPack(zip: string): Buffer {
   const files = unzipSync(readFileSync(zip), {
-    // `from-file` is for opening the book without a server.
-    filter: ({ name }) => name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`),
+    // `from-file` is for opening the book without a server, and `one-pod book` makes the tarball itself.
+    filter: ({ name }) =>
+      name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`) && name !== BOOK + PACKAGE_FILE,
   });
   return archiveOf(
     new Map(Object.entries(files).map(([name, content]) => [name.slice(BOOK.length), plain(name, content)])),

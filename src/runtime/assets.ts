@@ -22,6 +22,9 @@ export const STORY = 'story.js';
 /** The part that rehearses a manifest's bad day. */
 export const REHEARSAL = 'rehearsal.js';
 
+/** Only one page needs each of these parts, so `ON_DEMAND` leaves them out. */
+export const SEPARATE_PARTS: readonly string[] = [STORY, REHEARSAL];
+
 /**
  * A reader's own program asks for its parts one after the other. After this many, the page also asks for the
  * file with all parts, and takes each part from whichever arrives first. The steps' programs need fewer.

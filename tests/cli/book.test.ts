@@ -1,10 +1,13 @@
 /** The book inside the package, with a small stand-in. tests/site/package.spec.ts has the real one. */
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { zipSync } from 'fflate';
+import { gunzipSync, zipSync } from 'fflate';
+import { unpackTar } from 'modern-tar';
 import { expect, onTestFinished, test } from 'vitest';
 import { archiveOfPack } from '../../scripts/package-book.ts';
 import { filesInArchive } from '../../src/cli/book/archive.ts';
+import { withTarball } from '../../src/cli/book/tarball.ts';
+import { filesIn } from '../../src/cli/workshop/book-files.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
 import { folderWith, removeFolder } from './running-service.ts';
 
@@ -15,6 +18,7 @@ test('the package has the pack’s book and the engine’s parts, and nothing el
   const files = {
     'serve.mjs': Buffer.from('server'),
     'book/index.html': Buffer.from('first\npage'),
+    'book/one-pod.tgz': Buffer.from('package'),
     'book/empty.txt': Buffer.from(''),
     'book/a/é.png': picture,
     'book/from-file/page.js': Buffer.from('script'),
@@ -31,6 +35,25 @@ test('the package has the pack’s book and the engine’s parts, and nothing el
   const texts = ['', 'empty.txt', 'runtime/part.js'].map(async (path) => (await fetch(url + path)).text());
   expect(await Promise.all(texts)).toEqual(['first\npage', '', 'run()']);
   expect(await (await fetch(`${url}a/é.png`)).bytes()).toEqual(picture);
-  for (const path of ['serve.mjs', '..%2fserve.mjs', 'from-file/page.js', 'a/'])
+  for (const path of ['serve.mjs', '..%2fserve.mjs', 'from-file/page.js', 'one-pod.tgz', 'a/'])
     expect((await fetch(url + path)).status, path).toBe(404);
+});
+
+test('the installed package serves itself, without its book and its scripts', async () => {
+  const folder = folderWith({
+    LICENSE: 'license',
+    'package.json': '{"name":"one-pod","scripts":{"prepare":"build"}}',
+  });
+  onTestFinished(() => removeFolder(folder));
+  mkdirSync(join(folder, 'lib'));
+  for (const name of ['one-pod.js', 'book.br']) writeFileSync(join(folder, 'lib', name), 'code');
+  const options = { port: 0, host: '127.0.0.1', base: '/', isolation: true, strictPort: true };
+  const { url, close } = await serve({ ...options, folder: withTarball(filesIn(folder), folder) });
+  onTestFinished(close);
+  const entries = await unpackTar(gunzipSync(await (await fetch(`${url}one-pod.tgz`)).bytes()));
+  expect(entries.map(({ header, data }) => [header.name, new TextDecoder().decode(data)])).toEqual([
+    ['package/LICENSE', 'license'],
+    ['package/lib/one-pod.js', 'code'],
+    ['package/package.json', '{\n  "name": "one-pod"\n}'],
+  ]);
 });

@@ -165,6 +165,7 @@ test('an update of the first release waits until the reader opens it, and leaves
   await page.reload();
   await page.mouse.wheel(0, 100);
   await expect(footer(page)).toHaveText('A new version of the book is ready', { timeout: 60_000 });
+  await expect(page.getByRole('button', { name: 'Update', exact: true })).toBeInViewport();
   await expect(page.getByRole('heading', { level: 1 })).not.toContainText('second edition');
   const other = await page.context().newPage();
   await other.goto(`${server.url}2-gate/`);

@@ -37,7 +37,7 @@ const book = (until: RegExp, ...flags: string[]): Promise<string> =>
 
 test('the package is small, and serves the book to this computer only, without the workshop pack', async () => {
   expect(statSync(join(folder, `one-pod-${manifest.version}.tgz`)).size).toBeLessThan(PACKAGE_BYTES_MAX);
-  expect(readFileSync(builtPack().file, 'latin1')).not.toMatch(/one-pod\/[\w/.-]*(?:\.tgz|book\.br)/);
+  expect(readFileSync(builtPack().file, 'latin1')).not.toMatch(/one-pod\/[\w/.-]*book\.br/);
   const before = readdirSync(folder);
   const said = await book(/can’t open it/);
   expect(said).toContain('It listens on 127.0.0.1 only');
@@ -48,6 +48,8 @@ test('the package is small, and serves the book to this computer only, without t
   await page.goto('search/');
   await page.getByRole('searchbox').fill('coin toss');
   await expect(page.getByRole('main').locator('a[href*="3-handoff/score/"]').first()).toBeVisible();
+  const tarballBytes = await page.evaluate(async () => (await (await fetch('../one-pod.tgz')).blob()).size);
+  expect(tarballBytes).toBe(statSync('dist/one-pod.tgz').size);
   expect((await page.goto(PACK_FILE))?.status()).toBe(404);
   expect(readdirSync(folder)).toEqual(before);
 });

@@ -162,7 +162,7 @@ function runProcess(
     env: {
       PATH: path,
       HOME: root,
-      PS1: reportsState ? `${osc('prompt')}$ ` : '❯ ',
+      PS1: reportsState ? `${osc('prompt')}❯ ` : '❯ ',
       KUBERNETES_MASTER: `http://127.0.0.1:${port}`,
       NODE_OPTIONS: `--import=${RAW_MODE} --import=${new URL('known-faults.ts', RAW_MODE)}`,
       STAND_IN_TERMINAL: 'yes',

@@ -7,8 +7,5 @@ export const editAddress = (repository: string, file: string): string => `${repo
 export const reportAddress = (repository: string, where: string): string =>
   `${repository}issues/new?template=mistake.yml&title=${encodeURIComponent(`${where}: `)}&where=${encodeURIComponent(where)}`;
 
-/** The package without the book, in the folder of the built site. */
-export const PACKAGE_FILE = 'one-pod.tgz';
-
 /** Comes before the package's address. Since version 12, npm only installs from a URL with `--allow-remote`. */
 export const NPX = 'npx --yes --allow-remote=all';

@@ -7,7 +7,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { type OutputChunk, rolldown } from 'rolldown';
-import { FIRST_RUN, ON_DEMAND, PARTS_BY_PROGRAM, REHEARSAL, STORY } from '../../runtime/assets.ts';
+import { FIRST_RUN, ON_DEMAND, PARTS_BY_PROGRAM, SEPARATE_PARTS } from '../../runtime/assets.ts';
 import type { EngineNames } from '../../runtime/link/link.ts';
 import { engineTypes } from '../prerender/engine-types.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
@@ -86,9 +86,7 @@ export async function buildRuntimeAssets(
   await writeFile(join(outdir, PARTS_BY_PROGRAM), JSON.stringify(partsByProgram));
   for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
   // The story and the rehearsal each have one page, so they aren't among the parts that every page fetches.
-  const engineFiles = chunks
-    .map(({ fileName }) => fileName)
-    .filter((name) => name !== STORY && name !== REHEARSAL);
+  const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => !SEPARATE_PARTS.includes(name));
 
   const names: EngineNames = { values: exported, types: await engineTypes(engine) };
   const ENGINE_NAMES = JSON.stringify(names);

@@ -5,6 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { type Plugin, rolldown } from 'rolldown';
+import { SEPARATE_PARTS } from '../../runtime/assets.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const source = join(root, 'src/browser/base/from-file');
@@ -15,7 +16,7 @@ const notBundled =
 const isLeftOut = (path: string): boolean => notBundled.test(path.slice(path.lastIndexOf('/') + 1));
 /** What the book's scripts fetch. Of `runtime`, on-demand.js has the rest, and it's a script already. */
 const fetched =
-  /^(?:runtime\/(?:.*\.json|(?:story|rehearsal)\.js)$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
+  /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
 const isText = /\.(?:js|json)$/;
 
 /** The files of the folder `from-file`, by their paths from the root of the book that is built in `folder`. */
@@ -30,7 +31,7 @@ async function filesToOpenFromFile(folder: string): Promise<Record<string, strin
     )
     .sort();
   const files = names
-    .filter((name) => fetched.test(name))
+    .filter((name) => fetched.test(name) || SEPARATE_PARTS.some((part) => name === `runtime/${part}`))
     .map((name) => {
       const content = readFileSync(join(dist, name));
       const text = isText.test(name);

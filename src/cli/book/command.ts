@@ -6,6 +6,7 @@ import { type BookFiles, filesIn } from '../workshop/book-files.ts';
 import { parseOptions } from '../workshop/options.ts';
 import { runWorkshop } from '../workshop/workshop.ts';
 import { ARCHIVE, filesInArchive } from './archive.ts';
+import { withTarball } from './tarball.ts';
 
 export const help = `Usage: one-pod book [OPTIONS]
 
@@ -32,7 +33,8 @@ function openBook(): BookFiles {
     throw new UserError("The book hasn't been built. Run npm run build first.");
   }
   const archive = new URL(ARCHIVE, import.meta.url);
-  if (existsSync(archive)) return filesInArchive(readFileSync(archive));
+  if (existsSync(archive))
+    return withTarball(filesInArchive(readFileSync(archive)), fileURLToPath(new URL('../', archive)));
   throw new UserError(
     'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
   );

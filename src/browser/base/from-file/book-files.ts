@@ -3,7 +3,7 @@
  * ordinary scripts. So the build wraps each file in a script, below `from-file/files`.
  */
 import { scripts } from 'virtual:book-scripts';
-import { ON_DEMAND } from '../../../runtime/assets.ts';
+import { ON_DEMAND, SEPARATE_PARTS } from '../../../runtime/assets.ts';
 
 /** The address of the book's folder. The build defines it at the start of the bundle. */
 declare const BOOK: string;
@@ -46,7 +46,8 @@ const pathOf = (address: URL | string): string =>
   decodeURI(new URL(address, document.baseURI).href.slice(BOOK.length).replace(/[?#].*/, ''));
 
 async function load(path: string): Promise<Uint8Array<ArrayBuffer> | string> {
-  const part = /^runtime\/(?!story\.js)(.*\.js)$/.exec(path)?.[1];
+  const name = /^runtime\/(.*\.js)$/.exec(path)?.[1];
+  const part = name && !SEPARATE_PARTS.includes(name) && name;
   if (!part) await run(`from-file/files/${path}.js`);
   else await (partsLoaded ??= run(`runtime/${ON_DEMAND}`));
   const content = part ? onePodParts[part] : arrived.get(path);

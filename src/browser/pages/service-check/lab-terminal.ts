@@ -1,19 +1,15 @@
 /** The Lab without its page: the same project, server and shell, which a check types into. */
 import type { LoadAsset } from '../../../runtime/assets.ts';
-import { readUntilExit } from '../../../runtime/webcontainer/process-output.ts';
-import { startShell } from '../../widgets/shell/shell.ts';
+import { type Shell, shellState, startShell } from '../../widgets/shell/start-shell.ts';
 import { Lab } from '../lab/container.ts';
 import { programs } from '../lab/programs.ts';
 
 const ANSWER_MS = 30_000;
 const POLL_MS = 100;
 
-/** With `--osc`, StackBlitz's shell reports its state in escape sequences, whatever its prompt looks like. */
-const shellState = (state: 'interactive' | 'prompt'): RegExp => new RegExp(`\u001b\\]654;${state}\u0007`);
-
 export class LabTerminal {
   readonly #load: LoadAsset;
-  #input: WritableStreamDefaultWriter<string> | undefined;
+  #shell: Shell | undefined;
   /** Since the last command. */
   #printed = '';
 
@@ -27,15 +23,12 @@ export class LabTerminal {
     const server = await lab.serve('cluster.ts', print);
     const url = await Promise.race([server.url, pause(ANSWER_MS)]);
     if (!url) throw this.#noAnswer();
-    const shell = await startShell(lab.container, { cols: 120, rows: 24 }, ['--osc']);
-    void readUntilExit(shell, print);
-    this.#input = shell.input.getWriter();
-    // A shell may drop what's typed before it's ready.
+    this.#shell = await startShell(lab.container, { cols: 120, rows: 24 }, print);
     await this.#waitFor(shellState('interactive'));
   }
 
   async type(line: string, answer: RegExp): Promise<void> {
-    await this.#input?.write(`${line}\r`);
+    this.#shell?.type(`${line}\r`);
     await this.#waitFor(answer);
     await this.#waitFor(shellState('prompt'));
   }

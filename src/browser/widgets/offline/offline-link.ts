@@ -1,13 +1,20 @@
 /** Starts saving the book after the first interaction, and shows the progress in the footer's link. */
 import { firstInteraction } from '../../base/dom/first-interaction.ts';
 
-const link = document.querySelector('[data-offline]');
+const link = document.querySelector<HTMLAnchorElement>('[data-offline]');
 
 void firstInteraction().then(async () => {
   // A site has only one service worker, and the Lab's page may need it for its headers.
   if (document.querySelector('one-pod-lab')) return;
   const { followOffline, inWords } = await import('./offline.ts');
-  await followOffline((state) => {
+  let removeOffer = (): void => {};
+  await followOffline(async (state) => {
     if (link) link.textContent = inWords(state);
+    if (state.kind !== 'new edition' && state.kind !== 'others open') return;
+    // The page about reading offline has its own button.
+    if (link?.pathname === location.pathname) return;
+    const { offerNewEdition } = await import('./new-edition.tsx');
+    removeOffer();
+    removeOffer = offerNewEdition(inWords(state));
   });
 });

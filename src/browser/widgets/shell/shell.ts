@@ -1,6 +1,6 @@
 /** A terminal in the page, with a shell of the WebContainer. When the shell exits, Enter starts a new one. */
-import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
-import { readUntilExit } from '../../../runtime/webcontainer/process-output.ts';
+import type { WebContainer } from '@webcontainer/api';
+import { startShell } from './start-shell.ts';
 import { openTerminal, type PageTerminal, type TerminalSize } from './xterm.ts';
 
 /**
@@ -23,11 +23,10 @@ export async function openShell(
   const keepShell = async (): Promise<void> => {
     while (!signal.aborted) {
       try {
-        const shell = await startShell(container, terminal.size);
-        const input = shell.input.getWriter();
-        write = (text) => void input.write(text);
-        resize = (size) => shell.resize(size);
-        const exitCode = await readUntilExit(shell, (text) => terminal.write(text));
+        const shell = await startShell(container, terminal.size, (text) => terminal.write(text));
+        write = shell.type;
+        resize = shell.resize;
+        const exitCode = await shell.exit;
         terminal.write(`\r\nThe shell exited with code ${exitCode}.`);
       } catch (error) {
         terminal.write(`\r\nThe shell didn’t start: ${error instanceof Error ? error.message : error}`);
@@ -43,14 +42,4 @@ export async function openShell(
   };
   void keepShell();
   return terminal;
-}
-
-/** Starts in the project's folder, where `kubectl` is a command. */
-export function startShell(
-  container: WebContainer,
-  terminal: TerminalSize,
-  flags: string[] = [],
-): Promise<WebContainerProcess> {
-  const { path, workdir } = container;
-  return container.spawn('jsh', flags, { terminal, env: { PATH: `${workdir}/bin:${path}` } });
 }
