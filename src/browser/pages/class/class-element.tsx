@@ -1,9 +1,20 @@
 /** `<one-pod-class>`: the instructor's view of the class. Without a key, it stays as the build drew it. */
 import { render } from 'preact';
+import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
+import { fetchAssets } from '../../../runtime/assets.ts';
+import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { getJson } from '../../state/class/ask-server.ts';
+import { takeKey } from '../../state/class/instructor-key.ts';
+import { runtimeFolder } from '../../state/run/runtime-folder.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
+import { CONTEST_CELL } from '../../widgets/class/contest.ts';
 import { ClassView } from './class-view.tsx';
 import { Instructor } from './instructor.ts';
+import { Ranking } from './ranking.ts';
+import { runEntry } from './run-entry.ts';
 
-const KEY = 'one-pod.class-key';
+/** The same laptop serves the room. */
+const PARALLELISM_MAX = 4;
 
 export class ClassElement extends HTMLElement {
   connectedCallback(): void {
@@ -11,21 +22,23 @@ export class ClassElement extends HTMLElement {
     // After a restart of the server, the new address differs only in its key.
     addEventListener('hashchange', () => takeKey() !== key && location.reload());
     if (!key) return;
-    const instructor = new Instructor(key);
+    const instructor = new Instructor(key, rankingOf(this.dataset['contest'] ?? '', key));
     this.replaceChildren();
     render(<ClassView instructor={instructor} />, this);
     void instructor.poll();
   }
 }
 
-/** Moves the key from the address into the tab's storage, because this page may be on a projector. */
-function takeKey(): string {
-  const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];
-  try {
-    if (key) sessionStorage.setItem(KEY, key);
-    if (key) history.replaceState(undefined, '', location.pathname);
-    return key ?? sessionStorage.getItem(KEY) ?? '';
-  } catch {
-    return key ?? ''; // Without storage, the key stays in the address so that a reload works.
-  }
+function rankingOf(original: string, key: string): Ranking {
+  const load = fetchAssets(runtimeFolder);
+  return new Ranking({
+    original,
+    async ownText() {
+      const newest = (await (await pageWork()).history(CONTEST_CELL)).at(-1);
+      return newest?.reason === 'reset' ? undefined : newest?.text;
+    },
+    fetchText: (id) => getJson<WithText<Submission>>(`submissions/${id}`, key),
+    run: (text, timeoutMs, stop) => runEntry(createSandbox({ load }), text, timeoutMs, stop),
+    parallelism: Math.min(PARALLELISM_MAX, navigator.hardwareConcurrency || 1),
+  });
 }

@@ -1,10 +1,11 @@
-/** The class view: who has solved what, and what the class sees. The build draws it without an instructor. */
+/** The class view: who has solved what, the room's code, and what the class sees. The build draws it without an instructor. */
 import type { VNode } from 'preact';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { ChoiceForm } from './choice-form.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
 import { columnGroups } from './results.ts';
 import { ResultsTable } from './results-table.tsx';
+import { RoomCode } from './room-code.tsx';
 
 const GUIDE = '../workshop/class/';
 
@@ -32,8 +33,9 @@ export function ClassView({ instructor }: { readonly instructor?: Instructor }):
 const HowToStart = (): VNode => (
   <div data-part="how">
     <p>
-      If you teach a workshop, this page shows you who has solved which exercise or mystery. First,{' '}
-      <a href={GUIDE}>start a class</a> on your laptop, from the workshop pack or the package:
+      If you teach a workshop, this page shows you who has solved what, and ranks the scheduler plugins that
+      they send you. First, <a href={GUIDE}>start a class</a> on your laptop, from the workshop pack or the
+      package:
     </p>
     <pre>
       <code>{'node serve.mjs --class\nnpx one-pod book --class'}</code>
@@ -45,11 +47,8 @@ const HowToStart = (): VNode => (
   </div>
 );
 
-function RunningClass({
-  instructor,
-  plan,
-  participants,
-}: ClassState & { readonly instructor: Instructor }): VNode {
+function RunningClass({ instructor, ...state }: ClassState & { readonly instructor: Instructor }): VNode {
+  const { plan, participants } = state;
   return (
     <div data-part="view">
       {plan.problems.length > 0 && (
@@ -72,7 +71,7 @@ function RunningClass({
         it. The book’s steps and mysteries get a column with their first result.
       </p>
       <ButtonsWithDeleteAll
-        warning="This deletes all names and results on this computer. Participants keep their own work, and your choice below stays."
+        warning="This deletes all names, results, submitted code and handouts on this computer. Participants keep their own work, and your choice below stays."
         onDelete={() => instructor.deleteAll()}
       >
         <button type="button" onClick={() => instructor.download('participants.csv', 'csv')}>
@@ -82,6 +81,7 @@ function RunningClass({
           Download a backup
         </button>
       </ButtonsWithDeleteAll>
+      <RoomCode instructor={instructor} {...state} />
       <h2>What the class sees</h2>
       <p class="explanation">
         Uncheck what you won’t cover, and it disappears from everyone’s contents and lists. To{' '}

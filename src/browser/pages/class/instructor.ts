@@ -3,8 +3,10 @@ import { type Signal, signal } from '@preact/signals';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { Plan } from '../../../cli/workshop/class/contents.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
+import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { download } from '../../base/dom/download.ts';
-import { api, REQUEST_MS_MAX } from '../../state/class/lesson.ts';
+import { askServer } from '../../state/class/ask-server.ts';
+import type { Ranking } from './ranking.ts';
 import { summaryOf } from './results.ts';
 
 const TROUBLE_HEADER = 'one-pod-trouble';
@@ -14,6 +16,7 @@ const POLL_MS = 1_000;
 export interface ClassState {
   readonly plan: Plan;
   readonly participants: readonly Participant[];
+  readonly submissions: readonly Submission[];
 }
 
 export class Instructor {
@@ -25,28 +28,33 @@ export class Instructor {
   readonly address: Signal<string> = signal('');
   readonly status: Signal<string> = signal('');
   readonly savingStatus: Signal<string> = signal('');
+  readonly ranking: Ranking;
   readonly #key: string;
   #lastAnswer = '';
   /** Choices are saved one at a time. */
   #saving = Promise.resolve();
 
-  constructor(key: string) {
+  constructor(key: string, ranking: Ranking) {
+    this.ranking = ranking;
     this.#key = key;
   }
 
   async poll(): Promise<void> {
     const saving = this.#saving;
     await saving;
-    const answers = await Promise.all(['participants', 'plan'].map((path) => this.#ask('GET', path)));
+    const answers = await Promise.all(
+      ['participants', 'plan', 'submissions'].map((path) => this.#ask('GET', path)),
+    );
     const [response] = answers;
     if (response?.status === 401 || response?.status === 404) return this.#stop(response.status);
-    const [participants, plan] = await Promise.all(
+    const texts = await Promise.all(
       answers.map((answer) => answer?.ok && answer.text().catch(() => undefined)),
     );
+    const isWhole = texts.every(Boolean);
     // After a newer click, this answer has the old choice.
-    if (participants && plan && saving === this.#saving) this.#take(participants, plan);
+    if (isWhole && saving === this.#saving) this.#take(`[${texts.join()}]`);
     this.address.value = response?.headers.get(ADDRESS_HEADER) ?? '';
-    if (!participants || !plan || response?.headers.has(TROUBLE_HEADER)) {
+    if (!isWhole || response?.headers.has(TROUBLE_HEADER)) {
       this.status.value = `${troubleOf(response)} New results will appear when that’s fixed.`;
       this.#lastAnswer = '';
     }
@@ -66,7 +74,13 @@ export class Instructor {
     this.#saving = saving;
   }
 
+  async takeBack(handout: number): Promise<void> {
+    const response = await this.#ask('DELETE', `handouts/${handout}`);
+    if (!response?.ok) this.status.value = `${troubleOf(response)} The room still has the handout.`;
+  }
+
   async deleteAll(): Promise<void> {
+    this.ranking.running.peek()?.abort();
     const response = await this.#ask('DELETE', 'participants');
     if (!response?.ok) this.status.value = `${troubleOf(response)} Nothing was deleted.`;
   }
@@ -77,11 +91,12 @@ export class Instructor {
     else this.status.value = `${troubleOf(response)} Nothing was downloaded.`;
   }
 
-  #take(participants: string, plan: string): void {
+  #take(answer: string): void {
     this.unsavedChoice.value = undefined;
-    if (participants + plan === this.#lastAnswer) return;
-    this.#lastAnswer = participants + plan;
-    const state: ClassState = { plan: JSON.parse(plan), participants: JSON.parse(participants) };
+    if (answer === this.#lastAnswer) return;
+    this.#lastAnswer = answer;
+    const [participants, plan, submissions] = JSON.parse(answer);
+    const state: ClassState = { participants, plan, submissions };
     this.state.value = state;
     this.status.value = summaryOf(state.plan, state.participants);
   }
@@ -94,12 +109,7 @@ export class Instructor {
   }
 
   #ask(method: string, path: string, body?: object): Promise<Response | undefined> {
-    return fetch(new URL(path, api), {
-      method,
-      headers: { authorization: `Bearer ${this.#key}`, 'content-type': 'application/json' },
-      body: body ? JSON.stringify(body) : null,
-      signal: AbortSignal.timeout(REQUEST_MS_MAX),
-    }).catch(() => undefined);
+    return askServer(method, path, this.#key, body);
   }
 }
 

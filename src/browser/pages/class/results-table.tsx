@@ -1,7 +1,7 @@
 /** Draws who has solved what, and who used the solution. */
 import type { VNode } from 'preact';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
-import { type Column, type ColumnGroup, hasSolved } from './results.ts';
+import { type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
 
 interface ResultsProps {
   readonly groups: readonly ColumnGroup[];
@@ -30,9 +30,9 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
         {columns.length > 0 && (
           <>
             <tr>
-              {columns.map(({ cell, title }) => (
+              {columns.map(({ cell, title, heading = title }) => (
                 <th key={cell} scope="col" class="task" title={title}>
-                  <span>{title}</span>
+                  <span>{heading}</span>
                 </th>
               ))}
             </tr>
@@ -62,11 +62,6 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
       </tbody>
     </table>
   );
-}
-
-function labelOf({ name, number }: Participant, all: readonly Participant[]): string {
-  if (!name) return `Participant ${number}`;
-  return all.some((other) => other.name === name && other.number !== number) ? `${name} (${number})` : name;
 }
 
 function markOf(participant: Participant, name: string, { cell, title }: Column): VNode {

@@ -129,7 +129,7 @@ function goToAfterRun(cell: Cell, place: Place): void {
   });
 }
 
-function showError(words: string): void {
+export function showError(words: string): void {
   document.querySelector('.link-error')?.parentElement?.remove();
   const message = (
     <p class="link-error" role="alert">

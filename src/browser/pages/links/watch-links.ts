@@ -9,6 +9,11 @@ export function watchLinks(): void {
     if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
     if (hash.startsWith('#projector'))
       leaveProjector = (await import('../projector/projector.ts')).project(hash);
+    if (hash.startsWith('#submission/')) {
+      const opened = await (await import('../projector/submission.ts')).projectSubmission(hash);
+      if (typeof opened === 'string') (await import('./open-link.tsx')).showError(opened);
+      else if (opened) leaveProjector = opened;
+    }
   };
   addEventListener('hashchange', open);
   void open();

@@ -3,9 +3,12 @@
  * such as `3-handoff/score/#projector/steps/score.ts`. It only hides the rest of the page, so everything keeps its state.
  */
 import { reveal } from '../../base/dom/reveal.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../widgets/cell/cell-element.tsx';
+import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import styles from './projector.css?inline';
+import { scrollToRule } from './scroll-to-rule.ts';
 
 const prefix = '#projector';
 const root = document.documentElement;
@@ -21,10 +24,17 @@ export function project(hash: string): (() => void) | undefined {
   );
   const named = cells.findIndex(isNamed);
   if (named < 0 && hash !== prefix) return void leadToCell(hash.slice(prefix.length + 1));
-  return open(cells, Math.max(0, named));
+  return openProjector(cells, Math.max(0, named));
 }
 
-function open(cells: readonly CellElement[], first: number): () => void {
+/** A card that holds a participant's code. */
+interface Guest {
+  readonly title: string;
+  readonly address: string;
+  onLeave(): void;
+}
+
+export function openProjector(cells: readonly CellElement[], first: number, guest?: Guest): () => void {
   const disconnect = new AbortController();
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(styles);
@@ -34,10 +44,11 @@ function open(cells: readonly CellElement[], first: number): () => void {
   bar.setAttribute('role', 'status');
   document.body.append(bar);
   let at = first;
+  let stopScrolling: (() => void) | undefined;
   const last = Math.max(0, cells.length - 1);
 
   const show = (index: number): void => {
-    if (index < 0 || index > last) return leadToPage(index < 0 ? 'prev' : 'next');
+    if (index < 0 || index > last) return guest ? undefined : leadToPage(index < 0 ? 'prev' : 'next');
     at = index;
     const cell = cells[at];
     if (cell) reveal(cell);
@@ -48,11 +59,19 @@ function open(cells: readonly CellElement[], first: number): () => void {
     for (const whole of [cell ?? document.querySelector('main'), task, bar, ...others])
       if (whole) markWithParents(whole);
     const title = document.querySelector('[data-step] h1')?.textContent?.trim() ?? document.title;
-    const keys = cell
-      ? `program ${at + 1} of ${cells.length} · → next · ← previous · Enter run · E edit`
-      : '→ next · ← previous';
-    bar.textContent = `${title} · ${keys} · T theme · Esc leave`;
-    history.replaceState(history.state, '', addressOf(cell));
+    const parts = [
+      !guest && cell && `program ${at + 1} of ${cells.length}`,
+      !guest && '→ next · ← previous',
+      cell && 'Enter run · E edit',
+      cell && filesOf(cell.cell).length > 1 && 'F next file',
+      'T theme · Esc leave',
+    ];
+    const heading = Object.assign(document.createElement('b'), { textContent: guest?.title ?? title });
+    bar.replaceChildren(heading, ` · ${parts.filter(Boolean).join(' · ')}`);
+    history.replaceState(history.state, '', guest?.address ?? addressOf(cell));
+    stopScrolling?.();
+    // The card draws another file before the next frame.
+    stopScrolling = cell?.cell.tab.subscribe(() => requestAnimationFrame(() => scrollToRule(cell)));
     scrollTo({ top: 0, behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
   };
@@ -66,8 +85,10 @@ function open(cells: readonly CellElement[], first: number): () => void {
     for (const shown of document.querySelectorAll('[data-projected]'))
       shown.removeAttribute('data-projected');
     bar.remove();
-    if (location.hash === addressOf(cell))
+    stopScrolling?.();
+    if (location.hash === (guest?.address ?? addressOf(cell)))
       history.replaceState(history.state, '', location.pathname + location.search);
+    guest?.onLeave();
     cell?.scrollIntoView({ block: 'center', behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
   };
@@ -84,6 +105,7 @@ function open(cells: readonly CellElement[], first: number): () => void {
       Enter: () => void cell?.run(),
       r: () => void cell?.run(),
       e: () => void cell?.edit(),
+      f: () => cell && openNextFile(cell),
       t: () => document.querySelector<HTMLElement>('button.theme')?.click(),
       Escape: end,
     };
@@ -108,6 +130,13 @@ function open(cells: readonly CellElement[], first: number): () => void {
   root.dataset['projector'] = '';
   show(first);
   return end;
+}
+
+const filesOf = ({ source, text }: Cell): string[] => Object.keys(tabsOf(source, text.peek()));
+
+function openNextFile(cell: Cell): void {
+  const files = filesOf(cell);
+  cell.pickedTab.value = files[files.indexOf(fileNameOf(cell.file)) + 1];
 }
 
 /** Marks an element and its parents. projector.css hides their other children. */

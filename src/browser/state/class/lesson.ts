@@ -1,15 +1,13 @@
 /** What the instructor has chosen for the class, and the mysteries in their folder. Without a class, it sends no requests. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Lesson } from '../../../cli/workshop/class/lesson.ts';
+import { askServer } from './ask-server.ts';
 import { hasClass } from './has-class.ts';
 
 export type { Lesson };
 export { hasClass };
 
-export const api = new URL(import.meta.env.DEV ? '/class/api/' : '../class/api/', import.meta.url);
 const POLL_MS = 5_000;
-/** On a bad network, a request can hang forever, and the next one waits for it. */
-export const REQUEST_MS_MAX = 20_000;
 
 declare global {
   interface Document {
@@ -47,6 +45,6 @@ export const folderMysteryText = (id: string): Promise<string | undefined> =>
   textOf(`mysteries/${encodeURIComponent(id)}`);
 
 const textOf = (path: string): Promise<string | undefined> =>
-  fetch(new URL(path, api), { signal: AbortSignal.timeout(REQUEST_MS_MAX) })
-    .then((response) => (response.ok ? response.text() : undefined))
+  askServer('GET', path)
+    .then((response) => (response?.ok ? response.text() : undefined))
     .catch(() => undefined);

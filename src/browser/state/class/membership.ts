@@ -5,7 +5,8 @@
 import { computed, type Signal, signal } from '@preact/signals';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import type { Progress } from '../saved-work/progress.ts';
-import { api, pageLesson, REQUEST_MS_MAX } from './lesson.ts';
+import { askServer, errorIn } from './ask-server.ts';
+import { pageLesson } from './lesson.ts';
 
 export interface Member {
   readonly token: string;
@@ -61,6 +62,13 @@ export class Membership {
     this.#become(undefined);
   }
 
+  /** Sends a card's files. It never tries again by itself, because code only leaves this computer on a click. */
+  async submit(cell: string, text: string): Promise<Response | undefined> {
+    const response = await this.#ask('POST', 'submissions', { cell, text });
+    if (response?.status === 401) this.#become(undefined);
+    return response;
+  }
+
   decline(): void {
     this.hasDeclined.value = true;
     try {
@@ -103,19 +111,11 @@ export class Membership {
   }
 
   async #report(response: Response | undefined, consequence: string): Promise<void> {
-    const body = (await response?.json().catch(() => undefined)) as { error?: string } | undefined;
-    this.trouble.value = (body?.error ?? 'The instructor’s computer isn’t responding.') + consequence;
+    this.trouble.value = (await errorIn(response)) + consequence;
   }
 
   #ask(method: string, path: string, body: object): Promise<Response | undefined> {
-    const token = this.member.peek()?.token;
-    return fetch(new URL(path, api), {
-      method,
-      headers: { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) },
-      body: JSON.stringify(body),
-      keepalive: true,
-      signal: AbortSignal.timeout(REQUEST_MS_MAX),
-    }).catch(() => undefined);
+    return askServer(method, path, this.member.peek()?.token, body);
   }
 }
 

@@ -87,7 +87,8 @@ export function Card({ cell, colors }: Props): VNode {
           {(isSlow || status?.tone !== 'running') && status?.words}
         </span>
         {check && cell.isSolved.value && <span class="solved">✓ solved</span>}
-        <RuntimeMenu cell={cell} />
+        {!cell.isSubmission.value && <RuntimeMenu cell={cell} />}
+        {cell.classButtons.value && <div class="class-buttons">{cell.classButtons.value}</div>}
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}
       {cell.panel.value && <div class="panel">{cell.panel.value}</div>}
@@ -186,7 +187,7 @@ function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
 
 function Reset({ cell }: Pick<Props, 'cell'>): VNode | null {
   const undoable = cell.saved.value?.undoable;
-  if (!undoable && cell.text.value === cell.source.original) return null;
+  if (cell.isSubmission.value || (!undoable && cell.text.value === cell.source.original)) return null;
   return (
     <button type="button" data-action="reset" onClick={() => void cell.reset()}>
       {undoable === 'reset' ? 'Undo reset' : undoable ? 'Back to my version' : 'Reset'}

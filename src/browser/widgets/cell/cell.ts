@@ -82,6 +82,8 @@ export class Cell {
   waitsForRun = false;
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
   grantedMs: number | undefined;
+  /** The text is a participant's, on the instructor's projector. Even after an edit, it isn't saved, and only runs in the sandbox. */
+  readonly isSubmission = signal(false);
   readonly isUnfolded = signal(false);
   /** Undefined is the book's seed. */
   readonly seed = signal<number | undefined>(undefined);
@@ -107,6 +109,7 @@ export class Cell {
   readonly isSolved = signal(false);
   /** Something that's open below the buttons, such as a shell. */
   readonly panel = signal<ComponentChildren>(undefined);
+  readonly classButtons = signal<ComponentChildren>(undefined);
   readonly saved = signal<SavedText | undefined>(undefined);
   /** Creates the editor. The card calls it once this is set, and puts the editor into `editor`. */
   readonly createEditor = signal<EditorModule['createEditor'] | undefined>(undefined);
@@ -245,7 +248,7 @@ export class Cell {
   /** Replaces the text, saves it, and runs it after a pause. */
   async write(text: string, reason: Reason): Promise<void> {
     const saved = this.saved.peek() ?? (await this.keep());
-    if (saved) saved.write(text, reason);
+    if (saved && !this.isSubmission.peek()) saved.write(text, reason);
     else this.text.value = text;
     this.#rerunAfterPause();
   }

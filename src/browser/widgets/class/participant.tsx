@@ -1,25 +1,51 @@
-/** What a participant sees of a class: the invitation, and then a line in the footer. It only loads if there's a class. */
+/** What a participant sees of a class: the invitation, handouts, and a line in the footer. It only loads if there's a class. */
 import './participant.css';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { mount } from '../../base/dom/mount.ts';
+import { isInstructor } from '../../state/class/instructor-key.ts';
 import { followLesson } from '../../state/class/lesson.ts';
 import { Membership } from '../../state/class/membership.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
+import type { CellElement } from '../cell/cell-element.tsx';
+import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
 import { choiceFollower } from './follow-choice.tsx';
+import { HandoutOffer, openLinkedHandout } from './handouts.tsx';
 
 const NAME_CHARS_MAX = 40;
 
-export function takePart(): void {
+export async function takePart(): Promise<void> {
   followLesson(choiceFollower());
   if (document.querySelector('one-pod-class')) return; // The instructor's own page.
+  if (await isInstructor()) {
+    for (const { cell } of await liveCards()) cell.classButtons.value = <InstructorButtons cell={cell} />;
+    return;
+  }
   const membership = new Membership(pageProgress());
   // Near the top, so that Tab gets there before the text.
-  mount(<Invitation membership={membership} />, (host) => document.querySelector('.skip')?.after(host));
+  mount(
+    <div class="class-messages">
+      <HandoutOffer />
+      <Invitation membership={membership} />
+    </div>,
+    (host) => document.querySelector('.skip')?.after(host),
+  );
   mount(<MemberLine membership={membership} />, (host) =>
     document.querySelector('body > footer')?.prepend(host),
   );
   membership.start();
+  const cards = await liveCards();
+  for (const { cell } of cards)
+    cell.classButtons.value = <ParticipantButtons cell={cell} membership={membership} />;
+  addEventListener('hashchange', () => void openLinkedHandout(cards));
+  await openLinkedHandout(cards);
+}
+
+/** The cards in a step's text. The server doesn't know those of other pages, such as the playground. */
+async function liveCards(): Promise<CellElement[]> {
+  const cards = [...document.querySelectorAll<CellElement>('[data-step] one-pod-cell')];
+  if (cards.length > 0) await customElements.whenDefined('one-pod-cell');
+  return cards;
 }
 
 function Invitation({ membership }: { readonly membership: Membership }): VNode | null {
@@ -36,7 +62,8 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
     <form class="class-invitation" aria-label="Join the class" onSubmit={join}>
       <p>
         Join the class? Your instructor will see the name you enter, what you’ve solved, and where you opened
-        the solution. Nothing else leaves your computer.
+        the solution. If you press “Show the instructor”, they also get that program, and may show it to the
+        room. Nothing else leaves your computer.
       </p>
       <label>
         Name{' '}
@@ -68,7 +95,7 @@ function MemberLine({ membership }: { readonly membership: Membership }): VNode 
       In the class as {member.name || `participant ${member.number}`}{' '}
       <button
         type="button"
-        title="If you leave, the instructor’s computer deletes your name and results."
+        title="If you leave, the instructor’s computer deletes your name, results and code."
         onClick={() => membership.leave()}
       >
         Leave

@@ -1,16 +1,28 @@
-/** The book's steps, exercises and mysteries, for the server of a class. */
+/** The book's steps, tasks and cards, for the server of a class. */
+import { basename } from 'node:path';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
+import { cellsIn } from '../../book/placed-cells.ts';
 
 export async function GET(): Promise<Response> {
   const chapters = await outline();
+  const steps = chapters.flatMap((chapter) => chapter.steps);
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
     ),
     exercises: chapters.flatMap(exercisesOf),
+    goals: [],
+    questions: [],
+    cards: steps.flatMap(({ number, text, path }) =>
+      cellsIn(text).map(({ file, exercise }) => ({
+        cell: file,
+        title: `Step ${number}: ${exercise ?? basename(file)}`,
+        path,
+      })),
+    ),
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),
   } satisfies Contents);
 }

@@ -5,9 +5,14 @@
  *
  *     GET    lesson                            anybody         Lesson
  *     GET    mysteries/ID                      anybody         a file from the instructor's folder
+ *     GET    handouts/ID                       anybody         Handout, with its text
  *     POST   join    { name }                  anybody         { token, number, name }
  *     PUT    solved  { cells, usedSolutions }  a participant   { missing }, if the folder lacks some of those mysteries
- *     DELETE me                                a participant   leaves, and deletes their name and results
+ *     POST   submissions { cell, text }        a participant
+ *     DELETE me                                a participant   leaves, and deletes their name, results and code
+ *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
+ *     POST   handouts { cell, text }           the instructor
+ *     DELETE handouts/ID                       the instructor
  *     GET    plan                              the instructor  Plan
  *     PUT    choice  Choice                    the instructor
  *     GET    participants                      the instructor  Participant[]; participants.csv is the same as a table
@@ -23,10 +28,13 @@ import { Course, type Folder } from './course.ts';
 import { csvOf } from './csv.ts';
 import { NAME_LETTERS_MAX, shownName } from './participant-name.ts';
 import { RequestLimit } from './request-limit.ts';
+import { SUBMISSIONS_MAX, TEXT_BYTES_MAX, whyTooLong } from './shared-code.ts';
 import { troubleWithFile, whenUnlocked } from './store-errors.ts';
 
 const PATH = 'class/api/';
 const BODY_BYTES_MAX = 16_000;
+/** JSON writes a control character as six bytes. */
+const JSON_GROWTH_MAX = 6;
 /** A single address cannot take every place. */
 const PARTICIPANTS_MAX = 300;
 const PARTICIPANTS_OF_AN_ADDRESS_MAX = 100;
@@ -57,6 +65,8 @@ interface ClassResponse {
 }
 
 const refused = (status: number, error: string): ClassResponse => ({ status, body: { error } });
+const found = (body: object | undefined, otherwise: string): ClassResponse =>
+  body ? { status: 200, body } : refused(404, otherwise);
 
 export class ClassRequests implements Beside {
   /**
@@ -111,7 +121,9 @@ export class ClassRequests implements Beside {
   }
 
   async #answerTo(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
-    const body = /^(?:POST|PUT)$/.test(request.method ?? '') ? await jsonOf(request) : { value: {} };
+    const body = /^(?:POST|PUT)$/.test(request.method ?? '')
+      ? await jsonOf(request, this.#bytesMax(request, path))
+      : { value: {} };
     try {
       return await whenUnlocked(() => this.#route(request, path, address, body), this.#options.lockWaitMs);
     } catch (error) {
@@ -124,6 +136,12 @@ export class ClassRequests implements Beside {
     }
   }
 
+  #bytesMax(request: IncomingMessage, path: string): number {
+    const hasCode =
+      path === 'submissions' || (path === 'handouts' && isSame(tokenOf(request), this.#options.key));
+    return BODY_BYTES_MAX + (hasCode ? JSON_GROWTH_MAX * TEXT_BYTES_MAX[path] : 0);
+  }
+
   #recentTrouble(): string | undefined {
     const trouble = this.#trouble;
     return trouble && performance.now() - trouble.at < TROUBLE_LASTS_MS ? trouble.words : undefined;
@@ -133,16 +151,24 @@ export class ClassRequests implements Beside {
   #route(request: IncomingMessage, path: string, address: string, body: Body): ClassResponse {
     const { store, now = Date.now } = this.#options;
     const course = this.#course;
-    const shown = /^Bearer ([\w-]{1,64})$/.exec(request.headers.authorization ?? '')?.[1] ?? '';
+    const shown = tokenOf(request);
+    const id = Number(path.split('/')[1]);
+    const route = `${request.method} ${path.replace(/\/\d{1,15}$/, '/ID')}`;
     if (request.method === 'GET' && path.startsWith('mysteries/')) {
       const text = course.textOf(path.slice('mysteries/'.length), store.choice);
       if (text === undefined) return refused(404, 'The class has no such mystery.');
       return { status: 200, body: text, type: 'text/plain; charset=utf-8' };
     }
-    switch (`${request.method} ${path}`) {
+    switch (route) {
       case 'GET lesson':
         // An open page keeps the cookie alive.
-        return { status: 200, body: course.lesson(store.choice), headers: this.pageHeaders };
+        return {
+          status: 200,
+          body: course.lesson(store.choice, store.code.handouts()),
+          headers: this.pageHeaders,
+        };
+      case 'GET handouts/ID':
+        return found(store.code.handout(id), 'Your instructor has replaced these files, or taken them back.');
       case 'POST join': {
         if ('status' in body) return body;
         const name = shownName(body.value['name']);
@@ -165,67 +191,102 @@ export class ClassRequests implements Beside {
         const missing = course.missingMysteries([...cells, ...usedSolutions]);
         return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
       }
+      case 'POST submissions': {
+        const number = store.numberOf(shown);
+        if (number === undefined) return refused(401, 'You’re no longer in the class. Join it again.');
+        const card = this.#cardIn(body, 'submissions');
+        if ('status' in card) return card;
+        if (store.code.submit(number, card.cell, card.text, now())) return { status: 204 };
+        return refused(
+          409,
+          `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
+        );
+      }
       case 'DELETE me': {
         const number = store.numberOf(shown);
         if (number === undefined) return refused(401, 'You’re no longer in the class.');
         store.leave(number);
         return { status: 204 };
       }
-      case 'GET plan':
-      case 'PUT choice':
-      case 'GET participants':
-      case 'GET participants.csv':
-      case 'GET backup':
-      case 'DELETE participants': {
-        if (!isSame(shown, this.#options.key))
-          return refused(
-            401,
-            'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
-          );
-        if (request.method === 'DELETE') {
-          store.deleteAll();
-          this.#joined.clear();
-          return { status: 204 };
-        }
-        if (path === 'plan') return { status: 200, body: course.plan(store.choice) };
-        if (path === 'choice') {
-          if ('status' in body) return body;
-          const choice = course.choiceIn(body.value);
-          if (!choice) return refused(400, 'Send { "hiddenSteps": [ … ], "hiddenMysteries": [ … ] }.');
-          store.choose(choice);
-          return { status: 204 };
-        }
-        if (path === 'backup') return { status: 200, body: store.backup(), type: 'application/vnd.sqlite3' };
-        if (path === 'participants') {
-          const host = this.#options.lanAddress?.();
-          const headers = host ? { 'one-pod-address': `http://${host}:${request.socket.localPort}` } : {};
-          return { status: 200, body: store.participants(), headers };
-        }
-        return {
-          status: 200,
-          body: csvOf(store.participants(), course.titles()),
-          type: 'text/csv; charset=utf-8',
-        };
-      }
     }
-    return refused(404, 'The class view has no such request.');
+    const answer = this.#instructorsRoutes(request, id, body)[route];
+    if (!answer) return refused(404, 'The class view has no such request.');
+    if (isSame(shown, this.#options.key)) return answer();
+    return refused(
+      401,
+      'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
+    );
+  }
+
+  #instructorsRoutes(request: IncomingMessage, id: number, body: Body): Record<string, () => ClassResponse> {
+    const { store, lanAddress, now = Date.now } = this.#options;
+    const course = this.#course;
+    return {
+      'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
+      'PUT choice': () => {
+        if ('status' in body) return body;
+        const choice = course.choiceIn(body.value);
+        if (!choice) return refused(400, 'Send { "hiddenSteps": [ … ], "hiddenMysteries": [ … ] }.');
+        store.choose(choice);
+        return { status: 204 };
+      },
+      'GET participants': () => {
+        const host = lanAddress?.();
+        const headers = host ? { 'one-pod-address': `http://${host}:${request.socket.localPort}` } : {};
+        return { status: 200, body: store.participants(), headers };
+      },
+      'GET participants.csv': () => ({
+        status: 200,
+        body: csvOf(store.participants(), course.tasks()),
+        type: 'text/csv; charset=utf-8',
+      }),
+      'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
+      'DELETE participants': () => {
+        store.deleteAll();
+        this.#joined.clear();
+        return { status: 204 };
+      },
+      'GET submissions': () => ({ status: 200, body: store.code.submissions() }),
+      'GET submissions/ID': () =>
+        found(store.code.submission(id), 'This code has been deleted, or replaced by a newer version.'),
+      'POST handouts': () => {
+        const card = this.#cardIn(body, 'handouts');
+        if ('status' in card) return card;
+        store.code.handOut(card.cell, card.text, now());
+        return { status: 204 };
+      },
+      'DELETE handouts/ID': () => {
+        store.code.takeBack(id);
+        return { status: 204 };
+      },
+    };
+  }
+
+  #cardIn(body: Body, kind: keyof typeof TEXT_BYTES_MAX): { cell: string; text: string } | ClassResponse {
+    if ('status' in body) return body;
+    const [card, text] = [this.#course.card(body.value['cell']), body.value['text']];
+    if (!card || typeof text !== 'string')
+      return refused(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
+    if (text.trim() === '') return refused(400, 'The program is empty.');
+    const tooLong = whyTooLong(kind, text);
+    return tooLong ? refused(413, tooLong) : { cell: card.cell, text };
   }
 }
 
 type Body = { readonly value: Readonly<Record<string, unknown>> } | ClassResponse;
 
 /** The request's JSON object. We require its content type, because other sites can't send that without permission. */
-async function jsonOf(request: IncomingMessage): Promise<Body> {
+async function jsonOf(request: IncomingMessage, bytesMax: number): Promise<Body> {
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
     return refused(415, 'Send application/json.');
-  const tooLong = refused(413, `A request can have up to ${BODY_BYTES_MAX} bytes.`);
-  if (Number(request.headers['content-length'] ?? 0) > BODY_BYTES_MAX) return tooLong;
+  const tooLong = refused(413, `A request can have up to ${bytesMax} bytes.`);
+  if (Number(request.headers['content-length'] ?? 0) > bytesMax) return tooLong;
   const parts: Buffer[] = [];
   let bytes = 0;
   // Leaving the loop early must not destroy the request, or the answer couldn't be sent.
   for await (const part of request.iterator({ destroyOnReturn: false })) {
     bytes += (part as Buffer).length;
-    if (bytes > BODY_BYTES_MAX) return tooLong;
+    if (bytes > bytesMax) return tooLong;
     parts.push(part as Buffer);
   }
   try {
@@ -237,6 +298,9 @@ async function jsonOf(request: IncomingMessage): Promise<Body> {
   }
   return refused(400, 'This isn’t a JSON object.');
 }
+
+const tokenOf = ({ headers }: IncomingMessage): string =>
+  /^Bearer ([\w-]{1,64})$/.exec(headers.authorization ?? '')?.[1] ?? '';
 
 const isSame = (a: string, b: string): boolean => timingSafeEqual(hashOf(a), hashOf(b));
 const hashOf = (text: string): Buffer => createHash('sha256').update(text).digest();

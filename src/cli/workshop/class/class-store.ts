@@ -5,6 +5,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
+import { CodeStore } from './code-store.ts';
 import type { Choice } from './lesson.ts';
 import { migrate } from './schema.ts';
 
@@ -20,6 +21,7 @@ export interface Participant {
 }
 
 export class ClassStore {
+  readonly code: CodeStore;
   readonly #database: DatabaseSync;
 
   constructor(database: DatabaseSync) {
@@ -31,6 +33,7 @@ export class ClassStore {
       PRAGMA foreign_keys = ON;
     `);
     migrate(database);
+    this.code = new CodeStore(database);
   }
 
   get size(): number {
@@ -98,7 +101,7 @@ export class ClassStore {
 
   /** Deletes everybody, and lets the file forget what it held. The instructor's choice stays. */
   deleteAll(): void {
-    this.#database.exec('DELETE FROM participants; VACUUM');
+    this.#database.exec('DELETE FROM participants; DELETE FROM handouts; VACUUM');
   }
 
   /** A copy of the file. It needs no room on the disk. */

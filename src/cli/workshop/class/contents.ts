@@ -1,10 +1,15 @@
 /** What a class can work on. The build writes the book's part into `class/contents.json`. */
 import type { Choice } from './lesson.ts';
+import type { ClassCard } from './shared-code.ts';
 
 export interface Contents {
   readonly steps: readonly ClassStep[];
   readonly exercises: readonly ClassExercise[];
+  readonly goals: readonly ClassExercise[];
+  /** A chapter's questions belong to its last step. */
+  readonly questions: readonly ClassExercise[];
   readonly mysteries: readonly ClassMystery[];
+  readonly cards: readonly ClassCard[];
 }
 
 export interface ClassStep {

@@ -3,6 +3,8 @@ import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import type { Contents, Plan } from './contents.ts';
 import type { Choice, Lesson } from './lesson.ts';
 import { isMysteryId, type MysteryFolder, type OwnMystery } from './mystery-folder.ts';
+import type { ClassCard, Handout } from './shared-code.ts';
+import { type Task, tasksOf } from './tasks.ts';
 
 export type Folder = Pick<MysteryFolder, 'all' | 'problems'> & Partial<Pick<MysteryFolder, 'brokenIds'>>;
 
@@ -15,10 +17,14 @@ export class Course {
     this.#folder = folder;
   }
 
-  lesson(choice: Choice): Lesson {
+  lesson(choice: Choice, handouts: readonly Handout[]): Lesson {
     return {
       ...choice,
       mysteries: this.#handedOut(choice).map(({ id, title, version }) => ({ id, title, version })),
+      handouts: handouts.flatMap((handout) => {
+        const card = this.card(handout.cell);
+        return card ? [{ ...handout, ...card }] : [];
+      }),
     };
   }
 
@@ -32,19 +38,18 @@ export class Course {
     return { ...this.#book, choice, own, problems: this.#folder.problems };
   }
 
-  /** The title of each exercise and mystery, by the name under which it's saved. */
-  titles(): Map<string, string> {
-    const mysteries = [...this.#book.mysteries, ...this.#folder.all];
-    return new Map([
-      ...this.#book.exercises.map(({ cell, title }) => [cell, title] as const),
-      ...mysteries.map(({ id, title }) => [progressKey(id), title] as const),
-    ]);
+  tasks(): Map<string, Task> {
+    return tasksOf(this.#book, this.#folder.all);
   }
 
-  /** The cells that name an exercise or a mystery. A typo in a mystery's file doesn't cost anyone their result. */
+  card(cell: unknown): ClassCard | undefined {
+    return this.#book.cards.find((card) => card.cell === cell);
+  }
+
+  /** The cells that name a task. A typo in a mystery's file doesn't cost anyone their result. */
   known(cells: readonly unknown[]): string[] {
     const broken = (this.#folder.brokenIds ?? []).map(progressKey);
-    return [...new Set([...this.titles().keys(), ...broken])].filter((cell) => cells.includes(cell));
+    return [...new Set([...this.tasks().keys(), ...broken])].filter((cell) => cells.includes(cell));
   }
 
   /** The IDs of the mysteries among these cells that the class has no file for. */

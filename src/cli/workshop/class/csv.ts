@@ -1,25 +1,29 @@
 /**
- * The class as a table for a spreadsheet. A participant gets a line for each exercise or mystery that they solved or whose
+ * The class as a table for a spreadsheet. A participant gets a line for each task that they solved or whose
  * solution they used, or one line if there's none.
  */
 import type { Participant } from './class-store.ts';
+import type { Task } from './tasks.ts';
 
-/** `titles` has the title of each exercise and mystery, by the name under which it's saved. */
-export function csvOf(participants: readonly Participant[], titles: ReadonlyMap<string, string>): string {
+export function csvOf(participants: readonly Participant[], tasks: ReadonlyMap<string, Task>): string {
   const rows = participants.flatMap(({ number, name, joined, solved, usedSolutions }) => {
     const who = [String(number), asText(name), timeOf(joined)];
     const solvedAt = new Map(solved.map(({ cell, at }) => [cell, timeOf(at)]));
     const cells = [...new Set([...solvedAt.keys(), ...usedSolutions])];
-    if (cells.length === 0) return [[...who, '', '', '', '']];
+    if (cells.length === 0) return [[...who, '', '', '', '', '']];
     return cells.map((cell) => [
       ...who,
       asText(cell),
       solvedAt.get(cell) ?? '',
       usedSolutions.includes(cell) ? 'yes' : 'no',
-      asText(titles.get(cell) ?? ''),
+      asText(tasks.get(cell)?.title ?? ''),
+      tasks.get(cell)?.kind ?? '',
     ]);
   });
-  const lines = [['number', 'name', 'joined', 'exercise', 'solved', 'used_solution', 'title'], ...rows];
+  const lines = [
+    ['number', 'name', 'joined', 'exercise', 'solved', 'used_solution', 'title', 'kind'],
+    ...rows,
+  ];
   // The mark at the beginning tells Excel that this is UTF-8.
   return `\uFEFF${lines.map((cells) => cells.map(quoted).join(',')).join('\r\n')}\r\n`;
 }

@@ -1,4 +1,5 @@
 /** What a class sees. The server sends this to every page, so it has no secrets. */
+import type { ClassCard, Handout } from './shared-code.ts';
 
 /** Lists what's left out, so that a new step or mystery is shown until the instructor hides it. */
 export interface Choice {
@@ -10,6 +11,8 @@ export interface Choice {
 export interface Lesson extends Choice {
   /** The files in the instructor's folder that are valid and aren't hidden. */
   readonly mysteries: readonly FolderMystery[];
+  /** Oldest first. */
+  readonly handouts: readonly (Handout & ClassCard)[];
 }
 
 export interface FolderMystery {

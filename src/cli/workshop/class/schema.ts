@@ -15,6 +15,15 @@ const migrations: readonly string[] = [
     cell TEXT NOT NULL, PRIMARY KEY (participant, cell)
   ) STRICT, WITHOUT ROWID;
   CREATE TABLE settings (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT, WITHOUT ROWID;`,
+  // An ID is never used twice, so a page can remember what it knows about one. Some versions of Node cut TEXT at a NUL.
+  `CREATE TABLE submissions (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
+    cell TEXT NOT NULL, at INTEGER NOT NULL, text BLOB NOT NULL, UNIQUE (participant, cell)
+  ) STRICT;
+  CREATE TABLE handouts (
+    id INTEGER PRIMARY KEY AUTOINCREMENT, cell TEXT NOT NULL UNIQUE, at INTEGER NOT NULL, text BLOB NOT NULL
+  ) STRICT;`,
 ];
 
 export function migrate(database: DatabaseSync): void {

@@ -1,0 +1,44 @@
+/** Runs one entry of the contest in a sandbox of its own, and reads the comparison from its trace. */
+import type { Comparison, TraceEvent } from '#engine';
+import { comparisonOf } from '../../../explain/questions/comparison.ts';
+import { programOfText } from '../../../runtime/card-text.ts';
+import { type CellError, type CellRuntime, exitCodes } from '../../../runtime/protocol.ts';
+
+export interface Failure {
+  readonly error: string;
+}
+
+/** Each day restarts the sandbox's time limit, so a whole run may take this many times as long. */
+const WHOLE_RUN_FACTOR = 6;
+
+/** It disposes of the sandbox at the end, or when `stop` aborts. */
+export async function runEntry(
+  sandbox: CellRuntime,
+  text: string,
+  timeoutMs: number,
+  stop: AbortSignal,
+): Promise<Comparison | Failure> {
+  let events: TraceEvent[] = [];
+  let error: CellError | undefined;
+  const run = sandbox.run(programOfText(text, 'score.ts'), {
+    timeoutMs,
+    onMessage(message) {
+      if (message.type === 'trace') events = [...(message.reset ? [] : events), ...message.events];
+      if (message.type === 'output' && message.output.kind === 'error') error ??= message.output.error;
+    },
+  });
+  const kill = (): void => run.kill();
+  const timer = setTimeout(kill, WHOLE_RUN_FACTOR * timeoutMs);
+  stop.addEventListener('abort', kill);
+  const exitCode = await run.exit;
+  clearTimeout(timer);
+  stop.removeEventListener('abort', kill);
+  sandbox.dispose();
+  if (exitCode === exitCodes.timedOut || exitCode === exitCodes.killed)
+    return { error: 'It took too long, so it may have an endless loop.' };
+  if (error)
+    return {
+      error: error.line ? `${error.file ?? 'score.ts'}, line ${error.line}: ${error.message}` : error.message,
+    };
+  return comparisonOf({ events }) ?? { error: 'It doesn’t run the busy day.' };
+}

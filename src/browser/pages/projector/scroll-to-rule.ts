@@ -1,0 +1,18 @@
+/** Scrolls a projected card to what the room came to see: the reader's function, or a policy's validations. */
+
+const RULE = /^(?:(?:async )?function (?:score|filter|mutate|reconcile)\(| {2}validations:)/;
+const COMMENT = /^\s*(?:\/\/|#)/;
+
+/** The comment above the rule stays in view if there's room for both. */
+export function scrollToRule(card: Element): void {
+  const code = card.querySelector('.card .code');
+  const lines = [...(code?.querySelectorAll('code > .line') ?? [])];
+  const at = lines.findIndex(({ textContent }) => RULE.test(textContent));
+  const [first, last] = [lines[at], lines.slice(at).find(({ textContent }) => textContent === '}')];
+  if (!code || !first) return;
+  const comment =
+    lines[lines.slice(0, at).findLastIndex(({ textContent }) => !COMMENT.test(textContent)) + 1] ?? first;
+  const topOf = (element: Element): number => element.getBoundingClientRect().top;
+  const fits = (last ?? first).getBoundingClientRect().bottom - topOf(comment) <= code.clientHeight;
+  code.scrollTop += topOf(fits ? comment : first) - topOf(code);
+}

@@ -1,0 +1,64 @@
+/**
+ * Puts a participant's code on the projector, from an address such as `#submission/12/named`. The code waits for Run,
+ * and the instructor's own program is back when they leave the projector.
+ */
+import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
+import { getJson } from '../../state/class/ask-server.ts';
+import { savedKey } from '../../state/class/instructor-key.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { cellsIn } from '../../widgets/cell/cell-element.tsx';
+import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
+import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
+import { openProjector } from './projector.ts';
+
+/** Returns a function that leaves the projector, or a sentence that says why it didn't open. */
+export async function projectSubmission(hash: string): Promise<(() => void) | string | undefined> {
+  const [, id, named] = hash.split('/');
+  const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, savedKey());
+  if ('error' in submission) return submission.error;
+  const card = cellsIn(document).find(({ cell }) => cell.source.key === submission.cell);
+  if (!card) return `This page doesn’t have the program ${submission.cell}.`;
+  const { cell } = card;
+  const saved = await cell.keep();
+  // The instructor may have clicked on another one in the meantime.
+  if (location.hash !== hash) return undefined;
+  const { key, original, tab } = cell.source;
+  const text =
+    key === CONTEST_CELL
+      ? contestEntry(submission.text, contestCluster(saved?.text, original))
+      : submission.text;
+  showText(cell, text, true);
+  const [sent, book] = [tabsOf(cell.source, text), tabsOf(cell.source, original)];
+  cell.pickedTab.value = [tab, ...Object.keys(sent)].find((name) => name && sent[name] !== book[name]) ?? tab;
+  cell.say('Not run yet', 'done');
+  // Until this code has run, the picture is about someone else's.
+  const picture = document.querySelector('one-pod-close-up');
+  const unsubscribe = cell.store.run.subscribe((run) =>
+    picture?.toggleAttribute('inert', cell.waitsForRun || run?.cell?.key !== key),
+  );
+  const name = submission.name || `participant ${submission.participant}`;
+  return openProjector([card], 0, {
+    title: named ? `Code by ${name}` : 'Code from the room',
+    address: hash,
+    onLeave() {
+      unsubscribe();
+      picture?.removeAttribute('inert');
+      showText(cell, saved?.text ?? original, false);
+      if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
+        void cell.run({ trigger: 'typing' });
+    },
+  });
+}
+
+function showText(cell: Cell, text: string, isSubmission: boolean): void {
+  cell.cancelRerun();
+  cell.lastRun?.abort();
+  cell.store.end();
+  cell.isSubmission.value = cell.isForeign.value = cell.waitsForRun = isSubmission;
+  cell.text.value = text;
+  cell.running.value = cell.result.value = cell.status.value = undefined;
+  // With the same editor, Undo would bring the other text back.
+  cell.createEditor.value = cell.editor.value = undefined;
+  cell.calls.value = cell.checks.value = [];
+  cell.notices.byName.value = {};
+}

@@ -1,0 +1,70 @@
+/** Offers a participant the files that the instructor has handed out. A card only changes if they open them. */
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Handout, WithText } from '../../../cli/workshop/class/shared-code.ts';
+import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { reveal } from '../../base/dom/reveal.ts';
+import { bookAddress, getJson } from '../../state/class/ask-server.ts';
+import { pageLesson } from '../../state/class/lesson.ts';
+import type { Cell } from '../cell/cell.ts';
+import type { CellElement } from '../cell/cell-element.tsx';
+
+/** The time of the newest handout that the participant has opened or turned down. */
+const SEEN = 'one-pod.class-handout';
+
+export function HandoutOffer(): VNode | null {
+  const [seenAt, setSeenAt] = useState(() => Number(browserStorage()?.getItem(SEEN) ?? 0));
+  const handout = pageLesson().value?.handouts.at(-1);
+  if (!handout || handout.at <= seenAt) return null;
+  const close = (): void => {
+    setSeenAt(handout.at);
+    try {
+      localStorage.setItem(SEEN, String(handout.at));
+    } catch {
+      // The next page offers it again.
+    }
+  };
+  const open = (): void => {
+    close();
+    location.assign(bookAddress(`${handout.path}#handout/${handout.id}/${handout.cell}`));
+  };
+  return (
+    <section class="class-invitation" aria-label="Handout">
+      <p role="status">
+        Your instructor has handed out files for <b>{handout.title}</b>. If you open them, your own version
+        stays saved.
+      </p>
+      <button type="button" onClick={open}>
+        Open
+      </button>
+      <button type="button" onClick={close}>
+        Not now
+      </button>
+    </section>
+  );
+}
+
+/** Opens the handout that the page's address names, once: a reload must not replace what's been typed since. */
+export async function openLinkedHandout(cards: readonly CellElement[]): Promise<void> {
+  const [, id, key] = /^#handout\/(\d+)\/(.+)$/.exec(location.hash) ?? [];
+  const card = cards.find(({ cell }) => cell.source.key === key);
+  if (!card) return;
+  history.replaceState(history.state, '', location.pathname + location.search);
+  await openHandout(Number(id), card.cell);
+  reveal(card);
+  card.scrollIntoView({ block: 'start' });
+}
+
+export async function openHandout(id: number, cell: Cell): Promise<void> {
+  const [handout, saved] = await Promise.all([getJson<WithText<Handout>>(`handouts/${id}`), cell.keep()]);
+  if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', words: handout.error });
+  if (!saved || handout.cell !== cell.source.key || handout.text === cell.text.peek()) return;
+  const own = saved.text;
+  cell.waitsForRun = false;
+  await cell.change(handout.text, 'restored');
+  cell.notices.show('handout', {
+    tone: 'plain',
+    words: `These are your instructor’s files.${own ? ' Your own version is in Tools, under History.' : ''}`,
+    actions: own ? [{ label: 'Show my own program', press: () => void cell.write(own, 'restored') }] : [],
+  });
+}
