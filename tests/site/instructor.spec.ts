@@ -58,23 +58,41 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
 });
 
-test('on a small projector, no line of a program wraps, and a run leaves them all in view', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto(`${pageOf('steps/score.ts')}#projector`);
-  const shown = page.locator('one-pod-cell[data-projected]');
-  await shown.waitFor();
-  await page.keyboard.press('Enter');
-  await expect(statusOf(shown)).toHaveText('Ran');
-  await expect(shown.locator('.result')).toBeInViewport({ ratio: 0.99 });
-  const heights = new Set<number>();
-  for (const line of await shown.locator('.code .line:visible').all()) {
-    await expect(line).toBeInViewport({ ratio: 0.99 });
-    if ((await line.textContent())?.trim()) heights.add(Math.round((await line.boundingBox())?.height ?? 0));
-  }
-  expect(heights.size).toBe(1);
-});
+for (const height of [720, 1080])
+  test(`at ${height}p, the projector opens on the whole function, which stays in view after a run`, async ({
+    page,
+    context,
+    baseURL,
+  }) => {
+    await page.setViewportSize({ width: (height * 16) / 9, height });
+    await context.addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
+    await page.route('**/class/api/lesson', (route) =>
+      route.fulfill({ json: { hiddenSteps: [], hiddenMysteries: [], mysteries: [], handouts: [] } }),
+    );
+    const shown = page.locator('one-pod-cell[data-projected]');
+    const lines = shown.locator('.code .line:visible');
+    for (const step of ['mutating-admission', 'filter', 'score']) {
+      await page.goto(`${pageOf(`steps/${step}.ts`)}#projector`);
+      await shown.waitFor();
+      await page.keyboard.press('Enter');
+      await expect(statusOf(shown)).toHaveText('Ran');
+      await expect(shown.locator('.result')).toBeInViewport({ ratio: 0.99 });
+      await expect(page.getByText('Join the class?')).toBeAttached();
+      await expect(page.getByText('Join the class?')).toBeHidden();
+      const texts = await lines.allTextContents();
+      const first = texts.findIndex((text) => text.startsWith('function '));
+      for (const at of [first, texts.indexOf('}', first)])
+        await expect(lines.nth(at)).toBeInViewport({ ratio: 0.9 });
+      const heights = await lines
+        .filter({ hasText: /\S/ })
+        .evaluateAll((all) => all.map((line) => Math.round(line.getBoundingClientRect().height)));
+      expect(new Set(heights).size, 'no line wraps').toBe(1);
+    }
+    await page.keyboard.press('f');
+    await expect(shown.getByRole('tab', { selected: true })).toHaveText('cluster.yaml');
+    await lines.last().scrollIntoViewIfNeeded();
+    await expect(shown.getByRole('tablist')).toBeInViewport({ ratio: 0.99 });
+  });
 
 test('the pack, the class view and a handout of one page are where an instructor looks', async ({
   page,

@@ -24,5 +24,5 @@ test.each([
   ['007', `"'007"`],
   ['True', `"'True"`],
 ])('%s is written as %s', (name, written) => {
-  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,`);
+  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,`);
 });

@@ -2,47 +2,17 @@
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { filesIn } from '../../src/cli/workshop/book-files.ts';
+import { describe, expect, test, vi } from 'vitest';
 import { FILES_MAX, MysteryFolder } from '../../src/cli/workshop/class/mystery-folder.ts';
-import { openClassOf } from '../../src/cli/workshop/class/open-class.ts';
-import { serve } from '../../src/cli/workshop/site-server.ts';
 import { parseMystery } from '../../src/explain/mystery/parse.ts';
 import { rehearse } from '../../src/explain/mystery/rehearse.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
-import { type Files, folderWith, removeFolder } from '../cli/running-service.ts';
-import { exampleIn, smallBook } from './small-book.ts';
+import { exampleIn } from './small-book.ts';
+import { newFolder, startClass } from './started-class.ts';
 
 const shop = exampleIn('docs/class.md');
 const titled = (title: string): string => shop.replace('The shop never starts', title);
 const broken = shop.replace('ready: 1', 'ready: soon');
-
-function newFolder(files: Files = {}): string {
-  const folder = folderWith(files);
-  onTestFinished(() => removeFolder(folder));
-  return folder;
-}
-
-async function startClass(folder: string) {
-  const book = filesIn(newFolder(smallBook));
-  const opened = await openClassOf(folder, book);
-  if ('trouble' in opened) throw new Error(opened.trouble);
-  const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };
-  const server = await serve({ ...options, folder: book, beside: opened.requests });
-  let stopped: Promise<void> | undefined;
-  const stop = () => (stopped ??= server.close().then(opened.close));
-  onTestFinished(stop);
-  const ask = (method: string, path: string, token = opened.key, body?: object) =>
-    fetch(`${server.url}class/api/${path}`, {
-      method,
-      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
-      body: body ? JSON.stringify(body) : null,
-    });
-  const get = async (path: string, token?: string) => (await ask('GET', path, token)).json();
-  const enter = async (name: string): Promise<string> =>
-    (await (await ask('POST', 'join', '', { name })).json()).token;
-  return { ...opened, ask, get, enter, stop };
-}
 
 test('both guides have the same example, which starts unsolved and is solved by its fix', async () => {
   expect(exampleIn('content/workshop/class.mdx')).toBe(shop);
@@ -171,10 +141,10 @@ test('the results and the CSV say who used the solution, and a title stays text'
   ]);
   const csv = await (await ask('GET', 'participants.csv')).text();
   expect(csv.replace(/\d{4}-[^,]+Z/g, 'TIME').split('\r\n')).toEqual([
-    'number,name,joined,exercise,solved,used_solution,title',
-    '1,Ada,TIME,client/robot.ts,TIME,no,A robot',
-    `1,Ada,TIME,mysteries/shop,TIME,yes,"'=1+1"`,
-    '1,Ada,TIME,gate/forbidden.ts,,yes,Forbidden',
+    'number,name,joined,exercise,solved,used_solution,title,kind',
+    '1,Ada,TIME,client/robot.ts,TIME,no,A robot,exercise',
+    `1,Ada,TIME,mysteries/shop,TIME,yes,"'=1+1",mystery`,
+    '1,Ada,TIME,gate/forbidden.ts,,yes,Forbidden,mystery',
     '',
   ]);
 });
@@ -208,7 +178,7 @@ test('a class.sqlite of version 1 keeps its participants, their tokens and their
     await stop();
   }
   const database = new DatabaseSync(file);
-  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 2 });
+  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 3 });
   database.close();
 });
 
@@ -221,4 +191,32 @@ test('a result for a mystery with a typo is kept, and one for a missing mystery 
   });
   expect([answer.status, await answer.json()]).toEqual([202, { missing: ['gone'] }]);
   expect((await get('participants'))[0].solved).toEqual([{ cell: 'mysteries/shop', at: expect.any(Number) }]);
+});
+
+test('a class.sqlite of version 2 keeps its results, tokens and choice, and takes submissions', async () => {
+  const folder = newFolder();
+  copyFileSync(new URL('class-2.sqlite', import.meta.url), join(folder, 'class.sqlite'));
+  const { ask, get } = await startClass(folder);
+  expect(await get('participants')).toEqual([
+    {
+      number: 1,
+      name: 'Ada',
+      joined: 1_000,
+      solved: [{ cell: 'client/robot.ts', at: 2_000 }],
+      usedSolutions: ['mysteries/no-answer'],
+    },
+  ]);
+  expect(await get('lesson')).toMatchObject({ hiddenSteps: [1], hiddenMysteries: ['forbidden'] });
+  await ask('POST', 'submissions', 'Nq8RVMUF9hVA09GtorYvnWlF', { cell: 'card-0.ts', text: 'code' });
+  expect(await get('submissions')).toMatchObject([{ name: 'Ada' }]);
+});
+
+test('the CSV has goals and questions', async () => {
+  const { ask, enter } = await startClass(newFolder());
+  await ask('PUT', 'solved', await enter('Ada'), {
+    cells: ['goals/kubeconfig/1', 'questions/1-client/typo'],
+  });
+  expect(await (await ask('GET', 'participants.csv')).text()).toMatch(
+    /no,Reach prod\.,goal\r\n.*no,Who noticed\?,question\r\n$/,
+  );
 });

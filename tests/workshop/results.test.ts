@@ -33,3 +33,14 @@ test('every result has a column, also if its step is hidden or its file is gone'
   ]);
   expect(summaryOf(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
 });
+
+test('goals and questions have columns, and are counted', () => {
+  const solved = [...contents.goals, ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
+  const people = [{ ...ada, solved, usedSolutions: [] }];
+  expect(titles(people)).toEqual([
+    ['Step 2', 'Reach prod.', 'A robot'],
+    ['The client', 'Who noticed?'],
+    ['Your mysteries', 'shop'],
+  ]);
+  expect(summaryOf(plan, people)).toBe('1 participant, 1 goal and 1 question solved');
+});

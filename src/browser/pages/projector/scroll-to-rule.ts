@@ -1,6 +1,6 @@
 /** Scrolls a projected card to what the room came to see: the reader's function, or a policy's validations. */
 
-const RULE = /^(?:(?:async )?function (?:score|filter|mutate|reconcile)\(| {2}validations:)/;
+const RULE = /^(?:(?:async )?function (?:score|filter|review|reconcile)\(| {2}validations:)/;
 const COMMENT = /^\s*(?:\/\/|#)/;
 
 /** The comment above the rule stays in view if there's room for both. */

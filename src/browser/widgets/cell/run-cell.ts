@@ -47,6 +47,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
 /** Undefined if the program can't run here. The card says why. */
 async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Promise<PageRun | undefined> {
   const { store } = cell;
+  if (cell.isSubmission.peek()) return startSubmission(cell, wanted);
   const request = requestOf(cell, options);
   const inSandbox =
     !needsNode(request.program.files) && (options.from || store.runtimes.kind.peek() === 'sandbox');
@@ -66,6 +67,13 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   const run = await ended;
   if (run.runtime) node?.offerShell(cell);
   return run;
+}
+
+/** A participant's code gets a new worker in the sandbox, whatever it imports, and whichever runtime the instructor chose. */
+function startSubmission(cell: Cell, wanted: AbortSignal): Promise<PageRun> {
+  const { store } = cell;
+  wanted.addEventListener('abort', () => store.isPending.peek() && store.stop());
+  return store.start({ ...requestOf(cell, {}), runtime: store.runtimes.sandbox });
 }
 
 function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {

@@ -5,16 +5,24 @@ import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
 import { cellsIn } from '../../book/placed-cells.ts';
+import { goalsOf } from '../../book/step-goals.ts';
 
 export async function GET(): Promise<Response> {
   const chapters = await outline();
   const steps = chapters.flatMap((chapter) => chapter.steps);
+  const goals = steps.map(async ({ path, number }) =>
+    (await goalsOf(basename(path))).map(({ key, text }) => ({
+      cell: key,
+      title: text.replaceAll('`', ''),
+      step: number,
+    })),
+  );
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
     ),
     exercises: chapters.flatMap(exercisesOf),
-    goals: [],
+    goals: (await Promise.all(goals)).flat(),
     questions: [],
     cards: steps.flatMap(({ number, text, path }) =>
       cellsIn(text).map(({ file, exercise }) => ({

@@ -1,0 +1,46 @@
+/** Each step's goals with their answers, for the class view and the solutions page. */
+import { basename } from 'node:path';
+import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
+import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
+import { goalKey } from '../../explain/progress-keys.ts';
+import { isYaml, programOfText } from '../../runtime/card-text.ts';
+import { readCardText } from './card-files.ts';
+import { solutions } from './goal-solutions.ts';
+
+export interface StepGoal {
+  /** The name under which it's saved. */
+  readonly key: string;
+  readonly text: string;
+  /** The parts of the card's files that the answer changes. */
+  readonly changes: readonly { readonly file: string; readonly code: string }[];
+}
+
+/** `step` is a name, such as `score`. */
+export async function goalsOf(step: string): Promise<StepGoal[]> {
+  const closeUp = await loadCloseUp(step);
+  if (!closeUp) return [];
+  const { program, settings, goals } = closeUp;
+  const original = readCardText(program);
+  const before = programOfText(original, basename(program)).files;
+  return goals.map(({ text }, index) => {
+    const solution = solutions[step]?.[index] ?? {};
+    const solved =
+      typeof solution === 'function'
+        ? solution(original, settings)
+        : withSettings(original, solution, settings);
+    const changes = Object.entries(programOfText(solved, basename(program)).files)
+      .filter(([file, code]) => code !== before[file])
+      .map(([file, code]) => ({
+        file,
+        code: isYaml(file) ? code : changedParagraphs(before[file] ?? '', code),
+      }));
+    return { key: goalKey(step, index + 1), text, changes };
+  });
+}
+
+/** If the answer removes a whole paragraph, only the whole program shows that. */
+function changedParagraphs(original: string, changed: string): string {
+  const [before = [], after = []] = [original, changed].map((text) => text.split(/\n\n(?=\S)/));
+  if (after.length < before.length) return changed;
+  return after.filter((paragraph) => !before.includes(paragraph)).join('\n\n// …\n\n');
+}

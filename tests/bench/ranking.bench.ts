@@ -1,0 +1,55 @@
+/** The class view ranks 30 plugins for step 14, one of which loops. The goal is about 30 s. */
+import { DatabaseSync } from 'node:sqlite';
+import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
+import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
+import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
+import { serve } from '../../src/cli/workshop/site-server.ts';
+import { cheap, good, scoring } from '../workshop/plugins.ts';
+import type { Bench } from './bench.ts';
+
+const plugins = [
+  good,
+  cheap,
+  scoring('while (true) {}'),
+  ...Array.from({ length: 27 }, (_, at) =>
+    scoring(`return Math.round(${100 - 3 * at} * node.requested.milliCpu / node.allocatable.milliCpu);`),
+  ),
+];
+
+export const bench: Bench = {
+  name: 'ranking',
+  async run({ site, browser }) {
+    const contents = await (await fetch(`${(await site()).url}class/contents.json`)).json();
+    const store = new ClassStore(new DatabaseSync(':memory:'));
+    for (const text of plugins) store.code.submit(store.join('', 0).number, CONTEST_CELL, text, 0);
+    const beside = new ClassRequests({ store, key: 'key', contents, mysteries: { all: [], problems: [] } });
+    const server = await serve({
+      folder: 'dist',
+      port: 0,
+      host: 'localhost',
+      base: '/',
+      isolation: true,
+      strictPort: true,
+      beside,
+    });
+    const page = await (await browser()).newPage({ serviceWorkers: 'block' });
+    try {
+      await page.goto(`${server.url}class/#key=key`);
+      await page.getByRole('button', { name: 'Run' }).click();
+      const start = performance.now();
+      const secondsUntil = async (words: RegExp): Promise<number> => {
+        await page.getByText(words).waitFor({ timeout: 600_000 });
+        return Math.round((performance.now() - start) / 100) / 10;
+      };
+      return {
+        firstPluginSeconds: await secondsUntil(/^Ran [1-9]/),
+        allSeconds: await secondsUntil(/^Ran 30 of 30/),
+        failedRows: await page.locator('td.failed').count(),
+      };
+    } finally {
+      await page.close();
+      await server.close();
+      store.close();
+    }
+  },
+};
