@@ -7,6 +7,7 @@ import { FILES_MAX, MysteryFolder } from '../../src/cli/workshop/class/mystery-f
 import { parseMystery } from '../../src/explain/mystery/parse.ts';
 import { rehearse } from '../../src/explain/mystery/rehearse.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
+import type { Files } from '../cli/running-service.ts';
 import { exampleIn } from './small-book.ts';
 import { newFolder, startClass } from './started-class.ts';
 

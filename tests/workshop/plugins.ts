@@ -5,7 +5,7 @@ import { PLUGIN_FUNCTION, scoreAnswers } from '../../src/build/book/scheduler-an
 
 export const original = readCardText(CONTEST_CELL);
 
-/** Both meet the goal. The second one uses cheaper nodes. */
+/** Both meet the goal on every day, with the same nodes. */
 export const [good = '', cheap = ''] = scoreAnswers.map((answer) =>
   original.replace(PLUGIN_FUNCTION, answer),
 );

@@ -6,7 +6,7 @@ import { Ranking } from '../../src/browser/pages/class/ranking.ts';
 import { comparisonOf } from '../../src/explain/questions/comparison.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { runText } from '../content/run-cell.ts';
-import { cheap, good, original, scoring } from './plugins.ts';
+import { good, original, scoring } from './plugins.ts';
 
 function contest(texts: Readonly<Record<string, string>>) {
   const submissions = Object.keys(texts).map((name, id) => ({ id, name, participant: id, cell: '', at: 0 }));
@@ -31,16 +31,18 @@ test('the days count first and then the cost, and another cluster or seed doesnâ
     seeded: good.replace('compareSchedulers({', '$& seed: 9,'),
     short: good.replace('compareSchedulers({', '$& days: 1,'),
     good,
-    cheap,
+    // Its cost is below the default's, but it only ever leaves one node empty.
+    thrifty: scoring("return node.name === 'node-1' ? 0 : 100;"),
   });
   expect(run).not.toHaveBeenCalled();
   await start();
   const changed = expect.stringContaining('changes the cluster or the days');
   expect(rows()).toEqual([
-    ['cheap', 1],
-    ['good', 2],
+    ['good', 1],
+    ['thrifty', 2],
     ['default', 3],
     ['constant', 3],
+
     ['throws', expect.stringContaining('no idea')],
     ['seeded', changed],
     ['short', changed],

@@ -26,7 +26,7 @@ test('without results, only the mysteries that the instructor hands out have a c
 
 test('every result has a column, also if its step is hidden or its file is gone', () => {
   expect(titles([ada])).toEqual([
-    ['Step 2', 'A robot'],
+    ['Step 2', 'Reach prod.', 'A robot'],
     ['Mysteries', 'Forbidden', 'No answer'],
     ['Your mysteries', 'shop'],
     ['Removed', 'deleted'],

@@ -68,7 +68,7 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
       </section>
       <p class="label">
         <span class="solved">✓</span> solved. <span class="helped">S</span> opened the solution before solving
-        it. The book’s steps and mysteries get a column with their first result.
+        it, or first gave a wrong answer. The book’s steps and mysteries get a column with their first result.
       </p>
       <ButtonsWithDeleteAll
         warning="This deletes all names, results, submitted code and handouts on this computer. Participants keep their own work, and your choice below stays."

@@ -25,13 +25,13 @@ export interface Baseline {
   readonly tookMs: number;
 }
 
-export interface Outcome {
+export interface EntryResult {
   readonly standing?: Standing;
   readonly error?: string;
   readonly isRunning?: boolean;
 }
 
-export interface Row extends Outcome {
+export interface Row extends EntryResult {
   /** Undefined for the default scheduler. */
   readonly submission?: Submission;
   /** Equal results share a place. */
@@ -46,7 +46,7 @@ export class Ranking {
   readonly running: Signal<AbortController | undefined> = signal(undefined);
   /** Why nothing could be ranked, or `''`. */
   readonly trouble: Signal<string> = signal('');
-  readonly #outcomes = signal<Readonly<Record<number, Outcome>>>({});
+  readonly #outcomes = signal<Readonly<Record<number, EntryResult>>>({});
   readonly #options: RankingOptions;
 
   constructor(options: RankingOptions) {
@@ -112,7 +112,7 @@ export class Ranking {
     return this.baseline.peek();
   }
 
-  async #outcomeOf({ id }: Submission, baseline: Baseline, stop: AbortSignal): Promise<Outcome> {
+  async #outcomeOf({ id }: Submission, baseline: Baseline, stop: AbortSignal): Promise<EntryResult> {
     const sent = await this.#options.fetchText(id);
     if ('error' in sent) return sent;
     if (stop.aborted) return {};
@@ -128,7 +128,7 @@ export class Ranking {
     return Number.isFinite(cost) ? { standing: { goalDays, cost } } : { error: 'Its cost isn’t a number.' };
   }
 
-  #set(id: number, outcome: Outcome): void {
+  #set(id: number, outcome: EntryResult): void {
     this.#outcomes.value = { ...this.#outcomes.peek(), [id]: outcome };
   }
 }

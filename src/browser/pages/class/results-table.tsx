@@ -1,6 +1,7 @@
 /** Draws who has solved what, and who used the solution. */
 import type { VNode } from 'preact';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
+import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
 
 interface ResultsProps {
@@ -67,7 +68,8 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
 function markOf(participant: Participant, name: string, { cell, title }: Column): VNode {
   const isSolved = hasSolved(participant, cell);
   if (participant.usedSolutions.includes(cell)) {
-    const words = isSolved ? 'solved with the solution' : 'opened the solution';
+    const help = isSolved ? 'solved with the solution' : 'opened the solution';
+    const words = kindOfKey(cell) === 'question' ? 'first gave a wrong answer' : help;
     return (
       <td key={cell} class="helped" title={`${name}: ${title}, ${words}`} aria-label={words}>
         {isSolved ? '✓ S' : 'S'}

@@ -62,8 +62,8 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
     <form class="class-invitation" aria-label="Join the class" onSubmit={join}>
       <p>
         Join the class? Your instructor will see the name you enter, what you’ve solved, and where you opened
-        the solution. If you press “Show the instructor”, they also get that program, and may show it to the
-        room. Nothing else leaves your computer.
+        the solution or picked a wrong answer. If you press “Show the instructor”, they also get that program,
+        and may show it to the room. Nothing else leaves your computer.
       </p>
       <label>
         Name{' '}

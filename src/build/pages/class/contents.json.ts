@@ -10,8 +10,8 @@ import { goalsOf } from '../../book/step-goals.ts';
 export async function GET(): Promise<Response> {
   const chapters = await outline();
   const steps = chapters.flatMap((chapter) => chapter.steps);
-  const goals = steps.map(async ({ path, number }) =>
-    (await goalsOf(basename(path))).map(({ key, text }) => ({
+  const goals = steps.map(async ({ name, number }) =>
+    (await goalsOf(name)).map(({ key, text }) => ({
       cell: key,
       title: text.replaceAll('`', ''),
       step: number,
