@@ -88,6 +88,8 @@ for (const height of [720, 1080])
         .evaluateAll((all) => all.map((line) => Math.round(line.getBoundingClientRect().height)));
       expect(new Set(heights).size, 'no line wraps').toBe(1);
     }
+    await page.keyboard.press('w');
+    await expect.poll(() => codeOf(shown)).toContain("node.name === 'node-3'");
     await page.keyboard.press('f');
     await expect(shown.getByRole('tab', { selected: true })).toHaveText('cluster.yaml');
     await lines.last().scrollIntoViewIfNeeded();

@@ -43,6 +43,9 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   bar.className = 'projector-bar';
   bar.setAttribute('role', 'status');
   document.body.append(bar);
+  // The text is hidden, so a key presses its "What if …?" buttons, one after the other.
+  const whatIfs = guest ? [] : [...document.querySelectorAll<HTMLElement>('.what-if .ask button')];
+  let whatIfsPressed = 0;
   let at = first;
   let stopScrolling: (() => void) | undefined;
   const last = Math.max(0, cells.length - 1);
@@ -64,6 +67,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       !guest && '→ next · ← previous',
       cell && 'Enter run · E edit',
       cell && filesOf(cell.cell).length > 1 && 'F next file',
+      whatIfs.length > 0 && 'W what if',
       'T theme · Esc leave',
     ];
     const heading = Object.assign(document.createElement('b'), { textContent: guest?.title ?? title });
@@ -106,6 +110,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       r: () => void cell?.run(),
       e: () => void cell?.edit(),
       f: () => cell && openNextFile(cell),
+      w: () => whatIfs[whatIfsPressed++ % whatIfs.length]?.click(),
       t: () => document.querySelector<HTMLElement>('button.theme')?.click(),
       Escape: end,
     };

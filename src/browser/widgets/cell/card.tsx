@@ -145,13 +145,19 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
 function Starters({ cell }: Pick<Props, 'cell'>): VNode | null {
   const { starters, original } = cell.source;
   const choose = async (starter: Starter): Promise<void> => {
-    const [module] = await Promise.all([
+    const [module, closeUp] = await Promise.all([
       cell.load('the starter', () => import('./with-starter.ts')),
+      // A starter can set the picture's controls, and the picture may not have loaded yet.
+      cell.load('the starter', async () =>
+        (await import('../../pictures/close-ups/load-close-up.ts')).loadCloseUp(
+          /^steps\/(.+)\.ts$/.exec(cell.source.key)?.[1],
+        ),
+      ),
       cell.keep(),
     ]);
     if (module)
       await cell.change(
-        module.withStarter(cell.text.peek(), original, starter, cell.places.peek()),
+        module.withStarter(cell.text.peek(), original, starter, closeUp?.settings),
         'solution',
       );
   };
