@@ -11,6 +11,7 @@ claims:
     - { recording: story/nginx.json, at: e0002, holds: [kubernetes-admin, 'system:masters', 'system:authenticated'] }
     - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/x509/x509.go, function: Authenticator.AuthenticateRequest }
   self-signed:
+    - { cell: steps/authentication.ts, whatIf: Sign it yourself, holds: Unauthorized }
     - { ledger: c08 }
     - { recording: story/experiments.json, at: tls, holds: [a self-signed client certificate with the subject of the admin, '401'] }
   private-key:

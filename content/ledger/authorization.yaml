@@ -1,4 +1,11 @@
 claims:
+  jane-lists:
+    - { cell: steps/authorization.ts, holds: Running }
+    - { recording: api/auth.json, at: forbidden-list, holds: cannot list resource }
+  no-opinion:
+    - { cell: steps/authorization.ts, whatIf: Ask for the Secret, holds: [Forbidden, 'User "jane" cannot get resource "secrets"'] }
+  own-authorizer:
+    - { source: staging/src/k8s.io/apiserver/plugin/pkg/authorizer/webhook/webhook.go, function: WebhookAuthorizer.Authorize }
   a-short-sentence:
     - { recording: api/auth.json, at: [forbidden-list, forbidden-get, forbidden-watch], holds: [cannot list resource, cannot get resource, cannot watch resource] }
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
@@ -6,7 +13,7 @@ claims:
     - { recording: api/auth.json, at: node-secret, holds: ['403'] }
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.Authorize }
   who-read-it:
-    - { cell: steps/authorization.ts, holds: [pod/app created, 'system:node:node-1', '403'] }
+    - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
   jane-asks:
     - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
   asked-twice:

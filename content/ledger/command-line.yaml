@@ -1,4 +1,9 @@
 claims:
+  parts:
+    - { cell: steps/command-line.ts, holds: ['kind: Pod', 'metadata:', 'spec:', 'status: {}'] }
+  port:
+    - { cell: steps/command-line.ts, whatIf: Add --port 80, holds: 'containerPort: 80' }
+    - { source: staging/src/k8s.io/api/core/v1/types.go, function: Container.Ports }
   document:
     - { recording: kubectl/run.json, at: run-headline-warm, holds: '"kind":"Pod","apiVersion":"v1"' }
     - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go, function: BasicPod.Generate }

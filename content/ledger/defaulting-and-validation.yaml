@@ -1,4 +1,11 @@
 claims:
+  before-admission:
+    - { ledger: c02 }
+  depends:
+    - { cell: steps/defaulting-and-validation.ts, holds: Always }
+    - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
+  millicores:
+    - { source: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go, function: ParseQuantity }
   pull-policy:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
     - { recording: api/pod-create-valid.json, at: image-00, holds: 'imagePullPolicy' }
@@ -12,10 +19,10 @@ claims:
   class:
     - { source: pkg/apis/core/v1/helper/qos/qos.go, function: ComputePodQOS }
     - { source: pkg/kubelet/qos/policy.go, function: GetContainerOOMScoreAdjust }
-    - { cell: steps/defaulting-and-validation.ts, holds: 'QoS class: Burstable' }
   reserved:
     - { source: pkg/scheduler/framework/plugins/noderesources/fit.go, function: computePodResourceRequest }
   all-at-once:
+    - { cell: steps/defaulting-and-validation.ts, whatIf: Request 3 CPUs, holds: 'spec.containers[0].resources.requests' }
     - { source: pkg/apis/core/validation/validation.go, function: validateResourceRequirements }
     - { recording: api/pod-create-invalid.json, at: multi-basic, holds: ['422', Invalid] }
   what-may-change:

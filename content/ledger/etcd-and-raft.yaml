@@ -1,6 +1,13 @@
 claims:
+  the-key:
+    - { recording: story/nginx.json, at: e0004, holds: /registry/pods/default/nginx }
+  overlap:
+    - { source: raft/log.go, function: raftLog.isUpToDate, project: etcd }
+  one-down:
+    - { cell: steps/etcd-and-raft.ts, whatIf: Stop one member, holds: pod/nginx created }
   two-stopped:
-    - { cell: steps/etcd-and-raft.ts, holds: ['etcdserver: request timed out', Not stored] }
+    - { cell: steps/etcd-and-raft.ts, whatIf: Stop two members, holds: ['etcdserver: request timed out', Not stored] }
+    - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
   only-key:
     - { recording: story/nginx.json, at: setup.flags, holds: '--etcd-servers=http://127.0.0.1:2379' }
   majority:
@@ -13,9 +20,6 @@ claims:
     - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go, function: createHandler }
     - { source: client/v3/retry_interceptor.go, function: Client.unaryClientInterceptor, project: etcd }
-  waits:
-    - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
-    - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go, function: createHandler }
   read-first:
     - { source: plugin/pkg/admission/limitranger/admission.go, function: LimitRanger.GetLimitRanges }
   one-stopped:

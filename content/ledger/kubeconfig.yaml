@@ -1,4 +1,10 @@
 claims:
+  default-namespace:
+    - { recording: kubectl/kubeconfig.json, at: kc-env-one, holds: 'in the namespace "default"' }
+  entries:
+    - { cell: client/config-view.ts, holds: ['https://172.18.0.2:6443', client-certificate-data] }
+  merged:
+    - { recording: kubectl/kubeconfig.json, at: kc-env-merge-ab, holds: "current-context: a" }
   three-lists:
     - {
         source: staging/src/k8s.io/client-go/tools/clientcmd/api/v1/types.go,
@@ -38,7 +44,7 @@ claims:
   view-minify:
     - { recording: kubectl/config.json, at: cfg-view-minify, holds: server }
   picks-prod:
-    - { cell: steps/kubeconfig.ts, holds: ['https://172.18.0.2:6443', pod/nginx created] }
+    - { cell: steps/kubeconfig.ts, whatIf: Run with --context prod, holds: [prod, pod/nginx created] }
   test-and-prod:
     - { cell: client/which-cluster.ts, holds: pod/nginx created }
   whole-entries:

@@ -1,4 +1,6 @@
 claims:
+  name-taken:
+    - { cell: steps/post.ts, whatIf: Repeat the command, holds: [AlreadyExists, '409'] }
   address:
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
   three-and-one:

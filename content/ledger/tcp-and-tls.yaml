@@ -1,5 +1,9 @@
 claims:
+  knows-the-ca:
+    - { cell: client/config-view.ts, holds: certificate-authority-data }
+    - { source: staging/src/k8s.io/client-go/transport/transport.go, function: TLSConfigFor }
   signed-by-the-ca:
+    - { cell: steps/tcp-and-tls.ts, whatIf: Send in an impostor, holds: [unknown authority, No such request] }
     - { recording: kubectl/run-server.json, at: tls-wrong-ca, holds: 'x509: certificate signed by unknown authority' }
   address:
     - { recording: wire/run-warm.json, at: server, holds: 172.18.0.2 }

@@ -51,7 +51,7 @@ export type {
   AuthorizerAttributes,
   AuthorizerVerdict,
 } from './plugin-api/authorization/authorizer.ts';
-export { allow, noOpinion } from './plugin-api/authorization/authorizer.ts';
+export { allow, deny, noOpinion } from './plugin-api/authorization/authorizer.ts';
 export { bootstrapRules } from './plugin-api/authorization/bootstrap-policy/bootstrap-policy.ts';
 export { ruleAllows, rulesGranted } from './plugin-api/authorization/rbac-rules.ts';
 export type { UserInfo } from './plugin-api/authorization/user-info.ts';

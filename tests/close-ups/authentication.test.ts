@@ -7,12 +7,12 @@ const account = 'system:serviceaccount:default:default';
 
 test.each([
   [{}, 'valid', 'none', 'kubernetes-admin'],
-  [{ name: 'jane', sendToken: true }, 'valid', 'not checked', 'jane'],
+  [{ name: 'jane', user: 'both' }, 'valid', 'not checked', 'jane'],
   [{ issuer: 'me' }, 'unknown authority', 'none', '401 Unauthorized'],
-  [{ issuer: 'me', sendToken: true }, 'unknown authority', 'valid', account],
-  [{ sendCertificate: false }, undefined, 'none', 'system:anonymous'],
+  [{ issuer: 'me', user: 'both' }, 'unknown authority', 'valid', account],
+  [{ user: 'guest' }, undefined, 'none', 'system:anonymous'],
 ])(
-  'with %j, the certificate is %s, the token is %s, and the badge says %s',
+  'with %j, the certificate is %s, the token is %s, and the picture says %s',
   async (settings, verdict, token, name) => {
     const { facts, text, at } = await play(closeUp, settings);
     expect([facts.certificate?.verdict, facts.token]).toEqual([verdict, token]);
@@ -22,7 +22,7 @@ test.each([
 );
 
 test('a token next to a valid certificate is a near miss', async () => {
-  const { at, hint } = await play(closeUp, { sendToken: true }, 1);
+  const { at, hint } = await play(closeUp, { user: 'both' }, 1);
   expect(at('Token').caption).toBe('The certificate passed, so the token isn’t checked.');
   expect(hint).toBe('When would the token get a turn?');
 });

@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest';
+import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { Question } from '../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/authorization.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
-const node1 = '--as system:node:node-1 --as-group system:nodes';
+const janesPod = { creator: 'jane', usesSecret: true, question: 'get secret db --as jane' };
 const decisionsOf = (question: Question | undefined): string[] =>
   question?.answers.map(({ authorizer, decision }) => `${authorizer} ${decision}`) ?? [];
 
 test('jane can’t read the Secret, but she can create a Pod whose kubelet can', async () => {
-  const { facts, stops, at, text } = await play(closeUp);
+  const { facts, stops, at, text } = await play(closeUp, janesPod);
   expect([facts.create, facts.kubelet, facts.asked].map(decisionsOf)).toEqual([
-    ['SystemMasters NoOpinion', 'Node NoOpinion', 'RBAC Allow'],
-    ['SystemMasters NoOpinion', 'Node Allow', 'RBAC NotAsked'],
-    ['SystemMasters NoOpinion', 'Node NoOpinion', 'RBAC NoOpinion'],
+    ['SystemMasters NoOpinion', 'Node NoOpinion', 'Yours NoOpinion', 'RBAC Allow'],
+    ['SystemMasters NoOpinion', 'Node Allow', 'Yours NotAsked', 'RBAC NotAsked'],
+    ['SystemMasters NoOpinion', 'Node NoOpinion', 'Yours NoOpinion', 'RBAC NoOpinion'],
   ]);
   expect(stops.slice(1).map((stop) => at(stop).caption)).toEqual([
     'A role lets jane create pods.',
@@ -24,20 +25,27 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
 });
 
-test('without the Pod, its kubelet can’t read the Secret', async () => {
-  expect((await play(closeUp, { asker: node1 }, 1)).hint).toBe('Why does node-1 need the Secret?');
-  const { stops, caption } = await play(closeUp, { rule: '--verb get --resource secrets', asker: node1 });
-  expect(stops).toEqual(['Start', 'Pod', 'Ask', 'Answer']);
-  expect(caption).toBe('No Pod on node-1 uses this Secret.');
+test('without the Pod, a kubelet can’t read the Secret', async () => {
+  const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
+  expect((await play(closeUp, { question })).caption).toBe('No Pod on node-1 uses this Secret.');
 });
 
 test('the Pod in the picture is the one that uses the Secret', async () => {
-  const ask = 'await cluster.kubectl(`get secret';
   const other = "await cluster.kubectl('run other --image nginx');\n";
-  const run = await runText(programOf(closeUp).replace(ask, other + ask));
-  expect(draw(closeUp, run).scene.subject, 'with two Pods, the reader picks').toBeUndefined();
+  const run = await runText(
+    withSettings(programOf(closeUp), janesPod, closeUp.settings).replace('await cluster.until', `${other}$&`),
+  );
   const { facts } = draw(closeUp, run, { subject: '✕ jane: get secrets db, after create pods' });
   expect([facts.create?.user, facts.kubelet?.node]).toEqual(['jane', 'node-1']);
+});
+
+test.each([
+  ['get pods --as jane', 'A role lets jane list pods.'],
+  ['delete pod nginx --as jane', 'Yours says no, so no other authorizer is asked.'],
+  ['delete pod nginx --as on-call', 'Yours lets on-call delete pods.'],
+])('your nginx passes at the first door, and then: %s', async (question, answer) => {
+  const { at, caption } = await play(closeUp, { question });
+  expect([at('Pod').caption, caption]).toEqual(['Members of system:masters may do anything.', answer]);
 });
 
 test.each([

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/created.tsx';
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/created.tsx';
-import { play } from './play.ts';
+import { draw, play, runWith } from './play.ts';
 
 test('kubectl is done long before nginx starts', async () => {
-  expect((await play(closeUp)).facts).toMatchObject({
+  expect(draw(closeUp, await runWith('')).facts).toMatchObject({
     done: { at: 96_600, words: 'pod/nginx created' },
     stored: { at: 74_250, phase: 'Pending' },
     bound: { at: 80_200, node: 'node-1' },

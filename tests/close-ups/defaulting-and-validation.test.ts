@@ -3,39 +3,37 @@ import { closeUp } from '../../src/browser/pictures/close-ups/steps/defaulting-a
 import { closeUp as version1 } from '../../src/browser/pictures/close-ups/version-1/defaulting-and-validation.tsx';
 import { draw, play, runText, runWith } from './play.ts';
 
-test('the Pod gets seven defaults, and its limit is copied into the request', async () => {
-  const { facts, caption, text, at } = await play(closeUp);
-  expect(facts.defaults).toHaveLength(7);
-  expect(facts.limits).toEqual({ cpu: { text: '2', value: 2, origin: 'sent' } });
-  expect(facts).toMatchObject({
-    requests: { cpu: { text: '2', origin: 'copied' } },
-    qosClass: 'Burstable',
-    mistakes: [],
-    node: { name: 'node-1', cpu: 4 },
-  });
-  expect([at('Defaults'), at('Copy')].map(({ text }) => text.match(/cpu: 2/g)?.length)).toEqual([1, 2]);
-  expect(at('Copy').text).not.toContain('Burstable');
-  expect(at('Class').caption).toBe('There’s no memory limit, so the QoS class is Burstable.');
+test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async () => {
+  const { facts, stops, at } = await play(closeUp);
+  expect(stops).toEqual(['Sent', 'Defaults', 'Check']);
+  expect(facts.lines).toEqual(draw(closeUp, await runWith('{}')).facts.lines);
+  expect(at('Defaults').caption).toContain('7 defaults');
+  expect(stops.map((stop) => at(stop).text.includes('PeriodSeconds: 30'))).toEqual([false, true, true]);
+});
+
+test('a limit is copied into the request, and reserved', async () => {
+  const { caption, text, at } = await play(closeUp, { cpuLimit: '2' });
+  expect([at('Defaults'), at('Copy')].map(({ text }) => text.match(/cpu: "2"/g)?.length)).toEqual([1, 2]);
   expect(caption).toBe('The scheduler reserves 2 CPUs, because the API server copied your CPU limit.');
-  expect(text).toContain('terminationGracePeriodSeconds');
-  expect(text).toContain('2 of 4 CPUs');
+  expect(text).toContain('node-1 2 of 2 CPUs');
 });
 
-test('a Pod without resources reserves nothing', async () => {
-  const { facts, caption } = draw(closeUp, await runWith('{}'));
-  expect(facts.qosClass).toBe('BestEffort');
-  expect(caption).toBe('The scheduler reserves nothing, because nothing is requested.');
-});
-
-test('a request above its limit is a near miss', async () => {
-  const { text, hint, stops } = await play(closeUp, { cpuRequest: '3' }, 1);
+test('a request above its limit is refused', async () => {
+  const { text, stops } = await play(closeUp, { cpuLimit: '2', cpuRequest: '3' });
   expect(text).toContain('must be less than or equal to cpu limit of 2');
-  expect([stops.at(-1), hint]).toEqual(['Check', 'What would make the two amounts equal?']);
+  expect(stops.at(-1)).toBe('Check');
+});
+
+test('a long Pod keeps the line with its mistake in view', async () => {
+  const more = ['a', 'b', 'c', 'd'].map((name) => `  - { name: ${name}, image: nginx }\n`).join('');
+  const last = '  - { name: e, image: nginx, ports: [{ containerPort: 70000 }] }\n';
+  const { text } = await play(closeUp, (card) => card.replace('  restartPolicy', `${more}${last}$&`));
+  expect(text).toMatch(/ports: - containerPort: 70000 .*more lines/);
 });
 
 test('a Pod that can’t be read gets no defaults, and the whole 400 is shown', async () => {
-  const { facts, stops, text } = await play(closeUp, { memoryLimit: '1GB' });
-  expect([stops, facts.defaults, facts.limits.memory?.text]).toEqual([['Sent', 'Read'], [], '1GB']);
+  const { facts, stops, text } = await play(closeUp, { cpuLimit: 'two' });
+  expect([stops, facts.lines.filter(({ origin }) => origin !== 'sent')]).toEqual([['Sent', 'Read'], []]);
   expect(facts.unreadable).toContain('quantities must match');
   expect(text.replaceAll(' ', '')).toContain(`400:${facts.unreadable?.replaceAll(' ', '')}`);
 });
@@ -58,13 +56,14 @@ test('a request from a LimitRange only appears at admission', async () => {
     await cluster.kubectl('run nginx --image nginx');`);
   const { facts, at } = draw(closeUp, run);
   expect(facts.requests.cpu).toEqual({ text: '250m', value: 0.25, origin: 'admission' });
-  expect([at('Copy'), at('Admission')].map(({ text }) => text.includes('250m'))).toEqual([false, true]);
+  expect(at('Defaults').text).not.toContain('250m');
+  expect(at('Node').caption).toContain('0.25 CPUs, as admission requested');
 });
 
 test('a Pod that step 7 rejects has its defaults, and isn’t validated', async () => {
   const hook =
     "{ name: 'a.io', rules: [{ operations: ['CREATE'], resources: ['pods'] }], review: () => ({ allowed: false }) }";
   const { facts, caption } = draw(closeUp, await runWith(`{ admission: { mutating: [${hook}] } }`));
-  expect(facts.defaults).toHaveLength(7);
+  expect(facts.lines.filter(({ origin }) => origin === 'default')).toHaveLength(7);
   expect(caption).toBe('Mutating admission rejects the Pod before validation.');
 });

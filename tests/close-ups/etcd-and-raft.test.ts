@@ -9,7 +9,7 @@ test('two of three disks are enough', async () => {
   const { facts, at, caption } = await play(closeUp, { stopped: ['etcd-3'] });
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([2200, 2500, undefined]);
   expect(at('Majority').caption).toBe('nginx is on 2 of 3 disks, so it’s stored.');
-  expect(caption).toBe('With a majority, nothing hangs: the answer takes 3.2\u00a0ms.');
+  expect(caption).toBe('A majority has saved nginx, so the API server gets its answer after 3.2\u00a0ms.');
 });
 
 test('nothing is ticked until a majority has the Pod, even if the error comes first', async () => {
@@ -26,7 +26,7 @@ test('the headline run has one member', async () => {
 });
 
 test('one disk is too few', async () => {
-  const { facts, caption, text, at } = await play(closeUp);
+  const { facts, caption, text, at } = await play(closeUp, { stopped: two });
   expect(facts.members.map(({ savedAt }) => savedAt !== undefined)).toEqual([true, false, false]);
   expect(caption).toBe('One disk isn’t a majority, so etcd waits 7\u00a0s for another, and then gives up.');
   expect(at('Start').text).toContain('needs 2 disks, has 0');

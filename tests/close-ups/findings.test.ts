@@ -5,7 +5,6 @@ import { code, type Solution, solutions } from '../../src/build/book/goal-soluti
 import { play } from './play.ts';
 
 const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;
-const node1 = '--as system:node:node-1 --as-group system:nodes';
 const moveToken =
   "spec.automountServiceAccountToken = false; spec.containers[0].volumeMounts[0].mountPath = '/t';";
 const accountOptsOut = kubectl('patch sa default -p "automountServiceAccountToken: false"');
@@ -21,27 +20,39 @@ const powerCycle = [
 const rows: [step: string, goal: number, change: Solution, finding?: string][] = [
   ['command-line', 0, { flags: [`--overrides '{"metadata":{"labels":null}}'`] }, 'doesn’t need that label'],
   ['command-line', 1, { name: 'web', flags: ['-l app=nginx'] }, 'but the name doesn’t'],
-  ['kubeconfig', 0, { flag: '--context prod --server https://10.0.9.5:6443' }, 'No other entry'],
-  ['kubeconfig', 1, { flag: '--context test -s 10.0.9.6', KUBECONFIG: 'prod.conf:~/.kube/config' }],
+  ['kubeconfig', 0, code({}, ['--image nginx', '--image nginx -s https://10.0.9.5:6443']), 'No other entry'],
+  [
+    'kubeconfig',
+    1,
+    code({ context: 'test', KUBECONFIG: 'prod.yaml:~/.kube/config' }, ['--image', '-s 10.0.9.6 --image']),
+  ],
   ['tcp-and-tls', 0, { impostor: 'apiserver.crt', flags: ['--tls-server-name kubernetes'] }, 'Stolen keys'],
   ['tcp-and-tls', 1, { impostor: 'apiserver.crt', flags: ['-n nowhere'] }, 'a request that failed'],
   ['post', 0, code({ second: 'version' }, ['run nginx --image nginx', 'get --raw /healthz']), 'Each command'],
   ['post', 1, { emptyCache: false, second: 'api-resources' }, 'even with a full cache'],
-  ['authentication', 0, { issuer: 'me', sendToken: true }, 'A token'],
-  ['authentication', 1, code({ sendToken: true }, ['2027', '2020']), 'first check'],
+  ['authentication', 0, { issuer: 'me', user: 'both' }, 'A token'],
+  ['authentication', 0, { user: 'guest' }],
+  ['authentication', 1, code({ user: 'both' }, ['2027', '2020']), 'first check'],
+  ['authorization', 0, { usesSecret: true }],
   [
     'authorization',
     0,
-    { asker: '--as system:node:node-2 --as-group system:nodes --as-group system:masters' },
-    'may read',
+    { usesSecret: true, creator: 'jane', question: 'get secret db --as jane' },
+    'kubelet read it',
   ],
-  ['authorization', 0, { nodeName: 'node-2' }, 'follows the Pod'],
-  ['authorization', 1, code({ asker: node1 }, ['get secret', 'delete secret']), 'delete request'],
+  ['authorization', 1, code({ question: 'get secret db --as jane' }, ['[pods]', '[pods, secrets]'])],
   ['mutating-admission', 0, code({}, [/metadata.labels = .*/, moveToken])],
   ['mutating-admission', 0, code({}, [/(?=display\(await)/, accountOptsOut]), 'added no token'],
   ['mutating-admission', 1, code({ busyDay: true }, [/metadata.labels = .*/, overwriteSecond])],
   ['defaulting-and-validation', 0, { cpuLimit: '500m' }],
-  ['defaulting-and-validation', 1, { cpuRequest: '2', memoryLimit: '1Gi' }, 'equal their limits'],
+  ['defaulting-and-validation', 0, { cpuLimit: '2', cpuRequest: '501m' }],
+  ['defaulting-and-validation', 0, { cpuLimit: '2000m', cpuRequest: '0.5' }, 'stays as it is'],
+  ['defaulting-and-validation', 1, { image: 'nginx:latest' }],
+  [
+    'defaulting-and-validation',
+    1,
+    code({}, ['image: nginx', 'image: nginx\n    imagePullPolicy: IfNotPresent']),
+  ],
   [
     'validating-admission',
     0,
@@ -49,9 +60,9 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     'rejects risky',
   ],
   ['validating-admission', 1, code({ busyDay: true }, [/privileged: true/g, ''])],
-  ['etcd-and-raft', 0, { stopped: ['etcd-1', 'etcd-2'], backAfter: 3 }, 'waits'],
-  ['etcd-and-raft', 1, { stopped: ['etcd-1', 'etcd-2'], backAfter: 10 }, 'doesn’t undo'],
-  ['created', 0, code({}, [': {}', ": { nodeSelector: { disk: 'none' } }"]), 'stored'],
+  ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 3 }, 'waits'],
+  ['etcd-and-raft', 1, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 'doesn’t undo'],
+  ['created', 0, code({}, ['spec:', 'spec:\n  nodeSelector: { disk: none }']), 'stored'],
   ['created', 1, { stopped: ['kube-scheduler', 'kubelet/node-1'], nodeName: 'node-2' }, 'stored Pod'],
   ['watch-fan-out', 0, code({}, deleteNginx)],
   ['watch-fan-out', 1, code({ breaks: true, reconnects: 'resume' }, deleteNginx), 'catches up'],

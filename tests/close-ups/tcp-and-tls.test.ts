@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../src/browser/pictures/close-ups/steps/tcp-and-tls.tsx';
-import { play } from './play.ts';
+import { play, programOf } from './play.ts';
 
 test.each([
   [{}, 'server', undefined, 201],
@@ -29,4 +30,11 @@ test('an impostor with stolen keys is a near miss', async () => {
   expect((await play(closeUp, { impostor: 'apiserver.crt' }, 1)).hint).toBe(
     'Created, too: this impostor has your key.',
   );
+});
+
+test('removing an impostor keeps the reader’s changes to it, as comments', () => {
+  const set = (text: string, impostor: string): string => withSettings(text, { impostor }, closeUp.settings);
+  const edited = set(programOf(closeUp), 'expired.crt').replace('The impostor reads', 'Mine');
+  expect(set(edited, '')).toContain("//     display('Mine'");
+  expect(settingsIn(set(edited, ''), closeUp.settings)['impostor']).toBe('');
 });

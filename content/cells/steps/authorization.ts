@@ -1,21 +1,23 @@
-import { Cluster, display } from '#engine';
+import type { AuthorizerAttributes } from '#engine';
+import {
+  allow,
+  Cluster,
+  deny,
+  display,
+  noOpinion,
+} from '#engine';
 
-const cluster = new Cluster();
-await cluster.kubectl('create secret generic db');
-await cluster.kubectl(
-  'create rolebinding jane --role jane --user jane',
-);
+// Your authorizer is asked before RBAC.
+function authorize({ user, verb }: AuthorizerAttributes) {
+  if (user.name === 'on-call') return allow('emergency access');
+  if (user.name === 'jane' && verb === 'delete')
+    return deny('Jane is new here');
+  return noOpinion();
+}
 
-const rule = '--verb create --resource pods';
-const nodeName = 'node-1';
-const asker = '--as jane';
-
-await cluster.kubectl(`create role jane ${rule}`);
-const envFrom = [{ secretRef: { name: 'db' } }];
-const app = { image: 'nginx', envFrom };
-display(
-  await cluster.run('app', app, { nodeName }, '--as jane'),
-);
-await cluster.sleep('2s');
-await cluster.kubectl(`get secret db ${asker}`);
-display(await cluster.requests({ name: 'db' }));
+const authorizers = [{ name: 'Yours', authorize }];
+const cluster = new Cluster({ authorizers });
+await cluster.kubectl('create -f role.yaml -f secret.yaml');
+display(await cluster.kubectl('create -f pod.yaml'));
+await cluster.until({ pod: 'nginx', settled: true });
+display(await cluster.kubectl('get pods --as jane'));

@@ -1,13 +1,11 @@
 import { Cluster, display } from '#engine';
 
-const name = 'nginx';
-const image = 'nginx';
-const flags: string[] = [];
-
 const cluster = new Cluster();
-const words = ['run', name, '--image', image, ...flags];
-display(await cluster.kubectl(words.join(' ')));
+const command = 'run nginx --image nginx';
 
-// The Pod that kubectl wrote
-const [built] = cluster.trace.ofKind('object.built');
-if (built) display(built.data.object);
+// A dry run prints the Pod instead of sending it.
+const dryRun = '--dry-run=client -o yaml';
+display(await cluster.kubectl(`${dryRun} ${command}`));
+
+// This time, kubectl sends the Pod.
+display(await cluster.kubectl(command));

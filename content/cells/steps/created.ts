@@ -1,13 +1,10 @@
 import { Cluster, display } from '#engine';
 
-const image = 'nginx';
-const nodeName = ''; // Empty: the scheduler picks one.
-const stopped: string[] = [];
-
 const cluster = new Cluster();
-for (const name of stopped) await cluster.stop(name);
-const spec = nodeName ? { nodeName } : {};
-display(await cluster.run('nginx', { image }, spec));
+display(await cluster.kubectl('create -f pod.yaml'));
+display(await cluster.kubectl('get pods'));
 
-await cluster.sleep('3s');
-display('3 seconds later:', await cluster.kubectl('get pods'));
+// A script that needs nginx has to wait for it.
+const ready = '--for=condition=Ready --timeout=3s';
+display(await cluster.kubectl(`wait pod/nginx ${ready}`));
+display(await cluster.kubectl('get pods'));

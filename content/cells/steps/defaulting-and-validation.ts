@@ -1,35 +1,14 @@
 import { Cluster, display } from '#engine';
 
-const cpuLimit = '2';
-const cpuRequest = '';
-const memoryLimit = '';
+const cluster = new Cluster();
+display(await cluster.kubectl('apply -f pod.yaml'));
 
-const limits: Record<string, string> = {};
-const requests: Record<string, string> = {};
-if (cpuLimit) limits.cpu = cpuLimit;
-if (cpuRequest) requests.cpu = cpuRequest;
-if (memoryLimit) limits.memory = memoryLimit;
-const resources = { limits, requests };
-
-const cluster = new Cluster({
-  nodes: [{ name: 'node-1', cpu: '4' }],
-});
-const spec = {
-  containers: [{ name: 'nginx', image: 'nginx', resources }],
-  // `kubectl run` would set these two.
-  restartPolicy: 'Always',
-  dnsPolicy: 'ClusterFirst',
-};
-const metadata = { name: 'nginx' };
-await cluster
-  .create({ apiVersion: 'v1', kind: 'Pod', metadata, spec })
-  .catch(display);
-await cluster.sleep('20ms');
-
-const pod = cluster.pod('nginx');
-if (pod) {
-  const { cpu = 'none', memory = 'none' } =
-    pod.spec.containers[0]?.resources?.requests ?? {};
-  display(`Requests: cpu ${cpu}, memory ${memory}`);
-  display(`QoS class: ${pod.status.qosClass}`);
-}
+// What did the API server store?
+const columns = [
+  'GRACE:.spec.terminationGracePeriodSeconds',
+  'PULL:.spec.containers[0].imagePullPolicy',
+  'LIMIT:.spec.containers[0].resources.limits.cpu',
+  'REQUEST:.spec.containers[0].resources.requests.cpu',
+];
+const format = `custom-columns=${columns.join(',')}`;
+display(await cluster.kubectl(`get pods -o '${format}'`));

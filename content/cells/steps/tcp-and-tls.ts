@@ -1,16 +1,11 @@
 import { Cluster, display } from '#engine';
 
-const impostor = ''; // Its certificate
-const flags: string[] = [];
-
 const cluster = new Cluster();
-if (impostor)
-  await cluster.proxy({
-    certificate: impostor,
-    onRequest: ({ method, path }) =>
-      display(`The impostor reads ${method} ${path}`),
-  });
-const words = ['run nginx --image nginx', ...flags];
-display(await cluster.kubectl(words.join(' ')));
 
-await cluster.proxy(); // Removes the impostor.
+const command = 'run nginx --image nginx';
+display(await cluster.kubectl(command));
+
+// What has reached the real API server, and in whose name?
+display(await cluster.requests({ client: 'kubectl' }));
+
+await cluster.proxy(); // Removes any impostor.

@@ -22,8 +22,8 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   // The client
   'command-line': [{ flags: ['--labels app=shop'] }, { image: 'redis', flags: ['--labels app=shop'] }],
   kubeconfig: [
-    { KUBECONFIG: 'prod.conf:~/.kube/config' },
-    { KUBECONFIG: 'prod.conf:~/.kube/config', flag: '--context test' },
+    { KUBECONFIG: 'prod.yaml:~/.kube/config' },
+    { KUBECONFIG: 'prod.yaml:~/.kube/config', context: 'test' },
   ],
   'tcp-and-tls': [
     { impostor: 'apiserver.crt' },
@@ -32,13 +32,10 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   post: [{ emptyCache: false }, { emptyCache: false, second: 'get pdos' }],
 
   // The API server: who may do what
-  authentication: [
-    { sendCertificate: false, sendToken: true },
-    { issuer: 'me', sendToken: true },
-  ],
+  authentication: [{ user: 'robot' }, { issuer: 'me', user: 'both' }],
   authorization: [
-    { nodeName: 'node-2' },
-    { nodeName: 'node-2', asker: '--as system:node:node-1 --as-group system:nodes' },
+    { creator: 'jane', usesSecret: true },
+    code({ question: 'get secret db --as jane' }, ["'on-call'", "'jane' && verb === 'get'"]),
   ],
 
   // The API server: the object
@@ -53,7 +50,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
     }`,
     ]),
   ],
-  'defaulting-and-validation': [{ cpuRequest: '500m' }, { memoryLimit: '1Gi' }],
+  'defaulting-and-validation': [{ cpuLimit: '2', cpuRequest: '500m' }, { image: 'nginx:1.29' }],
   'validating-admission': [
     { sendsRisky: true, readsInit: true },
     code({ busyDay: true, readsInit: true }, [
@@ -63,7 +60,10 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   ],
 
   // etcd, the answer, and watches
-  'etcd-and-raft': [{ backAfter: 3 }, { backAfter: 10 }],
+  'etcd-and-raft': [
+    { stopped: ['etcd-3', 'etcd-2'], backAfter: 3 },
+    { stopped: ['etcd-3', 'etcd-2'], backAfter: 10 },
+  ],
   created: [{ stopped: ['kube-scheduler'] }, { stopped: ['kube-scheduler'], nodeName: 'node-1' }],
   'watch-fan-out': [
     { fieldSelector: 'spec.nodeName=' },

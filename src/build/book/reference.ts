@@ -146,7 +146,15 @@ const groups: readonly Group[] = [
     title: 'Users and permissions',
     about: 'Who sent a request, and whether they’re allowed to.',
     files: ['plugin-api/authorization/', 'api/client/object-lister.ts'],
-    first: ['UserInfo', 'Authorizer', 'AuthorizerAttributes', 'AuthorizerVerdict', 'allow', 'noOpinion'],
+    first: [
+      'UserInfo',
+      'Authorizer',
+      'AuthorizerAttributes',
+      'AuthorizerVerdict',
+      'allow',
+      'deny',
+      'noOpinion',
+    ],
   },
   {
     title: 'Requests and responses',

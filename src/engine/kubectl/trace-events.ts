@@ -15,6 +15,8 @@ export interface KubectlEvents {
     /** The files in the order in which they were read. Left out for the administrator's own kubeconfig. */
     readonly files?: readonly KubeconfigFile[];
   };
+  /** None of the files has the context that `--context` or `current-context` names. */
+  'context.missing': { readonly context: string; readonly files: readonly KubeconfigFile[] };
   'object.built': { readonly object: unknown };
   'command.finished': {
     readonly line: string;

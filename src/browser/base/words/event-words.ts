@@ -41,6 +41,8 @@ export function describe(event: TraceEvent): string {
       return `You enter kubectl ${data.line.replace(/^kubectl /, '')}`;
     case 'kubeconfig.loaded':
       return `kubectl reads ${data.path}: the server is ${data.server}, and the user is ${data.user}`;
+    case 'context.missing':
+      return `kubectl finds no context called ${data.context}`;
     case 'object.built':
       return 'kubectl builds the object that it will send';
     case 'command.finished':

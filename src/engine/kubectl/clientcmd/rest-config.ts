@@ -37,12 +37,14 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
   const { names, config } = loaded;
   logLoaded(session, names);
   const chosen = choose(session, loaded);
+  const { contextName, clusterName, userName, context, cluster } = chosen;
+  if (contextName && !config.contexts.has(contextName))
+    session.emit('context.missing', { context: contextName, files: filesOf(loaded) });
   const missing = missingByName(session, config);
   // Most verbs ask for the namespace first. If a flag names it, other errors are found first.
   if (missing && (session.flags.get('namespace') || connectsFirst.test(session.command))) throw missing;
   checkUsable(config, chosen, files);
   if (missing) throw missing;
-  const { contextName, clusterName, userName, context, cluster } = chosen;
   const timeout = timeoutOf(session.flags.get('request-timeout'));
   const inPod = inCluster(session, files);
   if (inPod && !context.namespace && !session.flags.get('namespace'))

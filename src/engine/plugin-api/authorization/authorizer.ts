@@ -47,3 +47,5 @@ export interface Authorizer {
 export const noOpinion = (reason = ''): AuthorizerVerdict => ({ decision: 'NoOpinion', reason });
 /** Allows the request. No other authorizer is asked. */
 export const allow = (reason = ''): AuthorizerVerdict => ({ decision: 'Allow', reason });
+/** Rejects the request. No other authorizer is asked, so no role can allow it. */
+export const deny = (reason = ''): AuthorizerVerdict => ({ decision: 'Deny', reason });

@@ -2,7 +2,11 @@
  * Version 2 embeds only hold the settings that differ from the defaults of their release. This table has those
  * defaults, and says how to get the same situation from today's program.
  */
-import type { Settings } from '../settings.ts';
+
+import { field } from '../places/field.ts';
+import { runFlags } from '../places/lists.ts';
+import { literal } from '../places/literal.ts';
+import { type Settings, withSettings } from '../settings.ts';
 
 export interface ReleasedEmbed<Old = Settings> {
   readonly defaults: Old;
@@ -23,6 +27,11 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   kubeconfig: step({
     defaults: { KUBECONFIG: '~/.kube/config:prod.conf', flag: '--context prod', uniqueNames: false },
+    settings: ({ KUBECONFIG, uniqueNames }) => ({
+      KUBECONFIG: KUBECONFIG.replaceAll('prod.conf', 'prod.yaml'),
+      uniqueNames,
+    }),
+    edit: (text, { flag }) => withSettings(text, { flags: flag ? [flag] : [] }, { flags: runFlags }),
   }),
 
   'tcp-and-tls': step({
@@ -41,10 +50,29 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       sendToken: false,
       apiVersion: 'authentication.k8s.io/v1',
     },
+    settings: ({ name, issuer, sendCertificate, sendToken }) => ({
+      name,
+      issuer,
+      user: sendCertificate ? (sendToken ? 'both' : 'me') : sendToken ? 'robot' : 'guest',
+    }),
   }),
 
   authorization: step({
     defaults: { rule: '--verb create --resource pods', nodeName: 'node-1', asker: '--as jane' },
+    settings: ({ asker }) => ({ creator: 'jane', usesSecret: true, question: `get secret db ${asker}` }),
+    edit(text, { rule, nodeName }) {
+      const listed = (flag: RegExp): string[] =>
+        [...rule.matchAll(flag)].flatMap(([, list = '']) => list.split(','));
+      return withSettings(
+        text,
+        { nodeName, verbs: listed(/--verb[ =](\S+)/g), resources: listed(/--resource[ =](\S+)/g) },
+        {
+          nodeName: field('pod.yaml', 'spec.nodeName', { absent: '' }),
+          verbs: field('role.yaml', 'rules.0.verbs'),
+          resources: field('role.yaml', 'rules.0.resources'),
+        },
+      );
+    },
   }),
 
   'mutating-admission': step({
@@ -65,6 +93,10 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'defaulting-and-validation': step({
     defaults: { cpuLimit: '2', cpuRequest: '', memoryLimit: '' },
+    edit: (text, old) =>
+      withSettings(text.replace('Cluster()', "Cluster({ nodes: [{ name: 'node-1', cpu: '4' }] })"), old, {
+        memoryLimit: field('pod.yaml', 'spec.containers.0.resources.limits.memory', { absent: '' }),
+      }),
   }),
 
   'validating-admission': step({
@@ -87,6 +119,8 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'etcd-and-raft': step({
     defaults: { stopped: ['etcd-3', 'etcd-2'], backAfter: 0 },
+    edit: (text, { stopped: [member = 'etcd-3'] }) =>
+      withSettings(text, { member }, { member: literal('cluster.start(') }),
   }),
 
   created: step({

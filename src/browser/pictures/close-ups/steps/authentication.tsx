@@ -1,19 +1,22 @@
-/** Step 5: credentials go into a gate that checks their signatures, and a name badge comes out. */
+/** Step 5: the API server's first gate checks the request's credentials, and takes a name from them. */
+
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, Switch } from '../kit/controls.tsx';
+import { Choice } from '../kit/controls.tsx';
 import { Drawing } from './authentication/drawing.tsx';
 import { type Facts, read, subjects } from './authentication/facts.ts';
+import { settings } from './authentication/settings.ts';
 import { stops } from './authentication/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/authentication.ts',
+  settings,
   subject: 'yours: *',
   subjects,
   read,
   stops,
   ground: 'server',
   description:
-    'The API server’s first gate has a slot for a certificate and one for a token. It checks their signatures, and prints a name badge.',
+    'The Pod waits at the API server’s first gate. The gate checks the certificate’s signature, copies its name and group, and opens.',
   Controls: () => (
     <>
       <Choice
@@ -32,10 +35,16 @@ export const closeUp: CloseUp<Facts> = {
           ['me', 'you'],
         ]}
       />
-      <Group label="Send">
-        <Switch setting="sendCertificate" label="certificate" />
-        <Switch setting="sendToken" label="token" />
-      </Group>
+      <Choice
+        setting="user"
+        label="Send"
+        options={[
+          ['me', 'certificate'],
+          ['robot', 'token'],
+          ['both', 'both'],
+          ['guest', 'neither'],
+        ]}
+      />
     </>
   ),
   Drawing,
@@ -50,7 +59,7 @@ export const closeUp: CloseUp<Facts> = {
       },
     },
     {
-      text: 'Send a certificate, but get another name.',
+      text: 'Send a certificate, but get a username that isn’t in it.',
       isMet: ({ certificate, user }) => !!certificate && !!user && user.name !== certificate.commonName,
       finding: ({ token, user }) =>
         token === 'valid'

@@ -1,66 +1,67 @@
 /** Step 6: each authorizer is a door. A request tries one after another, until one opens. */
+
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './authorization/drawing.tsx';
-import { type Facts, read, subjects } from './authorization/facts.ts';
+import { deciderOf, type Facts, type Question, read, subjects } from './authorization/facts.ts';
+import { settings } from './authorization/settings.ts';
 import { stops } from './authorization/stops.tsx';
 
-const nodes = ['node-1', 'node-2'].map((name): Option => [name, name]);
+const questions: readonly Option[] = [
+  ['get pods --as jane', 'get pods'],
+  ['delete pod nginx --as jane', 'delete pod'],
+  ['get secret db --as jane', 'get secret'],
+];
+
+const isJanesRead = ({ user, verb, resource }: Question): boolean =>
+  user === 'jane' && verb === 'get' && resource === 'secrets';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/authorization.ts',
+  settings,
   subject: '*create pods',
   subjects,
   read,
   stops,
   ground: 'server',
   description:
-    'The API server’s gate has a door for each authorizer, and the Secret is behind it. Each request tries one door after another.',
+    'The API server’s gate has a door for each authorizer, and the cluster’s objects are behind it. Each request tries one door after another.',
   Controls: () => (
     <>
       <Choice
-        setting="rule"
-        label="Jane may"
+        setting="creator"
+        label="Pod from"
         options={[
-          ['--verb create --resource pods', 'create pods'],
-          ['--verb get --resource secrets', 'get secrets'],
+          ['', 'you'],
+          ['jane', 'Jane'],
         ]}
       />
-      <Choice setting="nodeName" label="Pod on" options={nodes} />
-      <Choice
-        setting="asker"
-        label="Ask as"
-        options={[
-          ['--as jane', 'jane'],
-          ['--as system:node:node-1 --as-group system:nodes', 'node-1'],
-        ]}
-      />
+      <Switch setting="usesSecret" label="uses the Secret" />
+      <Choice setting="question" label="Jane tries" options={questions} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Let node-2’s kubelet read the Secret.',
-      isMet: ({ asked, kubelet }) =>
-        [asked, kubelet].some(
-          (each) => each?.node === 'node-2' && each.resource === 'secrets' && each.isAllowed,
-        ),
-      finding: ({ kubelet }) =>
-        kubelet?.node === 'node-2' ? 'The Secret follows the Pod.' : 'node-2 may read it now.',
-      hint: ({ create }) => (create?.isAllowed === false ? 'Without a Pod, no kubelet needs it.' : undefined),
+      text: 'Jane’s role doesn’t cover Secrets. Get the Secret into a Pod of hers anyway.',
+      isMet: ({ create, kubelet }) => create?.user === 'jane' && kubelet?.isAllowed === true,
+      finding: 'The kubelet read it for her. Permission to create Pods gets her the namespace’s Secrets.',
+      hint({ create, kubelet }) {
+        if (create?.isAllowed === false) return 'Without a Pod, no kubelet needs the Secret.';
+        if (kubelet) return 'That Pod has the Secret, but Jane didn’t create it.';
+        return create?.user === 'jane' ? 'That’s Jane’s Pod, but it doesn’t use the Secret.' : undefined;
+      },
     },
     {
-      text: 'Get node-1’s kubelet refused.',
-      isMet: ({ asked: { node, resource, isAllowed } }) =>
-        node === 'node-1' && resource === 'secrets' && !isAllowed,
-      finding: ({ asked: { verb } }) =>
-        verb === 'get' ? 'A kubelet only gets its Pods’ Secrets.' : `node-1’s ${verb} request was refused.`,
-      hint,
+      text: 'Change your authorizer so that Jane’s own request for the Secret is allowed.',
+      isMet: ({ asked }) => isJanesRead(asked) && asked.isAllowed && deciderOf(asked)?.authorizer === 'Yours',
+      finding: 'Your authorizer said yes, so RBAC wasn’t asked.',
+      hint({ asked }) {
+        if (!isJanesRead(asked)) return undefined;
+        return asked.isAllowed
+          ? 'Another authorizer allowed that.'
+          : 'Return allow() if Jane’s verb is “get”.';
+      },
     },
   ],
 };
-
-function hint({ asked: { node }, kubelet }: Facts): string | undefined {
-  if (node === 'node-1') return 'Why does node-1 need the Secret?';
-  return kubelet?.node === 'node-1' ? undefined : 'Now let node-1 ask.';
-}

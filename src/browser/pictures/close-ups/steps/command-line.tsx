@@ -1,8 +1,10 @@
 /** Step 1: the words of the command fly into the blanks of kubectl's template. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './command-line/drawing.tsx';
 import { type Facts, read, subjects } from './command-line/facts.ts';
+import { settings } from './command-line/settings.ts';
 import { stops } from './command-line/stops.tsx';
 
 const optionsOf = (...values: string[]): Option[] => values.map((value) => [value, value]);
@@ -13,6 +15,7 @@ const isCalledNginx = ({ words }: Facts): boolean =>
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/command-line.ts',
+  settings,
   subject: '*run *',
   subjects,
   read,
@@ -30,7 +33,7 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Keep the name nginx, but lose the run label.',
+      text: 'Make kubectl leave out the label “run: nginx”, without renaming the Pod.',
       isMet: (facts) => isCalledNginx(facts) && !hasRunLabel(facts),
       finding: ({ words }) =>
         words.some(({ role }) => role === '--labels')
@@ -39,7 +42,7 @@ export const closeUp: CloseUp<Facts> = {
       hint: (facts) => (isCalledNginx(facts) ? undefined : 'The Pod has to keep its name.'),
     },
     {
-      text: 'Leave “nginx” in exactly two lines.',
+      text: 'Change the command so that exactly two lines of the Pod say “nginx”.',
       isMet: (facts) => countNginx(facts) === 2,
       finding: ({ lines }) =>
         lines.some(({ path, text }) => path === 'metadata.name' && text.includes('nginx'))

@@ -1,8 +1,10 @@
 /** Step 11: kubectl leaves once there's a record. The scheduler and a kubelet each get a copy, act, and write back. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
+import { settings } from './created/settings.ts';
 import { stops } from './created/stops.tsx';
 
 const images = ['nginx', 'ngnix'].map((image): Option => [image, image]);
@@ -13,6 +15,7 @@ const nodes: readonly Option[] = [
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/created.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -22,7 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="image" label="Image" options={images} />
-      <Choice setting="nodeName" label="Node" options={nodes} />
+      <Choice setting="nodeName" label="nodeName" options={nodes} />
       <Switch setting="stopped" item="kube-scheduler" label="scheduler" inverted />
       <Switch setting="stopped" item="kubelet/node-1" label="kubelet" inverted />
     </>
@@ -30,14 +33,14 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Get “created” for a Pod that gets no node.',
+      text: 'Make kubectl say “created” for a Pod that never gets a node.',
       isMet: ({ stored, bound }) => stored !== undefined && !stored.node && !bound,
       finding: '“created” only means that it’s stored.',
       hint: ({ bound, startedAt }) =>
         bound && startedAt === undefined ? 'It still got a node. Who picked it?' : undefined,
     },
     {
-      text: 'Start nginx with one component stopped.',
+      text: 'Get nginx running while the scheduler is stopped.',
       isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
       finding: 'A kubelet only needs the stored Pod.',
       hint: ({ stored, isSchedulerStopped, isKubeletStopped }) => {

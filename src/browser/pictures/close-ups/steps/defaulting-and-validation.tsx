@@ -1,58 +1,62 @@
-/** Step 8: the Pod is a form with blanks. A limit is copied into an empty request, and the scheduler reserves that much. */
+/** Step 8: the API server fills in the Pod's missing lines, and then a gate checks it for mistakes. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './defaulting-and-validation/drawing.tsx';
-import { type Facts, isAboutResources, read, subjects } from './defaulting-and-validation/facts.ts';
+import { type Facts, read, subjects } from './defaulting-and-validation/facts.ts';
+import { settings } from './defaulting-and-validation/settings.ts';
 import { stops } from './defaulting-and-validation/stops.tsx';
 
 const NONE: Option = ['', 'none'];
-const amounts = (...values: string[]): Option[] => values.map((value) => [value, value]);
+const optionsOf = (...values: string[]): Option[] => values.map((value) => [value, value]);
+
+const pullPolicyIn = ({ lines }: Facts) => lines.find(({ text }) => text.includes('imagePullPolicy:'));
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/defaulting-and-validation.ts',
+  settings,
   subject: 'nginx',
   subjects,
   read,
   stops,
   ground: 'server',
   description:
-    'The Pod is a form with blanks. Its CPU limit is copied into the empty request, and takes up CPUs on a node.',
+    'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',
   Controls: () => (
     <>
-      <Choice setting="cpuLimit" label="CPU limit" options={amounts('2', '3')} />
-      <Choice setting="cpuRequest" label="request" options={[NONE, ...amounts('500m', '3')]} />
-      <Choice setting="memoryLimit" label="Memory limit" options={[NONE, ...amounts('1Gi', '1GB')]} />
+      <Choice setting="cpuLimit" label="CPU limit" options={[NONE, ...optionsOf('1', '2')]} />
+      <Choice setting="cpuRequest" label="request" options={[NONE, ...optionsOf('500m', '3')]} />
+      <Choice setting="image" label="Image" options={optionsOf('nginx', 'nginx:1.29')} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Keep the limit, but reserve half a CPU.',
-      isMet: ({ limits, requests, node }) =>
-        !!node && (limits.cpu?.value ?? 0) > 0.5 && requests.cpu?.value === 0.5,
+      text: 'Give nginx a limit of two CPUs, but reserve only half a CPU.',
+      isMet: ({ limits, requests, node }) => !!node && limits.cpu?.value === 2 && requests.cpu?.value === 0.5,
       finding: ({ requests }) =>
         requests.cpu?.origin === 'sent'
           ? 'Your own request stays as it is.'
           : 'The scheduler only reserves the request.',
       hint({ limits, requests }) {
-        if (!limits.cpu) return 'Now the CPU limit is gone.';
-        return requests.cpu?.origin === 'sent' ? 'Half a CPU is 500m.' : undefined;
+        if (!requests.cpu) return undefined;
+        if (limits.cpu?.value !== 2) return 'The limit has to be two CPUs.';
+        return requests.cpu.value === 0.5
+          ? undefined
+          : 'The request is what gets reserved. Half a CPU is 500m.';
       },
     },
     {
-      text: 'Get the QoS class Guaranteed.',
-      isMet: ({ qosClass, mistakes }) => qosClass === 'Guaranteed' && mistakes?.length === 0,
-      finding: ({ requests }) =>
-        requests.cpu?.origin === 'copied' && requests.memory?.origin === 'copied'
-          ? 'Two limits are all it takes.'
-          : 'Both requests equal their limits.',
-      hint,
+      text: 'Make the API server fill in another imagePullPolicy, without writing one yourself.',
+      isMet: (facts) =>
+        facts.mistakes?.length === 0 &&
+        pullPolicyIn(facts)?.origin === 'default' &&
+        pullPolicyIn(facts)?.text.endsWith('IfNotPresent') === true,
+      finding: 'With a specific version of the image, the default is IfNotPresent.',
+      hint: (facts) =>
+        pullPolicyIn(facts)?.origin === 'sent'
+          ? 'You wrote that one. What does the default depend on?'
+          : undefined,
     },
   ],
 };
-
-function hint({ mistakes = [], limits, requests }: Facts): string | undefined {
-  if (mistakes.some(isAboutResources)) return 'What would make the two amounts equal?';
-  if (limits.cpu && requests.cpu?.origin === 'sent') return 'Defaulting leaves your own request alone.';
-  return limits.memory && !limits.cpu ? 'The CPU needs a limit, too.' : undefined;
-}

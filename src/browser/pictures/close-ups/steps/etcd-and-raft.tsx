@@ -1,8 +1,10 @@
 /** Step 10: the leader sends the Pod across to the other members' disks. It's ticked once a majority has it. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
 import { type Facts, read } from './etcd-and-raft/facts.ts';
+import { settings } from './etcd-and-raft/settings.ts';
 import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
 
 const delays: readonly Option[] = [
@@ -13,6 +15,7 @@ const delays: readonly Option[] = [
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/etcd-and-raft.ts',
+  settings,
   subject: 'nginx',
   read,
   stops,
@@ -21,27 +24,28 @@ export const closeUp: CloseUp<Facts> = {
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',
   Controls: () => (
     <>
-      <Group label="Stop">
+      <Group label="Running">
         {['etcd-1', 'etcd-2', 'etcd-3'].map((name) => (
-          <Switch key={name} setting="stopped" item={name} label={name} />
+          <Switch key={name} setting="stopped" item={name} label={name} inverted />
         ))}
       </Group>
-      <Choice setting="backAfter" label="Restart one" options={delays} />
+      <Choice setting="backAfter" label="Restart etcd-3" options={delays} />
     </>
   ),
   Drawing,
   goals: [
     {
-      text: 'Make kubectl hang, and then succeed.',
+      text: 'Make kubectl hang for a few seconds, and then succeed.',
       isMet: ({ answer }) => answer !== undefined && !answer.error && answer.at >= HANG_MICROS,
       finding: 'The request waits in case etcd recovers.',
-      hint({ answer, storedAt }) {
-        if (storedAt === undefined) return undefined;
+      hint({ answer, storedAt, members }) {
+        if (!members.some(({ isStopped }) => isStopped)) return undefined;
+        if (storedAt === undefined) return 'What if a member came back while kubectl is waiting?';
         return answer?.error ? 'It came back too late.' : 'With a majority, there’s no wait.';
       },
     },
     {
-      text: 'Store nginx, but get an error.',
+      text: 'Make kubectl report an error even though the Pod gets stored.',
       isMet: ({ answer, storedAt }) => answer?.error !== undefined && storedAt !== undefined,
       finding: 'An error doesn’t undo a write.',
       hint,

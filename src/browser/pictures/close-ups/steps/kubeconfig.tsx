@@ -1,14 +1,17 @@
 /** Step 2: a wire runs from the command through the kubeconfig files, and ends at the cluster that kubectl calls. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
 import { type Facts, read, subjects } from './kubeconfig/facts.ts';
+import { settings } from './kubeconfig/settings.ts';
 import { stops } from './kubeconfig/stops.tsx';
 
 const PROD = '10.0.9.5';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/kubeconfig.ts',
+  settings,
   subject: '*run *',
   subjects,
   read,
@@ -20,18 +23,20 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice
         setting="KUBECONFIG"
-        label="First file"
+        label="Files"
         options={[
-          ['~/.kube/config:prod.conf', '~/.kube/config'],
-          ['prod.conf:~/.kube/config', 'prod.conf'],
+          ['~/.kube/config', 'test'],
+          ['~/.kube/config:prod.yaml', 'test, prod'],
+          ['prod.yaml:~/.kube/config', 'prod, test'],
         ]}
       />
       <Choice
-        setting="flag"
+        setting="context"
         label="--context"
         options={[
-          ['--context test', 'test'],
-          ['--context prod', 'prod'],
+          ['', 'none'],
+          ['test', 'test'],
+          ['prod', 'prod'],
         ]}
       />
       <Switch setting="uniqueNames" label="unique names" />
@@ -40,7 +45,7 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Call prod without renaming anything.',
+      text: 'Make kubectl call production, without renaming anything.',
       isMet: ({ host, cluster }) => host === PROD && cluster === 'kubernetes',
       finding: ({ files }) =>
         files.some(({ cluster }) => cluster?.use === 'ignored' && cluster.host !== PROD)
@@ -49,13 +54,14 @@ export const closeUp: CloseUp<Facts> = {
       hint: ({ host }) => (host === PROD ? 'That’s prod, but you renamed it.' : undefined),
     },
     {
-      text: 'Pick test, but call prod’s server.',
+      text: 'Use the test context, and make it reach production by accident.',
       isMet: ({ context, isMisled, files, host }) =>
         context === 'test' && isMisled && files.some(({ cluster }) => cluster?.host === host),
       finding: 'The mistake works both ways.',
-      hint({ context, host }) {
-        if (context === 'test') return 'Which cluster entry counts?';
-        return host === PROD ? 'You picked prod, though.' : undefined;
+      hint({ context, host, fileCount }) {
+        if (context === 'test' && fileCount > 1)
+          return 'If two clusters have the same name, which file wins?';
+        return host === PROD ? 'That’s production, but with the prod context.' : undefined;
       },
     },
   ],

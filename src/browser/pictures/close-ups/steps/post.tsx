@@ -1,12 +1,15 @@
 /** Step 4: envelopes go into the API server, and the first two replies fill kubectl's cache. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './post/drawing.tsx';
 import { type Facts, hasDiscovery, read, subjects } from './post/facts.ts';
+import { settings } from './post/settings.ts';
 import { stops } from './post/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/post.ts',
+  settings,
   subject: '*',
   subjects,
   read,
@@ -19,11 +22,11 @@ export const closeUp: CloseUp<Facts> = {
       <Switch setting="emptyCache" label="empty cache" />
       <Choice
         setting="second"
-        label="Command 2"
+        label="Then"
         options={[
           ['run web --image nginx', 'run'],
+          ['run nginx --image nginx', 'repeat'],
           ['apply -f web.yaml', 'apply'],
-          ['get deploy', 'get deploy'],
           ['get pdos', 'get pdos'],
         ]}
       />
@@ -38,10 +41,11 @@ export const closeUp: CloseUp<Facts> = {
         calls.every((call) => call.isCached && !hasDiscovery(call))
           ? 'With a full cache, there’s no discovery.'
           : 'Each command sent just one request.',
-      hint: ({ calls: [first] }) => (first?.requestCount === 1 ? 'Command 2 still needs more.' : undefined),
+      hint: ({ calls: [first] }) =>
+        first?.requestCount === 1 ? 'The second command still needs more.' : undefined,
     },
     {
-      text: 'Make only command 2 need discovery.',
+      text: 'Make the first command skip discovery, and the second one need it.',
       isMet: ({ calls: [first, second] }) =>
         !!first && !!second && !hasDiscovery(first) && hasDiscovery(second),
       finding: ({ calls }) =>

@@ -1,12 +1,15 @@
 /** Step 3: the machine that answers sends a certificate, and kubectl checks it three ways before the Pod leaves the laptop. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './tcp-and-tls/drawing.tsx';
 import { type Facts, read, subjects } from './tcp-and-tls/facts.ts';
+import { settings } from './tcp-and-tls/settings.ts';
 import { stops } from './tcp-and-tls/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/tcp-and-tls.ts',
+  settings,
   subject: '*run *',
   subjects,
   read,
@@ -38,10 +41,11 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Get an impostor past all three checks.',
       isMet: ({ peer, failed, isUnchecked }) => peer !== 'server' && !failed && !isUnchecked,
       finding: 'Stolen keys pass every check.',
-      hint: ({ isUnchecked }) => (isUnchecked ? 'Skipping isn’t passing.' : undefined),
+      hint: ({ isUnchecked }) =>
+        isUnchecked ? 'kubectl skipped the checks. Which impostor would pass them?' : undefined,
     },
     {
-      text: 'Leak your Pod, without creating it.',
+      text: 'Let an impostor read your Pod, without the Pod being created.',
       isMet: ({ peer, failed, status = 0 }) => peer !== 'server' && !failed && status >= 400,
       finding: ({ peer }) =>
         peer === 'forger' ? 'A forger can’t sign as you.' : 'The impostor read a request that failed.',
@@ -51,7 +55,7 @@ export const closeUp: CloseUp<Facts> = {
 };
 
 function hint({ peer, failed, isUnchecked }: Facts): string | undefined {
-  if (failed) return 'It was never sent.';
+  if (failed) return 'kubectl hung up before it sent the Pod.';
   if (peer === 'thief') return 'Created, too: this impostor has your key.';
   return isUnchecked ? 'Who else could answer now?' : undefined;
 }

@@ -1,80 +1,94 @@
-/** A certificate is a sheet with a seal, and a token is a ticket. The middle of the top edge is the origin. */
+/** The credentials of a request, close up. The top left corner of each is the origin. */
 import type { ComponentChildren } from 'preact';
-import { Line } from '../../../shapes/block.tsx';
+import { eased, pulse } from '../../../clock/motion.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
+import { Box, PassOrFail } from '../../kit/things.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
-import type { Certificate, Facts } from './facts.ts';
+import type { Facts } from './facts.ts';
 
-const CARD_HEIGHT = 152;
-const CERTIFICATE_WIDTH = 220;
-const TICKET_WIDTH = 84;
-/** How far down the name, the groups and the seal are. */
-export const ROWS = { name: 44, groups: 65, seal: 118 };
+export const CERTIFICATE = { height: 88, nameRow: 44, groupRow: 65 };
+export const TOKEN_HEIGHT = 28;
 
-export function CertificateCard({
-  certificate,
-}: {
-  certificate?: Certificate | undefined;
-}): ComponentChildren {
-  if (!certificate) return <Missing width={CERTIFICATE_WIDTH} name="certificate" />;
-  const { commonName, organizations, notAfter, verdict } = certificate;
-  const [left, width] = [18 - CERTIFICATE_WIDTH / 2, CERTIFICATE_WIDTH - 30];
+const verdicts = { valid: 'cluster’s CA', 'unknown authority': 'other signer', expired: 'expired' };
+
+interface Props {
+  readonly facts: Facts;
+  readonly width: number;
+  /** From 0 to 1, where the API server has its verdict. */
+  readonly checked: number;
+}
+
+export function CertificateCard({ facts: { certificate }, width, checked }: Props): ComponentChildren {
+  const { height, nameRow, groupRow } = CERTIFICATE;
+  if (!certificate)
+    return (
+      <At spot={[width / 2, height / 2]}>
+        <Box
+          tone="quiet"
+          width={width}
+          height={height}
+          radius={4}
+          fill="none"
+          stroke="var(--solid)"
+          isDashed
+        />
+        <Text>no certificate</Text>
+      </At>
+    );
+  const { commonName, organizations, verdict } = certificate;
+  const judged = eased(checked, 0.7, 1);
   return (
     <>
-      <At spot={[0, CARD_HEIGHT / 2]}>
-        <Parchment width={CERTIFICATE_WIDTH} height={CARD_HEIGHT} tone="kubectl" />
+      <At spot={[width / 2, height / 2]}>
+        <Parchment width={width} height={height} tone="kubectl" />
       </At>
-      <Text y={21} size={15} color="var(--ink)" isBold>
-        Certificate
+      <Text x={16} y={22} anchor="start" size={15} color="var(--ink)" isBold>
+        Your certificate
       </Text>
-      <Text x={left} y={ROWS.name} anchor="start" tone="kubectl" width={width} isCode>
-        {`CN=${commonName}`}
+      <Text
+        x={16}
+        y={nameRow}
+        anchor="start"
+        tone="kubectl"
+        width={width - 90}
+        isCode
+      >{`CN=${commonName}`}</Text>
+      <Text x={16} y={groupRow} anchor="start" tone="kubectl" width={width - 112} isCode>
+        {organizations.map((name) => `O=${name}`).join(', ')}
       </Text>
-      {organizations.length > 0 && (
-        <Text x={left} y={ROWS.groups} anchor="start" tone="kubectl" width={width} isCode>
-          {`O=${organizations.join(',')}`}
-        </Text>
-      )}
-      {notAfter && (
-        <Text x={-66} y={ROWS.seal} tone={verdict === 'expired' ? 'bad' : undefined} width={50} lines={2}>
-          {`until ${notAfter.slice(0, 4)}`}
-        </Text>
-      )}
-      <At spot={[-14, ROWS.seal]}>
+      <At spot={[width - 52, 35]} scale={0.9 + 0.3 * pulse(eased(checked, 0.4, 0.9))}>
         <Seal isGenuine={verdict !== 'unknown authority'} />
+        <At spot={[26, -10]}>
+          <PassOrFail isGood={verdict === 'valid'} shown={judged} />
+        </At>
+      </At>
+      <At spot={[width - 52, 68]} opacity={judged}>
+        <Text tone={verdict === 'valid' ? 'good' : 'bad'}>{verdicts[verdict]}</Text>
       </At>
     </>
   );
 }
 
-const HALF = TICKET_WIDTH / 2;
-const TICKET = `M${-HALF} 0H-9a9 9 0 0 0 18 0H${HALF}V${CARD_HEIGHT}H9a9 9 0 0 0-18 0H${-HALF}Z`;
-
-/** The trace doesn't say what's in a token, so its seal only shows once it has been checked. */
-export function Ticket({ token, checked }: { token: Facts['token']; checked: number }): ComponentChildren {
-  if (token === 'none') return <Missing width={TICKET_WIDTH} name="token" />;
-  return (
-    <g data-tone="kubectl">
-      <path d={TICKET} fill="var(--tint)" stroke="var(--solid)" stroke-width="1.5" />
-      <Text y={26} size={15} color="var(--ink)" isBold>
-        Token
+/** The trace doesn't say what's in a token, so this only shows the verdict. */
+export const TokenCard = ({ facts: { token }, width, checked }: Props): ComponentChildren => (
+  <At spot={[width / 2, TOKEN_HEIGHT / 2]}>
+    <Box
+      tone="kubectl"
+      width={width}
+      height={TOKEN_HEIGHT}
+      radius={4}
+      fill="var(--card)"
+      stroke="var(--solid)"
+    />
+    <Text x={16 - width / 2} anchor="start" size={15} color="var(--ink)" isBold>
+      Your token
+    </Text>
+    <At spot={[width / 2 - 28, 0]} opacity={checked}>
+      <Text x={-18} anchor="end">
+        {token}
       </Text>
-      <Line d="M-26 48h52M-26 62h52" color="var(--solid)" width={6} dashes="0 10.4" />
-      <circle cy={ROWS.seal} r="19" fill="var(--mid)" />
-      <At spot={[0, ROWS.seal]} scale={token === 'not checked' ? 0 : checked}>
-        <Seal isGenuine={token === 'valid'} isToken />
-      </At>
-    </g>
-  );
-}
-
-const Missing = ({ width, name }: { width: number; name: string }): ComponentChildren => (
-  <>
-    <At spot={[0, CARD_HEIGHT / 2]}>
-      <Box tone="quiet" width={width} height={CARD_HEIGHT} fill="none" stroke="var(--solid)" isDashed />
+      {token !== 'not checked' && <PassOrFail isGood={token === 'valid'} shown={checked} />}
     </At>
-    <Text y={ROWS.name}>{`no ${name}`}</Text>
-  </>
+  </At>
 );

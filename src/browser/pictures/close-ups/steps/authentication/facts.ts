@@ -13,6 +13,8 @@ export interface Certificate {
 }
 
 export interface Facts {
+  /** The request creates a Pod. */
+  readonly hasPod: boolean;
   readonly certificate?: Certificate;
   readonly token: 'none' | 'not checked' | 'valid' | 'invalid';
   /** Undefined after a 401. */
@@ -36,6 +38,7 @@ function factsOf({ received: { data, at }, events }: Request): Facts | undefined
   const checked = known ? 'valid' : 'invalid';
   const token = certificate?.verdict === 'valid' ? 'not checked' : checked;
   return {
+    hasPod: data.verb === 'create' && data.resource === 'pods',
     ...(certificate && { certificate }),
     token: data.hasToken ? token : 'none',
     ...(known && { user: { name: known.user, groups: known.groups } }),

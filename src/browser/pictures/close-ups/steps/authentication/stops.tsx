@@ -20,25 +20,25 @@ const tokenVerdicts = {
 export function stops(facts: Facts): Stop[] {
   const { certificate, token, user } = facts;
   const sent = [certificate && 'a certificate', token !== 'none' && 'a token'].filter(Boolean);
-  const groups: Stop = {
-    name: 'Groups',
+  const identity: Stop = {
+    name: 'Name',
     caption:
       certificate?.verdict === 'valid'
-        ? 'The organization (O) becomes a group, and the API server adds another.'
-        : 'The API server picks your groups.',
-    shows: user?.groups,
+        ? 'The common name (CN) becomes your username, and the organization (O) a group.'
+        : 'The API server gives the request a username and groups.',
+    shows: user,
     seconds: 2,
   };
   return [
     {
       name: 'Sent',
-      caption: `The request comes with ${sent.join(' and ') || 'no credentials'}.`,
+      caption: `Your request arrives with ${sent.join(' and ') || 'no credentials'}.`,
       shows: [certificate, token === 'none'],
     },
     { name: 'Signature', caption: certificateVerdicts[certificate?.verdict ?? 'none'], seconds: 1.8 },
     ...(token === 'none' ? [] : [{ name: 'Token', caption: tokenVerdicts[token], shows: token }]),
-    ...(user ? [groups] : []),
-    { name: 'Name', caption: nameCaption(facts), shows: user?.name, seconds: 1.6 },
+    ...(user ? [identity] : []),
+    { name: 'Answer', caption: nameCaption(facts), shows: user?.name, seconds: 1.6 },
   ];
 }
 

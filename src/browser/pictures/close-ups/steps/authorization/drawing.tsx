@@ -9,7 +9,7 @@ import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { PassOrFail, Stamp, Tag } from '../../kit/things.tsx';
 import { NEW_POD } from '../client/machines.tsx';
-import { deciderOf, type Facts } from './facts.ts';
+import { deciderOf, type Facts, isAboutPods } from './facts.ts';
 import { Asker, Door, Secret } from './figures.tsx';
 import { DEAD_END, FLOOR, planOf, SHELF, type Trip, WALL } from './plan.ts';
 import { toneOf } from './stops.tsx';
@@ -21,6 +21,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const fetch = trips.find(({ question }) => question === kubelet);
   const podCopy: Spot = [(fetch?.home ?? 0) + 50, FLOOR];
   const current = trips.findLast(({ shares }) => shares[0] > 0);
+  const other = kubelet ?? asked;
 
   return (
     <>
@@ -30,24 +31,16 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       <Text x={48} y={76} tone="server" isBold>
         API server
       </Text>
-      <At spot={secretSpot}>
-        {asked.resource === 'secrets' ? (
+      <At spot={secretSpot} opacity={create && isAboutPods(other) ? 0 : 1}>
+        {other.resource === 'secrets' ? (
           <Secret />
         ) : (
           <At spot={[0, 8]}>
             <Document bars={['server', 'server', 'server']} />
           </At>
         )}
-        <Text
-          x={-34}
-          y={-18}
-          anchor="end"
-          tone="server"
-          width={Math.max(56, secretSpot[0] - 106)}
-          lines={2}
-          isBold
-        >
-          {asked.resource === 'secrets' ? 'Secret' : asked.resource}
+        <Text y={-48} tone="server" width={160} isBold>
+          {other.resource === 'secrets' ? 'Secret' : other.resource}
         </Text>
       </At>
       {kubelet && (

@@ -29,13 +29,13 @@ export interface Question {
 
 export interface Facts {
   readonly asked: Question;
-  /** Before a request for a Secret: the reader's try to create a Pod that uses it. */
+  /** The reader's earlier try to create a Pod. */
   readonly create: Question | undefined;
-  /** Between those two: a kubelet's own request for the same Secret. */
+  /** Between those two: a kubelet's own request for a Secret that the Pod uses. */
   readonly kubelet: Question | undefined;
 }
 
-/** A request, and if it's for a Secret, those that the picture shows before it. */
+/** A request, and those that the picture shows before it. */
 interface Requests {
   readonly asked: Request;
   readonly create: Request | undefined;
@@ -52,31 +52,48 @@ export function read(run: Run, label: string): Facts | undefined {
   );
 }
 
-/** The reader's own requests, and any that were refused. A Pod's creation and a request for its Secret are one subject. */
+/** The reader's own requests, and any that were refused. A Pod's creation and the request that follows it are one subject. */
 function subjectsByLabel(run: Run): Map<string, Requests> {
   const requests = requestsOf(run);
-  const all = [...byLabel(run, labelOf)].map(([label, asked]): [string, Requests] => {
-    const subject = subjectOf(run, requests, asked);
+  const labeled = byLabel(run, labelOf);
+  const followUp = followUpIn(run, [...labeled.values()].filter(isOwn));
+  const all = [...labeled].map(([label, asked]): [string, Requests] => {
+    const subject = subjectOf(run, requests, asked, asked === followUp);
     return [subject.create ? `${label}, after create pods` : label, subject];
   });
   const shown = new Set(all.map(([, { create }]) => create?.received.id));
   return new Map(all.filter(([, { asked }]) => !shown.has(asked.received.id)));
 }
 
-function subjectOf(run: Run, requests: readonly Request[], asked: Request): Requests {
+/** The request that matters most after the last Pod's creation. One command can send several, such as a delete and a watch. */
+function followUpIn(run: Run, own: readonly Request[]): Request | undefined {
+  const later = own.slice(own.findLastIndex((each) => podIn(run, each) !== '') + 1);
+  return (
+    later.findLast(({ received }) => received.data.resource === 'secrets') ??
+    later.findLast(({ received }) => received.data.method !== 'GET') ??
+    later.at(-1)
+  );
+}
+
+function subjectOf(run: Run, requests: readonly Request[], asked: Request, isFollowUp: boolean): Requests {
   const { id, data } = asked.received;
-  const earlier = data.resource === 'secrets' ? requests.filter(({ received }) => received.id < id) : [];
-  const create = earlier.findLast((each) => isOwn(each) && podIn(run, each).includes(`"${data.name}"`));
-  const kubelet = earlier
-    .slice(create ? earlier.indexOf(create) : earlier.length)
-    .findLast(
-      ({ client, received }) =>
-        client.startsWith('kubelet/') &&
-        received.data.resource === 'secrets' &&
-        received.data.name === data.name,
-    );
+  const earlier = requests.filter(({ received }) => received.id < id);
+  const creates = earlier.filter((each) => isOwn(each) && podIn(run, each) !== '');
+  const usesSecret = (pod: Request, { received }: Request): boolean =>
+    received.data.resource === 'secrets' && podIn(run, pod).includes(`"${received.data.name}"`);
+  const create =
+    creates.findLast((each) => usesSecret(each, asked)) ?? (isFollowUp ? creates.at(-1) : undefined);
+  // The picture has room for the Pod and one other object.
+  const hasRoom = create && (isAboutPods(data) || usesSecret(create, asked));
+  const kubelet = hasRoom
+    ? earlier
+        .slice(earlier.indexOf(create))
+        .findLast((each) => each.client.startsWith('kubelet/') && usesSecret(create, each))
+    : undefined;
   return { asked, create, kubelet };
 }
+
+export const isAboutPods = ({ resource }: { resource: string }): boolean => /^pods(?:\/|$)/.test(resource);
 
 /** The JSON of the Pod that a request tries to create. For any other request, it's empty. */
 function podIn({ events }: Run, { received: { data, cause = 0 } }: Request): string {

@@ -2,7 +2,7 @@
 import { between, eased } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { type Spot, slot } from '../../kit/place.tsx';
-import { deciderOf, type Facts, type Question } from './facts.ts';
+import { deciderOf, type Facts, isAboutPods, type Question } from './facts.ts';
 
 export const SHELF = 66;
 export const WALL = { top: 88, bottom: 188 };
@@ -49,7 +49,7 @@ export function planOf({ facts: { asked, create, kubelet }, progress, width }: D
     const [home, y] = [homeOf(question), LANES.inner];
     const decider = deciderOf(question);
     const end = (decider && doors[question.answers.indexOf(decider)]) ?? width - DEAD_END / 2 - 6;
-    const [x] = question === create ? podSpot : secretSpot;
+    const [x] = create && isAboutPods(question) ? podSpot : secretSpot;
     const lead = home - left + LANES.outer - y;
     return {
       question,

@@ -53,9 +53,9 @@ export function stops(facts: Facts): Stop[] {
   return all.filter((stop) => !!stop);
 }
 
-/** If a kubelet has read the Secret, that answers the step's title. */
+/** If a kubelet has read the Secret, the last caption says so. */
 function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
-  if (kubelet?.isAllowed && !asked.isAllowed)
+  if (kubelet?.isAllowed && !asked.isAllowed && asked.resource === 'secrets')
     return (
       <>
         <Who of={asked} /> is refused. <Who of={kubelet} />
@@ -65,7 +65,10 @@ function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
   return (
     <>
       {verdictOn(asked)}
-      {asked.isAllowed && create?.isAllowed === false && ' But there’s no Pod to get it.'}
+      {asked.isAllowed &&
+        asked.resource === 'secrets' &&
+        create?.isAllowed === false &&
+        ' But there’s no Pod to get it.'}
     </>
   );
 }

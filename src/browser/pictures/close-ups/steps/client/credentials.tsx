@@ -15,20 +15,13 @@ const around = (count: number, radiusOf: (index: number) => number): string[] =>
 const RIM = `M${around(36, (index) => (index % 2 ? 20 : 23)).join('L')}Z`;
 const SPOKES = around(7, () => 15).map((end) => `M0 0L${end}`);
 const WHEEL = `M0-10A10 10 0 1 1-.1-10${SPOKES.join('')}`;
-const STAR = `M${around(10, (index) => (index % 2 ? 6 : 13)).join('L')}Z`;
 const SCRAWL = 'M-12 6C-6-18 0-10-4 2S6-10 5 0S10 4 13-3';
 
-/** A signature, 46 across. The CA's is a wheel, a real token's is a star, and any other is a scrawl. */
-export const Seal = ({
-  isGenuine,
-  isToken,
-}: {
-  isGenuine: boolean;
-  isToken?: boolean;
-}): ComponentChildren => (
+/** A signature, 46 across. The CA's is a wheel, and any other is a scrawl. */
+export const Seal = ({ isGenuine }: { isGenuine: boolean }): ComponentChildren => (
   <g data-tone={isGenuine ? 'server' : 'bad'}>
     <path d={RIM} fill="var(--pen)" />
-    <Line d={!isGenuine ? SCRAWL : isToken ? STAR : WHEEL} color="#fff" width={2.5} />
+    <Line d={isGenuine ? WHEEL : SCRAWL} color="#fff" width={2.5} />
   </g>
 );
 

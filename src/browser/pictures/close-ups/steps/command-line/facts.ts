@@ -48,7 +48,11 @@ const template =
 const commandsOf = (run: Run): Command[] =>
   commandsWith(run, 'object.built').filter(({ events }) => builtPod(events));
 
-export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
+/** A dry run is left out if the same command follows for real. */
+export const subjects = (run: Run): string[] =>
+  subjectsOf(commandsOf(run)).filter(
+    (subject, index, all) => !(subject.includes('--dry-run') && subject.includes(`${all[index + 1]}`)),
+  );
 
 export function read(run: Run, subject: string): Facts | undefined {
   const command = commandsOf(run).find((each) => each.subject === subject);

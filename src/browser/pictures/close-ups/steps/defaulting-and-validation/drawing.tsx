@@ -1,109 +1,105 @@
-/** Step 8's drawing: the form, the API server that fills it in, and then the scheduler that takes its requests to a node. */
+/** Step 8's drawing: the Pod's spec close up, and the Pod at the gate that validates it. If it reserves anything, its node follows. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix, pulse } from '../../../clock/motion.ts';
-import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { ApiServer } from '../../kit/components.tsx';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Reason, Stamp, Tower } from '../../kit/things.tsx';
-import { type Facts, RESOURCES, type Resource } from './facts.ts';
-import { Form, slotOf, toneOf } from './form.tsx';
-import { Hardware, NodeWithSockets } from './hardware.tsx';
+import { between, eased } from '../../../clock/motion.ts';
+import { Document } from '../../../shapes/document.tsx';
+import type { Tone } from '../../../shapes/tone.ts';
+import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { POD_BARS } from '../../kit/components.tsx';
+import { At, type Spot } from '../../kit/place.tsx';
+import { LINE_HEIGHT, Text, wrapped } from '../../kit/text.tsx';
+import { Reason } from '../../kit/things.tsx';
+import { GATE_ROAD, GateRoad } from '../gate/gate-road.tsx';
+import type { Amount, Facts, Resource } from './facts.ts';
+import { NodeWithSockets } from './hardware.tsx';
+import { SHEET_PADDING, SpecSheet, shownLines } from './spec-sheet.tsx';
 
-const TOP = 10;
+const MARGIN = 8;
+/** In the narrow drawing, the gate is below the sheet, and needs this much height. */
+const GATE_ROOM = 88;
+
+const toneOf = (amount: Amount | undefined): Tone => (amount?.origin === 'sent' ? 'kubectl' : 'server');
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const { requests, qosClass, mistakes, node } = facts;
   const isWide = width === WIDE;
-  const [left, formWidth] = isWide ? [22, 290] : [9, 222];
-  const side = (left + formWidth + width) / 2;
-  const [checked, placed] = [progress('Check'), progress('Node')];
   const error = errorOf(facts);
-  const failed = error === undefined ? 0 : eased(checked + progress('Read'), 0.4, 0.9);
-  const [roof, lid]: [Spot, Spot] = [
-    [side, 56],
-    [side, 222],
-  ];
-  const share = (resource: Resource): number =>
-    node ? (requests[resource]?.value ?? 0) / (node[resource] || 1) : 0;
-  const handedOver = between(placed, 0, 0.2);
-  const [up, down] = [eased(placed, 0, 0.4), eased(placed, 0.5, 0.85)];
-
+  const errorHeight = error ? wrapped(error, width - 28, 8).length * LINE_HEIGHT + 14 : 0;
+  const room = HEIGHT - 2 * (MARGIN + SHEET_PADDING) - errorHeight - (isWide ? 0 : GATE_ROOM);
+  const lines = shownLines(facts, Math.floor(room / LINE_HEIGHT));
+  const pitch = isWide ? Math.min(26, room / lines.length) : LINE_HEIGHT;
+  const below = MARGIN + 2 * SHEET_PADDING + lines.length * pitch + 6;
+  const scale = isWide
+    ? 0.68
+    : Math.min(0.72, (HEIGHT - errorHeight - below) / (GATE_ROAD.above + GATE_ROAD.below));
+  const gate: Spot = isWide ? [418, 190] : [140, below + GATE_ROAD.above * scale];
+  const judged = progress('Check') + progress('Read');
+  const placed = facts.node ? progress('Node') : 0;
   return (
     <>
-      <At spot={[side, 118]} opacity={1 - handedOver}>
-        <ApiServer />
-        <Text y={44} tone="server">
+      <At spot={[MARGIN, MARGIN]}>
+        <SpecSheet
+          facts={facts}
+          lines={lines}
+          progress={progress}
+          width={isWide ? 322 : width - 2 * MARGIN}
+          pitch={pitch}
+        />
+      </At>
+      <At spot={gate} opacity={1 - between(placed, 0, 0.3)}>
+        <At scale={scale}>
+          <GateRoad
+            gate="validation"
+            arrived={eased(progress('Check'), 0, 0.3)}
+            judged={between(judged, 0.2, 1)}
+            isRefused={error !== undefined}
+          >
+            <Document bars={POD_BARS.slice(0, 3 + Math.round(3 * progress('Defaults')))} />
+          </GateRoad>
+        </At>
+        <Text x={isWide ? 70 : 140} y={isWide ? -120 : -24} tone="server" isBold>
           API server
         </Text>
       </At>
-      <At opacity={handedOver}>
-        <At spot={[side, roof[1] + 69]}>
-          <Tower tone="scheduler" awake={pulse(placed)} />
-        </At>
-        <Text x={side} y={162} tone="scheduler">
-          scheduler
-        </Text>
+      <At spot={isWide ? [436, 140] : [96, (below + HEIGHT) / 2 - 10]} opacity={between(placed, 0.3, 0.5)}>
+        <Reserved facts={facts} landed={between(placed, 0.5, 1)} isWide={isWide} />
       </At>
-      <At opacity={1 - failed}>
-        <At spot={lid} scale={isWide ? 1.15 : 0.9}>
-          <NodeWithSockets
-            cpus={node?.cpu ?? 4}
-            reserved={{ cpu: share('cpu'), memory: share('memory') }}
-            tones={{ cpu: toneOf(requests.cpu), memory: toneOf(requests.memory) }}
-            landed={between(placed, 0.8, 1)}
-          />
-        </At>
-        <Text x={side} y={308} width={124}>
-          {node && placed > 0.5 ? node.name : 'a node'}
-        </Text>
-        <At opacity={node ? between(placed, 0.8, 1) : 0}>
-          <Text x={side} y={325} tone={toneOf(requests.cpu)} isBold>
-            {`${requests.cpu?.value ?? 0} of ${node?.cpu} CPUs`}
-          </Text>
-        </At>
-      </At>
-      <At spot={[left, TOP]}>
-        <Form facts={facts} progress={progress} width={formWidth} />
-        <At spot={[formWidth - 30, 15]}>
-          {qosClass && (
-            <Stamp tone="server" shown={eased(progress('Class'), 0.1, 0.9)}>
-              {qosClass}
-            </Stamp>
-          )}
-          {!mistakes && (
-            <Stamp tone="bad" shown={eased(progress('Admission'), 0.5, 1)}>
-              rejected
-            </Stamp>
-          )}
-        </At>
-        <At spot={[56, 14]}>
-          <PassOrFail isGood={error === undefined} shown={between(checked + progress('Read'), 0.1, 0.5)} />
-        </At>
-      </At>
-      {node &&
-        RESOURCES.map((resource, index) => {
-          const amount = requests[resource];
-          const [x, y] = slotOf('requests', resource, formWidth);
-          const above: Spot = [roof[0], roof[1] - 6 - 24 * index];
-          return (
-            amount && (
-              <At
-                key={resource}
-                spot={down > 0 ? thrown(above, lid, down) : thrown([left + x, TOP + y - 9], above, up, 40)}
-                scale={mix(1, 0.8, up)}
-                opacity={placed > 0 ? 1 - between(placed, 0.8, 0.9) : 0}
-              >
-                <Hardware resource={resource} value={amount.value} tone={toneOf(amount)} />
-              </At>
-            )
-          );
-        })}
       {error !== undefined && (
-        <At spot={[width / 2, 334]} opacity={failed}>
+        <At spot={[width / 2, HEIGHT - 4]} opacity={eased(judged, 0.4, 0.9)}>
           <Reason width={width - 12}>{error}</Reason>
         </At>
       )}
+    </>
+  );
+}
+
+function Reserved(props: { facts: Facts; landed: number; isWide: boolean }): ComponentChildren {
+  const {
+    facts: { node, requests, qosClass },
+    landed,
+    isWide,
+  } = props;
+  if (!node) return null;
+  const share = (resource: Resource): number => (requests[resource]?.value ?? 0) / (node[resource] || 1);
+  return (
+    <>
+      <At scale={isWide ? 1.25 : 0.78}>
+        <NodeWithSockets
+          cpus={node.cpu}
+          reserved={{ cpu: share('cpu'), memory: share('memory') }}
+          tones={{ cpu: toneOf(requests.cpu), memory: toneOf(requests.memory) }}
+          landed={landed}
+        />
+      </At>
+      <At spot={isWide ? [0, 100] : [156, -8]}>
+        <Text color="var(--ink)" width={180}>
+          {node.name}
+        </Text>
+        <Text
+          y={19}
+          tone={toneOf(requests.cpu)}
+          isBold
+        >{`${requests.cpu?.value ?? 0} of ${node.cpu} CPUs reserved`}</Text>
+        {requests.memory && <Text y={38}>{`QoS class: ${qosClass}`}</Text>}
+      </At>
     </>
   );
 }

@@ -2,10 +2,10 @@
 import type { Node, Pod } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
-import { linesOf } from '../../../../../explain/questions/lines.ts';
 import { createRequestOf, podsOf, requestsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
+import { type SpecLine, specLines } from './spec-lines.ts';
 
 export const RESOURCES = ['cpu', 'memory'] as const;
 export type Resource = (typeof RESOURCES)[number];
@@ -27,8 +27,8 @@ export interface Mistake {
 
 export interface Facts {
   readonly pod: string;
-  /** The names of the other fields that defaulting filled in. */
-  readonly defaults: readonly string[];
+  /** The Pod's spec, right after defaulting. */
+  readonly lines: readonly SpecLine[];
   /** Of the first container, when mutating admission ended. */
   readonly limits: Amounts;
   readonly requests: Amounts;
@@ -42,9 +42,6 @@ export interface Facts {
 }
 
 export const isAboutResources = ({ field }: Mistake): boolean => field.includes('containers[0].resources');
-
-export const isAtLimit = ({ limits, requests }: Facts, resource: Resource): boolean =>
-  limits[resource] !== undefined && limits[resource].value === requests[resource]?.value;
 
 export const subjects = (run: Run): string[] => [...new Set([...podsOf(run), ...unreadablePods(run).keys()])];
 
@@ -61,13 +58,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const node = nodeOf(run, pod, end);
   return {
     pod: nameOf(pod),
-    defaults: linesOf(versions)
-      .filter(
-        ({ author, path, text }) =>
-          author.name === 'defaults' && path.startsWith('spec.') && !text.endsWith(':'),
-      )
-      .filter(({ path }) => !path.includes('.resources.requests.'))
-      .map(({ path }) => path.slice(path.lastIndexOf('.') + 1)),
+    lines: specLines(versions[0]?.object, defaulted.data.object),
     limits: amounts('limits'),
     requests: amounts('requests'),
     ...(validated && {
@@ -93,7 +84,7 @@ function unreadablePods(run: Run): Map<string, Facts> {
       amountsOf(listOf(body, list), listOf(body, list), listOf(body, list));
     pods.set(`${namespace}/${pod}`, {
       pod,
-      defaults: [],
+      lines: specLines(body, body),
       limits: amounts('limits'),
       requests: amounts('requests'),
       unreadable: message,

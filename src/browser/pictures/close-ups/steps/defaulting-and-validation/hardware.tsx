@@ -1,4 +1,4 @@
-/** CPUs are chips, and memory is a stick. The Pod asks for them, and a node has them. */
+/** A node, with a chip for each CPU that the Pod has reserved. */
 import type { ComponentChildren } from 'preact';
 import { clamp, pop } from '../../../clock/motion.ts';
 import { Block, Line, repeated, Shadow } from '../../../shapes/block.tsx';
@@ -9,9 +9,6 @@ import { At } from '../../kit/place.tsx';
 import type { Resource } from './facts.ts';
 
 const PINS = repeated(4, (pin) => `M${pin * 6 - 9}-17v34M-17 ${pin * 6 - 9}h34`);
-const CELL_BYTES = 32 * 2 ** 20;
-/** A slot in the form has room for this much. The number under it says the rest. */
-const MOST = { chips: 4, cells: 5 };
 
 /** A chip that's filled up to a share. */
 const Chip = ({ share }: { share: number }): ComponentChildren => (
@@ -32,38 +29,6 @@ const Chip = ({ share }: { share: number }): ComponentChildren => (
   </>
 );
 
-/** An amount of a resource, centered on the origin. */
-export const Hardware = memo<{ resource: Resource; value: number; tone: Tone }>(
-  ({ resource, value, tone }) => {
-    if (resource === 'cpu') {
-      const count = clamp(Math.ceil(value), 1, MOST.chips);
-      const pitch = count > 2 ? 44 / (count - 1) : 39;
-      return (
-        <g data-tone={tone}>
-          {Array.from({ length: count }, (_, chip) => (
-            <At key={chip} spot={[(chip - (count - 1) / 2) * pitch, 0]}>
-              <Chip share={clamp(value - chip)} />
-            </At>
-          ))}
-        </g>
-      );
-    }
-    const cells = clamp(Math.round(value / CELL_BYTES), 1, MOST.cells);
-    const width = 14 * cells + 8;
-    return (
-      <g data-tone={tone} transform={`translate(${-width / 2} 0)`}>
-        <Line
-          d={repeated(cells * 3, (pin) => `M${rounded(6.3 + (pin * 14) / 3)} 9v5`)}
-          color="var(--mid)"
-          width={2.4}
-        />
-        <rect y="-14" width={width} height="24" rx="3" fill="var(--solid)" />
-        <path d={repeated(cells, (cell) => `M${6 + cell * 14}-9h10v14h-10Z`)} fill="var(--tint)" />
-      </g>
-    );
-  },
-);
-
 const SIDE = 92;
 const NODE_HEIGHT = 26;
 /** On a larger node, a socket stands for several CPUs. */
@@ -82,6 +47,7 @@ interface NodeProps {
 export const NodeWithSockets = memo<NodeProps>(({ cpus, reserved, tones, landed }) => {
   const sockets = clamp(Math.round(cpus), 1, MOST_SOCKETS);
   const columns = Math.max(2, Math.ceil(Math.sqrt(sockets)));
+  const spareRows = columns - Math.ceil(sockets / columns);
   const pitch = (SIDE - 8) / columns;
   const corner = [-SIDE / 2, -SIDE / 2, -NODE_HEIGHT] as const;
   return (
@@ -94,7 +60,10 @@ export const NodeWithSockets = memo<NodeProps>(({ cpus, reserved, tones, landed 
           return (
             <At
               key={socket}
-              spot={[(Math.floor(socket / columns) + 0.5) * pitch, ((socket % columns) + 0.5) * pitch]}
+              spot={[
+                (Math.floor(socket / columns) + 0.5 + spareRows / 2) * pitch,
+                ((socket % columns) + 0.5) * pitch,
+              ]}
               scale={pitch / 40}
             >
               <rect

@@ -83,7 +83,7 @@ function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>
   const time = unbrokenTime(at);
   if (!error)
     return at < HANG_MICROS
-      ? `With a majority, nothing hangs: the answer takes ${time}.`
+      ? `A majority has saved ${facts.pod}, so the API server gets its answer after ${time}.`
       : `The request waited ${time} for a majority, and now it succeeds.`;
   const givesUp = <Name tone="bad">gives up</Name>;
   const disks = copiesOf(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;

@@ -129,7 +129,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             entry={file.context}
             tone="kubectl"
             reached={eased(picked, 0.8, 1)}
-            lines={[`context ${file.context?.name}`, `→ cluster ${file.context?.cluster}`]}
+            lines={[
+              `context ${file.context?.name}`,
+              `→ cluster ${file.context?.cluster}`,
+              ...(files.length === 1 ? [`→ user ${file.context?.user}`] : []),
+            ]}
           />
           <Row
             y={ROWS.cluster}
@@ -152,7 +156,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 width={width / files.length / 2 - 36}
                 isBold
               >
-                {serverNameOf(file, facts) ?? ''}
+                {serverNameOf(file) ?? ''}
               </Text>
             </At>
           )}
@@ -164,6 +168,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           {`$ ${line.replace(/ --image[ =]\S+/, '').replace(/ +/g, ' ')}`}
         </Text>
       </At>
+      {host === '' && (
+        <At spot={[contextX, ROWS.context - 22]}>
+          <PassOrFail isGood={false} shown={eased(picked, 0.8, 1)} />
+        </At>
+      )}
       {!target && (
         <At spot={[clusterX - 12, ROWS.server + 24]} opacity={called}>
           <Text color="var(--ink)" width={width / 3} isBold>

@@ -1,9 +1,9 @@
 /** What the trace says about step 2: the files that kubectl read, and its way through them to an address. */
 import type { TraceEvent } from '#engine';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
+import { type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 
-type Loaded = TraceEvent<'kubeconfig.loaded'>['data'];
+type Loaded = Omit<TraceEvent<'kubeconfig.loaded'>['data'], 'namespace' | 'isCached'>;
 type LoadedFile = NonNullable<Loaded['files']>[number];
 
 /** `ignored` means that an earlier file has an entry with the same name. */
@@ -32,6 +32,7 @@ export interface Facts {
   readonly context: string;
   readonly hasContextFlag: boolean;
   readonly cluster: string;
+  /** Empty if no file has the context. */
   readonly host: string;
   /** The command sent something other than a GET, and succeeded. */
   readonly hasWritten: boolean;
@@ -43,15 +44,23 @@ export interface Facts {
 
 const FILES_MAX = 3;
 
-/** What the picture calls the server in a file. Clusters often share a name, so it prefers the context's. */
-export const serverNameOf = ({ context, cluster }: File, { files }: Facts): string | undefined =>
-  files.length > 1 && context && context.cluster === cluster?.name ? context.name : cluster?.name;
+/** What the picture calls the server in a file. Clusters often share a name, so it prefers the context's, unless that's `user@cluster`. */
+export const serverNameOf = ({ context, cluster }: File): string | undefined =>
+  context && context.cluster === cluster?.name && !context.name.includes('@') ? context.name : cluster?.name;
 
-export const subjects = (run: Run): string[] => subjectsOf(commandsWith(run, 'kubeconfig.loaded'));
+const commandsOf = (run: Run): Command[] => commandsWith(run, 'kubeconfig.loaded', 'context.missing');
+
+export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
+
+/** A context that doesn't exist leads to no cluster and no user. */
+function loadedBy({ events }: Command): Loaded | undefined {
+  const [event] = ofKind(events, 'kubeconfig.loaded', 'context.missing');
+  return event && { path: '', server: '', cluster: '', user: '', ...event.data };
+}
 
 export function read(run: Run, subject: string): Facts | undefined {
-  const command = commandsWith(run, 'kubeconfig.loaded').find((each) => each.subject === subject);
-  const loaded = command && ofKind(command.events, 'kubeconfig.loaded')[0]?.data;
+  const command = commandsOf(run).find((each) => each.subject === subject);
+  const loaded = command && loadedBy(command);
   if (!command || !loaded) return undefined;
   const hasContextFlag = /\s--context[ =]/.test(command.line.split(' -- ')[0] ?? '');
   const all = loaded.files ?? [onlyFile(loaded)];

@@ -8,6 +8,8 @@ export function stops(facts: Facts): Stop[] {
   const { files, fileCount, context, hasContextFlag, cluster, host } = facts;
   const source = files.find((file) => file.cluster?.use === 'used');
   const isShared = files.some((file) => file.cluster?.use === 'ignored' && file.cluster.name === cluster);
+  const isMissing = host === '';
+  const lacking = fileCount === 2 ? 'Neither file has a context' : 'Your kubeconfig has no context';
   return [
     {
       name: 'Files',
@@ -19,14 +21,16 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Context',
-      caption: context ? (
+      caption: isMissing ? (
+        `${lacking} called ${context}, so kubectl stops.`
+      ) : context ? (
         <>
           {hasContextFlag ? 'Your flag' : 'current-context'} picks <Name tone="kubectl">{context}</Name>.
         </>
       ) : (
         'There’s no current context.'
       ),
-      shows: [context, hasContextFlag],
+      shows: [context, hasContextFlag, isMissing],
       seconds: 1.6,
     },
     {
@@ -35,20 +39,19 @@ export function stops(facts: Facts): Stop[] {
         ? 'No context leads to a cluster.'
         : isShared
           ? `The first cluster called ${cluster} wins.`
-          : `One cluster is called ${cluster}.`,
+          : `The context names the cluster ${cluster}, whose entry has the address.`,
       shows: files.map((file) => file.cluster),
+      isMissed: isMissing,
       seconds: 1.4,
     },
-    { name: 'Call', caption: callCaption(facts), shows: host, seconds: 1.2 },
+    { name: 'Call', caption: callCaption(facts), shows: host, isMissed: isMissing, seconds: 1.2 },
   ];
 }
 
 function callCaption(facts: Facts): ComponentChildren {
   const { files, context, host, isMisled, hasWritten, hasConnected, hasFailed } = facts;
   const source = files.find(({ cluster }) => cluster?.use === 'used' && cluster.host === host);
-  const server = (
-    <Name tone={isMisled ? 'bad' : 'server'}>{(source && serverNameOf(source, facts)) ?? host}</Name>
-  );
+  const server = <Name tone={isMisled ? 'bad' : 'server'}>{(source && serverNameOf(source)) ?? host}</Name>;
   const verb = hasWritten ? 'changed' : 'called';
   if (isMisled)
     return (
@@ -59,7 +62,7 @@ function callCaption(facts: Facts): ComponentChildren {
   if (hasConnected)
     return (
       <>
-        You {verb} {server}, at {host}.
+        kubectl calls the {server} cluster, at {host}.
       </>
     );
   return hasFailed ? (

@@ -66,6 +66,8 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
   const { status } = requests.at(-1) ?? {};
   const [first, second] = calls;
   if (call.unknownKind) return `There’s still no “${call.unknownKind},” so kubectl gives up.`;
+  if (status === 409 && requests.at(-1)?.method === 'POST')
+    return 'The API server replies 409: that name is taken.';
   if (name === 'Done' && first && call.isCached && !hasDiscovery(call)) return cachedCaption(first, call);
   if (name === 'Done' && first && second)
     return `kubectl sent ${counted(first.requestCount, 'request')}, and then ${second.requestCount}.`;

@@ -43,7 +43,7 @@ export function stops({ peer, failed, isUnchecked, hasPod, status }: Facts): Sto
     seconds: 1.4,
   };
   return [
-    { name: 'Call', caption: 'You can see who answers, but kubectl can’t.', shows: peer },
+    { name: 'Call', caption: 'kubectl connects, but it doesn’t know yet who has answered.', shows: peer },
     { name: 'Certificate', caption: 'The other side sends its certificate.', seconds: 1.8 },
     ...(isUnchecked ? [{ name: 'Skip', caption: 'kubectl accepts it without any checks.' }] : checked),
     {

@@ -1,0 +1,10 @@
+/** Where step 5's controls write their values. */
+import { between } from '../../places/command.ts';
+import { field } from '../../places/field.ts';
+import type { Places } from '../../places/place.ts';
+
+export const settings: Places = {
+  name: between('CN=', '\n'),
+  issuer: between('issuer=CN=', '\n'),
+  user: field('users.yaml', 'contexts.0.context.user'),
+};

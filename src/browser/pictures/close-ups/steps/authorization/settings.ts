@@ -1,0 +1,11 @@
+/** Where step 6's controls write their values. */
+import { flag } from '../../places/command.ts';
+import { block } from '../../places/field.ts';
+import { literal } from '../../places/literal.ts';
+import type { Places } from '../../places/place.ts';
+
+export const settings: Places = {
+  creator: flag('-f pod.yaml', '--as'),
+  usesSecret: block('pod.yaml', 'spec.containers.0.envFrom', '[{ secretRef: { name: db } }]'),
+  question: literal('true }); display(await cluster.kubectl('),
+};

@@ -1,0 +1,9 @@
+/** Where step 8's controls write their values. */
+import { field } from '../../places/field.ts';
+import type { Places } from '../../places/place.ts';
+
+export const settings: Places = {
+  image: field('pod.yaml', 'spec.containers.0.image'),
+  cpuLimit: field('pod.yaml', 'spec.containers.0.resources.limits.cpu', { absent: '' }),
+  cpuRequest: field('pod.yaml', 'spec.containers.0.resources.requests.cpu', { absent: '' }),
+};

@@ -1,0 +1,33 @@
+/** A Pod's spec as lines of YAML, and where each line came from. */
+import { linesOf } from '../../../../../explain/questions/lines.ts';
+import type { PodVersion } from '../../../../../explain/questions/versions.ts';
+
+export interface SpecLine {
+  /** With its indentation. */
+  readonly text: string;
+  readonly origin: 'sent' | 'default' | 'copied';
+  /** As validation's messages write it, such as `spec.containers[0].image`. */
+  readonly field: string;
+}
+
+const specOf = (pod: unknown) =>
+  linesOf([{ object: pod as PodVersion['object'], author: { name: 'kubectl', role: 'kubectl' } }]).filter(
+    ({ path, text }) => path.startsWith('spec.') && !text.endsWith('resources: {}'),
+  );
+
+export function specLines(sent: unknown, defaulted: unknown): SpecLine[] {
+  const sentPaths = new Set(specOf(sent).map(({ path }) => path));
+  const parents: { depth: number; key: string; index: number }[] = [];
+  return specOf(defaulted).map(({ path, text }) => {
+    const depth = text.search(/[^ -]/);
+    while ((parents.at(-1)?.depth ?? -1) >= depth && parents.length > 0) parents.pop();
+    const parent = parents.at(-1);
+    if (parent && text.trimStart().startsWith('- ')) parent.index++;
+    parents.push({ depth, key: text.slice(depth).replace(/:.*/, ''), index: -1 });
+    return {
+      text: text.slice(2),
+      origin: sentPaths.has(path) ? 'sent' : path.includes('.resources.requests') ? 'copied' : 'default',
+      field: ['spec', ...parents.map(({ key, index }) => (index < 0 ? key : `${key}[${index}]`))].join('.'),
+    };
+  });
+}

@@ -1,0 +1,115 @@
+/** The Pod's spec, close up. A missing line is a blank until the API server writes it. */
+import type { ComponentChildren } from 'preact';
+import { between, eased, mix } from '../../../clock/motion.ts';
+import type { DrawingProps } from '../../close-up.ts';
+import { At, Wire } from '../../kit/place.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, Sheet } from '../../kit/things.tsx';
+import type { Facts } from './facts.ts';
+import type { SpecLine } from './spec-lines.ts';
+
+export const SHEET_PADDING = 6;
+
+const isWrong = ({ field }: SpecLine, { mistakes = [] }: Facts): boolean =>
+  mistakes.some((mistake) => `${field}.`.startsWith(`${mistake.field}.`));
+
+/** The lines that fit. Mistakes, resources and the lines above them stay longest, and then the defaults. */
+export function shownLines(facts: Facts, most: number): readonly SpecLine[] {
+  const { lines } = facts;
+  if (lines.length <= most) return lines;
+  const ownRank = (line: SpecLine): number => {
+    if (isWrong(line, facts)) return 3;
+    return /\.resources|ontainers\[\d+\]\.(?:name|image)$/.test(line.field)
+      ? 2
+      : Number(line.origin !== 'sent');
+  };
+  const rankOf = (line: SpecLine): number =>
+    line.text.endsWith(':')
+      ? Math.max(...lines.filter(({ field }) => field.startsWith(line.field)).map(ownRank))
+      : ownRank(line);
+  const kept = lines
+    .map((line, row) => ({ line, row, rank: rankOf(line) }))
+    .sort((a, b) => b.rank - a.rank)
+    .slice(0, most - 1);
+  return [
+    ...kept.sort((a, b) => a.row - b.row).map(({ line }) => line),
+    { text: `# ${lines.length - kept.length} more lines`, origin: 'sent', field: '' },
+  ];
+}
+
+interface Props extends Omit<DrawingProps<Facts>, 'time'> {
+  readonly lines: readonly SpecLine[];
+  readonly pitch: number;
+}
+
+/** Its top left corner is the origin. */
+export function SpecSheet({ facts, lines, progress, width, pitch }: Props): ComponentChildren {
+  const defaults = lines.filter(({ origin }) => origin === 'default');
+  const yOf = (row: number): number => SHEET_PADDING + (row + 0.5) * pitch;
+  const writtenOf = (line: SpecLine): number => {
+    if (line.origin === 'sent') return 1;
+    const turn = defaults.indexOf(line);
+    return turn < 0
+      ? eased(progress('Copy'), 0, 0.9)
+      : between(progress('Defaults') * defaults.length, turn, turn + 1);
+  };
+  return (
+    <>
+      <Sheet width={width} height={lines.length * pitch + 2 * SHEET_PADDING} />
+      {lines.map((line, row) => {
+        const text = line.text.trimStart();
+        const x = 8 + 4 * (line.text.length - text.length);
+        const [y, length, written] = [yOf(row), Math.min(widthOf(text), width - x - 8), writtenOf(line)];
+        const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
+        const tone = isMarked ? 'bad' : line.origin === 'sent' ? 'kubectl' : 'server';
+        const limit =
+          line.origin === 'copied' && !text.endsWith(':')
+            ? lines.findIndex(({ field }) => field === line.field.replace('.requests.', '.limits.'))
+            : -1;
+        const end = x + length + 12;
+        return (
+          <g key={row}>
+            <At opacity={1 - written}>
+              <Wire
+                way={[
+                  [x, y + 4],
+                  [x + length, y + 4],
+                ]}
+                tone="quiet"
+                width={1.2}
+                isDashed
+              />
+            </At>
+            <At spot={[width / 2, y]} opacity={tone === 'kubectl' ? 0 : written}>
+              <Box
+                tone={tone}
+                width={width - 8}
+                height={pitch - 1}
+                radius={3}
+                fill={isMarked ? undefined : 'var(--wash)'}
+              />
+            </At>
+            {limit >= 0 && (
+              <Wire
+                way={[
+                  [end, yOf(limit)],
+                  [end + 40, yOf(limit)],
+                  [end + 40, y],
+                  [end, y],
+                ]}
+                tone="server"
+                drawn={written}
+                hasArrow
+              />
+            )}
+            <At spot={[x, limit < 0 ? y : mix(yOf(limit), y, written)]} opacity={3 * written}>
+              <Text anchor="start" tone={line.field ? tone : undefined} width={width - x}>
+                {text}
+              </Text>
+            </At>
+          </g>
+        );
+      })}
+    </>
+  );
+}
