@@ -48,8 +48,5 @@ claims:
 waived:
   guess:
     - You might guess your kubeconfig
-  said again:
-    - But the API server wants to know
-    - You're kubernetes-admin because
   direction:
     - The first one that recognizes

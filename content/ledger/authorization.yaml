@@ -42,7 +42,7 @@ claims:
     - { ledger: c10 }
 waived:
   direction:
-    - In the picture, you're Jane
+    - Use --as jane
     - The first is for your Pod
     - The second is for the scheduler
     - It asks one authorizer after another

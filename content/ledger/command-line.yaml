@@ -52,7 +52,7 @@ claims:
 waived:
   direction:
     - Try it in the terminal
-    - Try it in this page
   said again:
-    - But two of them are settings
-    - When you run kubectl run nginx
+    - You type kubectl run nginx
+  comparison:
+    - It looks a lot like docker run

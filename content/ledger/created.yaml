@@ -30,6 +30,6 @@ claims:
     - { recording: story/nginx.json, at: [e0001, e0033], holds: ['ms: 113.6', node-1] }
 waived:
   said again:
-    - kubectl says pod/nginx created
+    - etcd has your Pod, and at last
     - The API server stored your Pod
     - A record

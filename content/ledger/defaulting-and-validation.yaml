@@ -46,9 +46,6 @@ claims:
 waived:
   said again:
     - Defaulting only looks at the Pod
-    - You give nginx a limit
-    - It sits idle on a four-CPU node
-    - You never requested any
     - The API server only fills in fields
     - If you switch a running Pod
   direction:

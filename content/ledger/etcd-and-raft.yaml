@@ -72,10 +72,6 @@ waived:
     - A member confirms an entry only
   said again:
     - Many clusters keep
-    - Stop one of them
-    - Stop another one, and kubectl run
-    - The third machine
-    - Each of the three machines
   guess:
     - Maybe it's just a network problem
     - If the last member kept writing

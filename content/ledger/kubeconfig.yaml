@@ -92,8 +92,6 @@ claims:
   no-cluster:
     - { recording: kubectl/kubeconfig.json, at: kc-none, holds: "localhost:8080 was refused" }
 waived:
-  said again:
-    - When you type kubectl run nginx
   direction:
     - Before you change anything
     - Then write the result to a

@@ -60,5 +60,4 @@ claims:
     - { ledger: c09 }
 waived:
   direction:
-    - The rest of the book follows
     - kubectl proxy adds

@@ -13,4 +13,5 @@ waived:
     - We added five more
   direction:
     - Each step starts with a question
+    - Then it asks what
     - One day, a Pod of yours

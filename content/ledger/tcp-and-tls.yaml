@@ -61,5 +61,3 @@ claims:
 waived:
   guess:
     - How does kubectl know who
-  said again:
-    - kubectl opens a TCP connection, and

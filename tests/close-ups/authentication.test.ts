@@ -16,8 +16,9 @@ test.each([
   async (settings, verdict, token, name) => {
     const { facts, text, at } = await play(closeUp, settings);
     expect([facts.certificate?.verdict, facts.token]).toEqual([verdict, token]);
-    expect(text).toContain(` ${name} `);
-    expect(at('Signature').text).not.toContain(` ${name} `);
+    const answer = facts.user ? ` user ${name} ` : name;
+    expect(text).toContain(answer);
+    expect(at('Signature').text).not.toContain(answer);
   },
 );
 

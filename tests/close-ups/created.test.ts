@@ -19,6 +19,7 @@ test.each([
     'Status',
     'kubectl only created a record. Now the kubelet writes ErrImagePull into it.',
   ],
+  [{ nodeName: 'node-9' }, 'Kubelet', 'There’s no node called node-9, so no kubelet gets a copy.'],
   [{ nodeName: 'node-1' }, 'Scheduler', 'The scheduler has nothing to do.'],
   [
     { stopped: ['kube-scheduler'] },
@@ -49,4 +50,12 @@ test('stopping the scheduler is a near miss', async () => {
   expect((await play(closeUp, { stopped: ['kube-scheduler'] }, 1)).hint).toBe(
     'What would the scheduler have written?',
   );
+});
+
+test('a deleted Pod ran first, and then leaves no record', async () => {
+  const { at } = await play(closeUp, (card) =>
+    card.replace(/.*wait pod.*/, "$& await cluster.kubectl('delete pod nginx');"),
+  );
+  expect(at('Status').text).toContain('nginx node-1 Running');
+  expect(at('Deleted').text).not.toContain('nginx node-1');
 });

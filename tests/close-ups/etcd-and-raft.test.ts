@@ -72,3 +72,8 @@ test('a new leader overwrites what the old one couldn’t commit', async () => {
   expect(members.map(({ hasLostIt }) => hasLostIt)).toEqual([true, true, false, false, false]);
   expect(members.map(({ isCutOff }) => isCutOff)).toEqual([false, false, true, true, true]);
 });
+
+test('the picture follows a renamed Pod, and not the dry run before it', async () => {
+  const { facts } = await play(closeUp, (card) => card.replace("('run nginx", "('run web"));
+  expect(facts.pod).toBe('web');
+});

@@ -35,7 +35,14 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   authentication: [{ user: 'robot' }, { issuer: 'me', user: 'both' }],
   authorization: [
     { creator: 'jane', usesSecret: true },
-    code({ question: 'get secret db --as jane' }, ["'on-call'", "'jane' && verb === 'get'"]),
+    code(
+      { question: 'get secret db --as jane' },
+      ['user, verb', 'user, verb, resource, name'],
+      [
+        'return noOpinion();',
+        "if (user.name === 'jane' && verb === 'get')\n    if (resource === 'secrets' && name === 'db') return allow();\n  return noOpinion();",
+      ],
+    ),
   ],
 
   // The API server: the object

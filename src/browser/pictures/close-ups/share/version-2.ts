@@ -64,7 +64,7 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       const listed = (flag: RegExp): string[] =>
         [...rule.matchAll(flag)].flatMap(([, list = '']) => list.split(','));
       return withSettings(
-        text,
+        text.replace(/(?<=name: |pod: ')nginx/g, 'app'),
         { nodeName, verbs: listed(/--verb[ =](\S+)/g), resources: listed(/--resource[ =](\S+)/g) },
         {
           nodeName: field('pod.yaml', 'spec.nodeName', { absent: '' }),

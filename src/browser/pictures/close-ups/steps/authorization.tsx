@@ -60,7 +60,7 @@ export const closeUp: CloseUp<Facts> = {
         if (!isJanesRead(asked)) return undefined;
         return asked.isAllowed
           ? 'Another authorizer allowed that.'
-          : 'Return allow() if Jane’s verb is “get”.';
+          : 'Your function can also look at the request’s resource and name.';
       },
     },
   ],

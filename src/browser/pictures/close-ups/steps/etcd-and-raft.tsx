@@ -3,7 +3,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
-import { type Facts, read } from './etcd-and-raft/facts.ts';
+import { type Facts, read, subjects } from './etcd-and-raft/facts.ts';
 import { settings } from './etcd-and-raft/settings.ts';
 import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
 
@@ -17,6 +17,7 @@ export const closeUp: CloseUp<Facts> = {
   program: 'steps/etcd-and-raft.ts',
   settings,
   subject: 'nginx',
+  subjects,
   read,
   stops,
   ground: 'server',

@@ -71,7 +71,7 @@ export function Asker({ question, width }: { question: Question; width: number }
         </At>
       )}
       <Text y={13} tone={tone} width={width} isBold>
-        {shortName(question)}
+        {question.user === 'kubernetes-admin' ? 'you (admin)' : shortName(question)}
       </Text>
     </g>
   );

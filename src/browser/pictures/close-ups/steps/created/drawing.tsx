@@ -37,10 +37,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   ];
   const node = (bound ?? stored)?.node;
   const toScheduler = isSchedulerStopped ? 0 : between(deciding, 0, 0.45);
-  const toKubelet = node && !isKubeletStopped ? between(progress('Kubelet'), 0, 0.7) : 0;
+  const toKubelet =
+    node && !isKubeletStopped && !facts.isNodeUnknown ? between(progress('Kubelet'), 0, 0.7) : 0;
   const [binding, report] = [bound ? between(deciding, 0.5, 1) : 0, progress('Status')];
-  const started = startedAt === undefined ? 0 : between(progress('Kubelet'), 0.72, 1);
-  const [disk, grown] = [onScreen(etcd, 0, -32), eased(sent, 0.86, 1)];
+  const kept = 1 - progress('Deleted');
+  const started = startedAt === undefined ? 0 : kept * between(progress('Kubelet'), 0.72, 1);
+  const [disk, grown] = [onScreen(etcd, 0, -32), kept * eased(sent, 0.86, 1)];
   const record: Spot = [isWide ? disk[0] - RECORD.width - 44 : width - RECORD.width - 5, 7];
   const ball = shifted(kubelet.at, 72, 6);
 
@@ -87,7 +89,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Tower tone="scheduler" awake={eased(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
         </g>
         <Pipe way={scheduler.pipe} tone="scheduler" lit={between(toScheduler, 0, 0.7)} />
-        <Copy arm={scheduler} share={toScheduler} />
+        <Copy arm={scheduler} share={kept < 1 ? 0 : toScheduler} />
         {sent >= 0.45 && original}
         <ApiServer />
         <Pipe way={kubelet.pipe} tone="kubelet" lit={between(toKubelet, 0, 0.7)} />
@@ -97,7 +99,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <g transform={facing(kubelet.at)}>
           <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
         </g>
-        <Copy arm={kubelet} share={toKubelet} />
+        <Copy arm={kubelet} share={kept < 1 ? 0 : toKubelet} />
         <g
           transform={`${facing(shifted(laptop, -44, -24), 0.56)} ${facing(mixPoints([0, 0, 0], LAPTOP, -1))}`}
         >

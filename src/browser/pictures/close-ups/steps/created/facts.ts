@@ -9,7 +9,7 @@ import {
   ofRequest,
   type Run,
 } from '../../../../../explain/questions/run.ts';
-import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 /** A version of the Pod in etcd. Times are microseconds since the command began. */
@@ -37,6 +37,9 @@ export interface Facts {
   /** When its first container started. */
   readonly startedAt?: number;
   readonly foundNoNode: boolean;
+  /** The Pod names a node that the cluster doesn't have. */
+  readonly isNodeUnknown: boolean;
+  readonly isDeleted: boolean;
   readonly isSchedulerStopped: boolean;
   readonly isKubeletStopped: boolean;
 }
@@ -62,9 +65,10 @@ export function read(run: Run, pod: string): Facts | undefined {
   const versions = writes.map((write) => versionOf(write, start));
   const [stored] = versions;
   const bound = stored?.node ? undefined : versions.find(({ node }) => node);
-  const report = writes.findLast(
-    ({ data }) => (data.value as Pod).status?.startTime ?? (data.value as Pod).status?.reason,
-  );
+  const report = writes.findLast(({ data }) => {
+    const { metadata, status } = data.value as Pod;
+    return !metadata.deletionTimestamp && (status?.startTime ?? status?.reason);
+  });
   const later = aboutPod(run, pod).filter(({ id }) => id > first.id);
   const started = ofKind(later, 'container.state').find(
     ({ data }) => data.state === 'running' && isContainerOf(writes[0], data.container),
@@ -77,6 +81,13 @@ export function read(run: Run, pod: string): Facts | undefined {
     ...(bound && { bound }),
     ...(report && { reported: versionOf(report, start) }),
     ...(started && { startedAt: started.at - start }),
+    isNodeUnknown:
+      !!stored?.node &&
+      !report &&
+      !objectsOf(run, 'Node').some(({ metadata }) => metadata.name === stored.node),
+    isDeleted: ofKind(run.events, 'etcd.deleted').some(
+      ({ id, data }) => id > first.id && data.key === writes[0]?.data.key,
+    ),
     foundNoNode: !bound && ofKind(later, 'cycle.failed').length > 0,
     isSchedulerStopped: !bound && isSchedulerDown(run, response.id),
     // Until the Pod has a node, the picture shows the first node's kubelet.

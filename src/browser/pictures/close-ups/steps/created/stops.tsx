@@ -10,7 +10,7 @@ const kubelet = <Name tone="kubelet">kubelet</Name>;
 export function stops(facts: Facts): Stop[] {
   const { client, done, stored, bound, reported, startedAt, isSchedulerStopped, isKubeletStopped } = facts;
   const who = <Name tone="kubectl">{client}</Name>;
-  return [
+  const all: Stop[] = [
     { name: 'Start', caption: <>{who} has a Pod to send.</> },
     {
       name: 'Record',
@@ -57,7 +57,11 @@ export function stops(facts: Facts): Stop[] {
       isMissed: !reported,
       seconds: 1.6,
     },
+    ...(facts.isDeleted
+      ? [{ name: 'Deleted', caption: 'Later, the Pod is deleted, and its record is gone.' }]
+      : []),
   ];
+  return facts.isDeleted ? all.filter(({ isMissed }) => !isMissed) : all;
 }
 
 function schedulerCaption({ stored, bound, foundNoNode, isSchedulerStopped }: Facts): ComponentChildren {
@@ -83,6 +87,7 @@ function kubeletCaption({
   reported,
   startedAt,
   isKubeletStopped,
+  isNodeUnknown,
 }: Facts): ComponentChildren {
   if (startedAt !== undefined)
     return (
@@ -92,6 +97,12 @@ function kubeletCaption({
     );
   if (!(bound ?? stored)?.node)
     return <>Without a node, no {kubelet} gets a copy. There’s only the record.</>;
+  if (isNodeUnknown)
+    return (
+      <>
+        There’s no node called {stored?.node}, so no {kubelet} gets a copy.
+      </>
+    );
   if (isKubeletStopped) return <>The {kubelet} is stopped, so there’s only the record.</>;
   return (
     <>

@@ -1,7 +1,12 @@
 /** What the trace says about a Pod's first write: which disks got it, when, and what the API server answered. */
 import type { TraceEvent } from '#engine';
 import { majorityOf } from '../../../../../engine/raft/quorum.ts';
-import { podCreates, requestBehind } from '../../../../../explain/questions/requests.ts';
+import {
+  createRequestOf,
+  podCreates,
+  podsOf,
+  requestBehind,
+} from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { followed, isLimitRangeCheck, type MemberState, type OwnCall } from './own-call.ts';
@@ -122,3 +127,11 @@ function readMembers(
   });
   return { members, majority: majorityOf(voters.length), ...(leader && { leader }) };
 }
+
+/** The run's Pods, without those that only had a dry run. */
+export const subjects = (run: Run): string[] =>
+  podsOf(run).filter(
+    (pod) =>
+      writesOf(run, pod).length > 0 ||
+      ofKind(createRequestOf(run, pod), 'response.sent')[0]?.data.status !== 201,
+  );

@@ -41,7 +41,8 @@ export function stops(facts: Facts): TimedStop[] {
       at: storedAt,
       caption: (
         <>
-          {pod} is on {share}, so <Name tone="good">it’s stored</Name>
+          {pod} is on {copiesOf(facts).length > majority && 'at least '}
+          {share}, so <Name tone="good">it’s stored</Name>
           {answer?.error && ' after all, despite the error'}.
         </>
       ),
