@@ -106,6 +106,39 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
     expect(open('Service a/web (update)')).toMatch(/oldObject.spec.ports.0.port: 80.* port: 81 read/);
   });
 
+  test('can be about a custom kind that isn’t installed', async () => {
+    const rule = policy('object.spec.size < 2')
+      .replace("['']", '[example.com]')
+      .replace('services', 'proxies');
+    const proxy = (size: number): string =>
+      `apiVersion: example.com/v1\nkind: Proxy\nmetadata: { name: a }\nspec: { size: ${size} }\n---\n`;
+    expect((await pasted(rule, proxy(1) + proxy(2))).text).toMatch(
+      /Proxy a allowed.*Proxy a \(update\) denied/,
+    );
+  });
+
+  test('has the Pods of every Deployment, although the controllers fall behind', async () => {
+    const deployments = Array.from(
+      { length: 40 },
+      (_, index) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: d${index >> 1} }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: d${index >> 1} } }
+  template:
+    metadata: { labels: { app: d${index >> 1} } }
+    spec: { containers: [{ name: c, image: v${index % 2} }] }`,
+    );
+    const rule = policy("object.spec.containers[0].image == 'v0'").replace('services', 'pods');
+    const { run } = await pasted(rule, deployments.join('\n---\n'));
+    expect(
+      admissionsOf(run)
+        .slice(1)
+        .map(({ dependent }) => dependent?.isAccepted),
+    ).toEqual(deployments.map((_, index) => index % 2 === 0));
+  });
+
   test('can mutate', async () => {
     const mutation = `reinvocationPolicy: Never
   mutations:
@@ -130,6 +163,7 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
         `${rule}{ apiVersion: ${kind}, metadata: { name: c }, data: { least: '99' } }`,
       );
       expect(text).toContain('Service web denied');
+      expect(text).not.toContain('Type check');
       const file = policyFileOf(run);
       if (kind.includes('Limit'))
         return expect(file?.warning).toContain('CustomResourceDefinition limits.example.com');

@@ -66,7 +66,7 @@ test.each([
     'two hooks, in their order',
     `mutating: [${hook('b.io', patch("pod.spec.hostname = 'x'"))}, ${hook('a.io', patch("pod.spec.containers[0].image = 'redis'"))}]`,
     ['b.io changed 1,0', 'a.io changed 1,0'],
-    /b\.io writes 1 line\. a\.io writes 1 line\. The Pod changed, so the plugins run again\. They add nothing/,
+    /b\.io writes 1 line\. a\.io writes 1 line\. ServiceAccount added/,
   ],
   [
     'a hook that throws',

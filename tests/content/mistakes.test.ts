@@ -7,6 +7,7 @@ import { readText } from '../../src/build/book/read-text.ts';
 import { engineOf } from '../../src/build/prerender/prerender-engine.ts';
 import { runInThread } from '../../src/build/prerender/prerender-threads.ts';
 import { adviceForRun } from '../../src/explain/admission/advice.ts';
+import { programOfText } from '../../src/runtime/card-text.ts';
 import type { Output } from '../../src/runtime/protocol.ts';
 import { programOf } from './run-cell.ts';
 
@@ -52,7 +53,7 @@ test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words
   const code = withStarter(original, original, { title: '', declarations });
   const run = { outputs: [] as Output[], events: [] as TraceEvent[] };
   await runInThread(await engineOf(process.cwd()), {
-    program: { files: { [key]: code }, entry: key },
+    program: programOfText(code, key),
     timeoutMs: 30_000,
     onMessage(message) {
       if (message.type === 'output') run.outputs.push(message.output);

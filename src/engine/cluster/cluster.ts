@@ -305,7 +305,8 @@ export class Cluster implements Displayable {
 
   /**
    * Sends each object in a YAML file to the API server, and returns the answers as a text. An object that exists
-   * already is updated, and a missing namespace is created. The file can have up to 500 objects.
+   * already is updated, and a missing namespace is created. The file can have up to 500 objects. Pods aren't
+   * scheduled until all are sent.
    */
   sendEach(file: string): Promise<string> {
     checkArguments('sendEach', file);

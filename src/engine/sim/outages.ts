@@ -13,6 +13,10 @@ export class Outages {
     this.#sim = sim;
   }
 
+  get names(): ReadonlySet<string> {
+    return this.#names;
+  }
+
   has(name: string): boolean {
     return this.#names.has(name);
   }

@@ -20,7 +20,7 @@ export const RESULTS = [
 ] as const;
 export type Result = (typeof RESULTS)[number];
 
-export interface Verdict extends Pick<Evaluation, 'expression' | 'reads'> {
+export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads'> {
   readonly result: Result;
   readonly by: string;
   readonly message?: string | undefined;
@@ -36,13 +36,13 @@ export interface Admission {
   readonly object: Partial<KubeObject> | undefined;
   readonly isAccepted: boolean;
   /** The weightiest comes first. A built-in plugin only has one if it objects. */
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly RuleVerdict[];
   readonly events: readonly TraceEvent[];
   /** What controllers then tried to create for it: the first object that was rejected, or else the first Pod. */
   dependent?: Admission;
 }
 
-export const isRefusal = ({ result }: Pick<Verdict, 'result'>): boolean =>
+export const isRefusal = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
   result === 'denied' || result === 'failed';
 
 /** Whether the program sent a file of objects. Older saved programs did that with kubectl. */
@@ -84,6 +84,8 @@ export function admissionsOf(run: Run): Admission[] {
       ? manifest.purpose !== 'trial'
       : isForRules(write) || (index < firstRule && received.data.resource !== 'pods');
     if (isOwn(write) ? isSetup : !owner || received.data.method !== 'POST') continue;
+    // The run may end in the middle of a controller's request.
+    if (ofKind(events, 'response.sent').length === 0) continue;
     const admission = admissionOf(write);
     const { kind, namespace, name, isAccepted } = admission;
     const origin = isOwn(write) ? admission : origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
@@ -141,7 +143,7 @@ export function admissionOf({ received, events, manifest }: Write): Admission {
   };
 }
 
-function verdictsIn({ kind, data }: TraceEvent): Verdict[] {
+function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
   switch (kind) {
     case 'policy.evaluated': {
       const { request: _request, object: _object, policy, ...verdict } = data;
@@ -171,11 +173,11 @@ export const authorOf = ({ plugin, hook }: { plugin: string; hook?: string | und
   hook?.split(' (')[0] ?? plugin;
 
 /** Whether a verdict says more than that the request went through. */
-export const isNotable = ({ result }: Pick<Verdict, 'result'>): boolean =>
+export const isNotable = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
   result !== 'allowed' && result !== 'not matched';
 
 /** A second round, or a second binding, asks the same rule again. */
-function withoutRepeats(verdicts: readonly Verdict[]): Verdict[] {
+function withoutRepeats(verdicts: readonly RuleVerdict[]): RuleVerdict[] {
   const sorted = verdicts.toSorted((a, b) => RESULTS.indexOf(a.result) - RESULTS.indexOf(b.result));
   return sorted.filter(
     (verdict) =>

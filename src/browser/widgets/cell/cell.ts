@@ -10,7 +10,13 @@ import type { Call } from '../../../explain/questions/calls.ts';
 import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
-import { differsOnlyInSettings, type Places, spansIn } from '../../pictures/close-ups/settings.ts';
+import {
+  differsOnlyInSettings,
+  type Places,
+  settingsIn,
+  spansIn,
+  withSettings,
+} from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Trigger } from '../../state/run/run.ts';
@@ -256,7 +262,11 @@ export class Cell {
   /** Like `write`, for a change that the reader didn't type. If it leaves the open file alone, a changed file opens. */
   async change(text: string, reason: Reason): Promise<void> {
     const tabs = [this.tab.peek(), ...Object.keys(splitFiles(text).others), undefined];
-    const changed = tabs.filter((tab) => fileIn(text, tab) !== fileIn(this.text.peek(), tab));
+    const quiet = Object.fromEntries(
+      Object.entries(this.places.peek() ?? {}).filter(([, { keepsTab }]) => keepsTab),
+    );
+    const before = withSettings(this.text.peek(), settingsIn(text, quiet), quiet);
+    const changed = tabs.filter((tab) => fileIn(text, tab) !== fileIn(before, tab));
     if (changed.length > 0) this.pickedTab.value = changed[0];
     await this.write(text, reason);
   }

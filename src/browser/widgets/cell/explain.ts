@@ -4,7 +4,7 @@ import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
-import { isYaml } from '../../../runtime/card-text.ts';
+import { fileIn, isYaml } from '../../../runtime/card-text.ts';
 import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
@@ -105,6 +105,15 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
   );
   if (warnings.length > 0)
     revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...warnings] }));
+  const [objects, books] = [run.cell?.code, cell.source.original].map((text = '') =>
+    fileIn(text, 'objects.yaml'),
+  );
+  if (
+    objects &&
+    objects !== books &&
+    settingsIn(run.cell?.code ?? '', cell.places.peek())['busyDay'] === false
+  )
+    revise(cell, run.id, () => ({ note: 'Switch to “Busy day” to send your objects.yaml.' }));
   const hasRule = ofKind(run.events, 'hook.called', 'policy.evaluated').length > 0;
   const hasTrouble = run.events.some(
     ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),

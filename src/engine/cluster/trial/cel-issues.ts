@@ -5,8 +5,9 @@ import { typeWarnings } from '../../controllers/policy/policy-type-checker.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { Sender } from './sender.ts';
 
-/** Kubernetes' own check calls a field such as `limits` undefined, although an expression can read it. */
-const QUANTITY = { 'io.k8s.apimachinery.pkg.api.resource.Quantity': { format: 'int-or-string' } };
+/** Kubernetes' own check calls a quantity undefined, and each field of a kind without a schema. Both can be read. */
+const isOpen = (schema: { readonly type?: string }): boolean =>
+  !schema.type || 'x-kubernetes-preserve-unknown-fields' in schema;
 
 interface Issue {
   readonly line: number;
@@ -36,7 +37,7 @@ export async function noteTypeWarnings(
     .flatMap((item) => [`${item}.expression`, `${item}.messageExpression`]);
   const validations = fields.map((field) => ({ expression: expressionAt(policy, field) }));
   const client = new ApiClient(sender.transport, 'one-pod');
-  const warnings = await typeWarnings(client, { ...policy.object, spec: { ...spec, validations } }, QUANTITY);
+  const warnings = await typeWarnings(client, { ...policy.object, spec: { ...spec, validations } }, isOpen);
   const resources = new Set(
     spec.matchConstraints?.resourceRules
       ?.flatMap((rule) => rule.resources)
@@ -53,9 +54,11 @@ export async function noteTypeWarnings(
       );
     });
     for (const line of new Set(issues.map((issue) => issue.line))) {
-      const own = issues.filter((issue) => issue.line === line);
-      const words = own.map(({ message, kinds }) => `${message} in ${[...kinds].join(', ')}`).join('; ');
-      const isForSome = own.every(({ kinds }) => kinds.size < resources.size);
+      // A line gets one warning. The issue that most kinds have is the likeliest mistake.
+      const [issue] = issues.filter((each) => each.line === line).sort((a, b) => b.kinds.size - a.kinds.size);
+      if (!issue) continue;
+      const words = `${issue.message} in ${[...issue.kinds].join(', ')}`;
+      const isForSome = issue.kinds.size < resources.size;
       sender.note(
         policy,
         line,

@@ -1,12 +1,12 @@
 /** Tries admission rules on a file of objects. This is the code behind `cluster.applyPolicies` and `cluster.sendEach`. */
 import type { Transport } from '../../api/client/client.ts';
 import type { LabelSelector } from '../../api/generated/core-v1.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
 import type { PolicyBinding, PolicySpec } from '../../apiserver/admission/policies/policy.ts';
 import type { ClusterParts } from '../parts.ts';
 import { FileError, readFile } from '../program-files.ts';
+import { FirstPods } from './first-pods.ts';
 import { installPolicies, isPolicy } from './install-policies.ts';
 import { type Manifest, manifestsIn } from './manifest-file.ts';
 import { Sender } from './sender.ts';
@@ -35,30 +35,22 @@ export async function tryFile(
 
 async function sendEach(sender: Sender, manifests: readonly Manifest[]): Promise<void> {
   const { sim, trace } = sender.parts;
-  const owners = new Set<string>();
-  const unsubscribe = trace.subscribe(({ kind, data }) => {
-    if (kind === 'object.defaulted')
-      owners.add((data.object as KubeObject).metadata.ownerReferences?.[0]?.uid ?? '');
-  });
-  /** The workloads whose controllers may not have acted yet. */
-  const waiting = new Set<string>();
-  const waitForPods = async (): Promise<void> => {
-    for (let known = -1; waiting.size > 0 && known < owners.size; await sim.sleep('200ms'))
-      known = owners.size;
-    waiting.clear();
-  };
+  const pods = new FirstPods(sim);
+  const unsubscribe = trace.subscribe((event) => pods.see(event));
+  // Starting the Pods would take several times as long as admitting them, so the scheduler waits.
+  const outages = sim.outages.names;
+  sim.outages.set([...outages, 'kube-scheduler']);
   try {
     for (const manifest of manifests) {
-      const { kind, metadata, spec } = manifest.object as KubeObject & { spec?: { template?: unknown } };
-      const key = `${kind} ${metadata.name}`;
       // The Pods of a workload's first version must be sent before its update is.
-      if (waiting.has(key)) await waitForPods();
+      await pods.wait(manifest.object);
       const refusal = await sender.send(manifest, 'trial');
       if (refusal) sender.output.push(`Error from server: ${refusal}`);
-      else if (spec?.template) waiting.add(key);
+      else pods.expect(manifest.object);
     }
-    await waitForPods();
+    await pods.wait();
   } finally {
+    sim.outages.set(outages);
     unsubscribe();
   }
 }

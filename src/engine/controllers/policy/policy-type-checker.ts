@@ -4,9 +4,8 @@
  * Source: k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go, 1.36.4.
  */
 
-import type { ApiClient } from '../../api/client/client.ts';
+import { type ApiClient, statusError } from '../../api/client/client.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { ifFound } from '../../api/status.ts';
 import { type CelType, DYN } from '../../cel/cel-type.ts';
 import { compile } from '../../cel/compile.ts';
 import { variableType } from '../../cel/kubernetes/admission-environment.ts';
@@ -59,21 +58,21 @@ interface OpenApiDocument extends KubeObject {
   readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> };
 }
 
-/** @param replaced schemas to use instead of the published ones, by their names */
+/** @param isOpen picks the schemas whose values may be anything */
 export async function typeWarnings(
   client: ApiClient,
   { spec }: ValidatingPolicy,
-  replaced: Readonly<Record<string, OpenApiSchema>> = {},
+  isOpen: (schema: OpenApiSchema) => boolean = () => false,
 ): Promise<readonly ExpressionWarning[]> {
   const documents = new Map<string, OpenApiDocument | undefined>();
   const objects: Typed[] = [];
   for (const kind of await kindsOf(client, spec.matchConstraints?.resourceRules ?? [])) {
-    const object = await typed(client, kind, documents, replaced);
+    const object = await typed(client, kind, documents, isOpen);
     if (object) objects.push(object);
   }
   const { apiVersion = '', kind = '' } = spec.paramKind ?? {};
   const params = kind
-    ? await typed(client, { groupVersion: apiVersion, kind }, documents, replaced)
+    ? await typed(client, { groupVersion: apiVersion, kind }, documents, isOpen)
     : undefined;
   const warning = (fieldRef: string, expression: string | undefined): ExpressionWarning[] => {
     const errors = expression
@@ -98,7 +97,7 @@ async function kindsOf(client: ApiClient, rules: Rules): Promise<readonly Kind[]
     for (const group of named.length > 0 ? apiGroups : [])
       for (const version of apiVersions) {
         const groupVersion = group ? `${group}/${version}` : version;
-        const list = await ifFound(client.get<ResourceList>(`/${rootOf(groupVersion)}`));
+        const list = await ifServed<ResourceList>(client, `/${rootOf(groupVersion)}`);
         for (const { name, kind } of list?.resources ?? [])
           if (named.includes(name)) found.set(`${group}/${version}, Kind=${kind}`, { groupVersion, kind });
       }
@@ -109,6 +108,19 @@ async function kindsOf(client: ApiClient, rules: Rules): Promise<readonly Kind[]
     .slice(0, KINDS_MAX);
 }
 
+/** A policy may name a group that isn't installed. That 404 is plain text, and not a Status. */
+async function ifServed<T>({ transport, userAgent }: ApiClient, path: string): Promise<T | undefined> {
+  const { status, body } = await transport.roundTrip({
+    method: 'GET',
+    path,
+    typed: true,
+    headers: { 'user-agent': userAgent },
+  });
+  if (status === 404) return undefined;
+  if (status >= 400) throw statusError(body);
+  return body as T;
+}
+
 const rootOf = (groupVersion: string): string =>
   `${groupVersion.includes('/') ? 'apis' : 'api'}/${groupVersion}`;
 
@@ -117,10 +129,10 @@ async function typed(
   client: ApiClient,
   { groupVersion, kind }: Kind,
   documents: Map<string, OpenApiDocument | undefined>,
-  replaced: Readonly<Record<string, OpenApiSchema>>,
+  isOpen: (schema: OpenApiSchema) => boolean,
 ): Promise<Typed | undefined> {
   const path = `/openapi/v3/${rootOf(groupVersion)}`;
-  if (!documents.has(path)) documents.set(path, await ifFound(client.get<OpenApiDocument>(path)));
+  if (!documents.has(path)) documents.set(path, await ifServed<OpenApiDocument>(client, path));
   const { schemas = {} } = documents.get(path)?.components ?? {};
   const [version, group = ''] = groupVersion.split('/').reverse();
   const schema = Object.values(schemas).find((each) =>
@@ -129,8 +141,12 @@ async function typed(
     ),
   );
   if (!schema) return undefined;
-  const types = new SchemaTypes({ ...schemas, ...replaced });
-  return { groupVersion, kind, types, type: types.typeOf(kind, schema) };
+  const opened = Object.entries(schemas).map(([name, each]) => [
+    name,
+    isOpen(each) ? { format: 'int-or-string' } : each,
+  ]);
+  const types = new SchemaTypes(Object.fromEntries(opened));
+  return { groupVersion, kind, types, type: isOpen(schema) ? DYN : types.typeOf(kind, schema) };
 }
 
 /** Why the expression doesn't fit the type; undefined if it does. */

@@ -64,7 +64,7 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
 }
 
 /** Switches the setting `busyDay`. It shows both of its sides, and is one stop for the keyboard. */
-export function BusyDaySwitch(): ComponentChildren {
+export function BusyDaySwitch({ off = 'One Pod' }: { readonly off?: string }): ComponentChildren {
   const { value, isGone, disabled, set } = useControl('busyDay');
   if (isGone) return null;
   return (
@@ -77,7 +77,7 @@ export function BusyDaySwitch(): ComponentChildren {
       disabled={disabled}
       onClick={() => set(!value)}
     >
-      <span aria-hidden="true">One Pod</span>
+      <span aria-hidden="true">{off}</span>
       <span>Busy day</span>
     </button>
   );

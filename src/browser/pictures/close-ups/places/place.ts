@@ -9,6 +9,8 @@ export type Range = readonly [from: number, to: number];
 export interface Place {
   /** A YAML file of the card. By default, the place is in the program. */
   readonly file?: string | undefined;
+  /** The setting only picks what the open file is tried on, so changing it doesn't open another tab. */
+  readonly keepsTab?: boolean;
   /** Looks for the place in that file's text. Returns undefined if the reader has edited it away. */
   find(text: string): Found | undefined;
 }

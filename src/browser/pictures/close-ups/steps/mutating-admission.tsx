@@ -31,8 +31,11 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     <>
       <BusyDaySwitch />
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
-      {!useSettings()['busyDay'] && <Switch setting="automount" label="automount" />}
-      <Switch setting="reinvokes" label="reinvocation" />
+      {useSettings()['busyDay'] ? (
+        <Switch setting="reinvokes" label="call webhook again" />
+      ) : (
+        <Switch setting="automount" label="automount" />
+      )}
     </>
   ),
   goals: [

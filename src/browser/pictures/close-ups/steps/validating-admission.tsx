@@ -1,6 +1,6 @@
 /** Step 9: Pods ride through gates. Each gate is wired to the part of the Pod that it reads. */
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, Choice, type Option, Switch } from '../kit/controls.tsx';
+import { BusyDaySwitch, Choice, type Option, Switch, useSettings } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
 import { type Facts, read } from './validating-admission/facts.ts';
@@ -31,8 +31,8 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   settings,
   Controls: () => (
     <>
-      <BusyDaySwitch />
-      <Switch setting="sendsRisky" label="send risky" />
+      <BusyDaySwitch off={useSettings()['sendsRisky'] ? 'Two Pods' : 'One Pod'} />
+      {!useSettings()['busyDay'] && <Switch setting="sendsRisky" label="send risky" />}
       <Switch setting="readsInit" label="read initContainers" />
       <Choice setting="level" label="PodSecurity" options={levels} />
     </>

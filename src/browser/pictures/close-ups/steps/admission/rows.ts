@@ -5,13 +5,13 @@ import {
   authorOf,
   isNotable,
   type Result,
-  type Verdict,
+  type RuleVerdict,
 } from '../../../../../explain/questions/admission.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { changesIn, changeWords } from './changes.ts';
 import { type MarkedLine, markedLines } from './marked-lines.ts';
 
-export interface Answer {
+export interface RowAnswer {
   readonly result: Result;
   readonly by: string;
   /** The message, or what was changed. */
@@ -22,14 +22,14 @@ export interface Row {
   /** Such as `Deployment shop (update)`. It's also the subject that opens the row. */
   readonly title: string;
   readonly isAccepted: boolean;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly RowAnswer[];
   /** Such as a Deployment's Pods. */
   readonly dependent?: Row | undefined;
 }
 
 /** A request in an open row. */
 export interface Detail extends Row {
-  readonly answers: readonly (Answer & {
+  readonly answers: readonly (RowAnswer & {
     readonly expression?: string | undefined;
     readonly otherReads: readonly string[];
   })[];
@@ -92,7 +92,7 @@ function rowOf(title: string, admission: Admission): Row {
   };
 }
 
-function answerOf({ result, by, message = '' }: Verdict, { events }: Admission): Answer {
+function answerOf({ result, by, message = '' }: RuleVerdict, { events }: Admission): RowAnswer {
   if (result !== 'changed') return { result, by, words: shortReason(message) };
   const calls = ofKind(events, 'admission.mutated').filter(({ data }) => authorOf(data) === by);
   const [first = '', second] = calls.map((call) => changesIn([call]).map(changeWords).join(', '));

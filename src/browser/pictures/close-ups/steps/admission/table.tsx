@@ -6,7 +6,7 @@ import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { PickContext } from '../../kit/openable.tsx';
 import type { MarkedLine } from './marked-lines.ts';
-import type { Answer, Detail, Row, Table } from './rows.ts';
+import type { Detail, Row, RowAnswer, Table } from './rows.ts';
 
 export const toneOfResult: Readonly<Record<Result, Tone>> = {
   denied: 'bad',
@@ -93,7 +93,7 @@ const Ending = ({ isAccepted }: Pick<Row, 'isAccepted'>): ComponentChildren => (
   </span>
 );
 
-const AnswerWords = ({ result, by, words }: Answer): ComponentChildren => (
+const AnswerWords = ({ result, by, words }: RowAnswer): ComponentChildren => (
   <span class="request-answer">
     <b data-tone={toneOfResult[result]}>{result === 'ignored' ? 'failed (ignored)' : result}</b>{' '}
     <i>
@@ -137,7 +137,7 @@ export const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentC
   </div>
 );
 
-function expressionLabel({ result }: Answer): string {
+function expressionLabel({ result }: RowAnswer): string {
   if (result === 'not matched') return 'This match condition was false:';
   return result === 'failed' || result === 'ignored'
     ? 'This expression had an error:'

@@ -31,6 +31,7 @@ export interface Mutator {
 export interface Facts {
   readonly pod: string;
   readonly mutators: readonly Mutator[];
+  /** A second round in which nothing happens isn't drawn. */
   readonly hasSecondRound: boolean;
   readonly lines: readonly GrowingLine[];
   readonly sender: 'kubectl' | 'a controller';
@@ -106,7 +107,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   return {
     pod: nameOf(pod),
     mutators,
-    hasSecondRound: Number.isFinite(secondRound),
+    hasSecondRound: calls.some(({ id, kind }) => id > secondRound && kind !== 'admission.passed'),
     lines: growingLines(versions, stopOf),
     sender: versions[0]?.author.role === 'controller' ? 'a controller' : 'kubectl',
     containers: containers.map(({ name, volumeMounts = [] }) => ({

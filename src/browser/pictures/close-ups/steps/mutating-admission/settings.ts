@@ -7,7 +7,10 @@ import { mapped, type Places } from '../../places/place.ts';
 const optOut = flagSwitch('run nginx', `--overrides '{"spec":{"automountServiceAccountToken":false}}'`);
 
 export const settings: Places = {
-  busyDay: lines("display(await cluster.sendEach('objects.yaml'));", { after: "kubectl('run " }),
+  busyDay: {
+    ...lines("display(await cluster.sendEach('objects.yaml'));", { after: "kubectl('run " }),
+    keepsTab: true,
+  },
   automount: mapped(
     optOut,
     (isThere) => !isThere,

@@ -11,8 +11,11 @@ const INIT_RULE = `  - expression: |
 const afterNginx = { after: "kubectl('run " };
 
 export const settings: Places = {
-  busyDay: lines("display(await cluster.sendEach('objects.yaml'));", afterNginx),
-  sendsRisky: lines("display(await cluster.kubectl('create -f risky.yaml'));", afterNginx),
+  busyDay: { ...lines("display(await cluster.sendEach('objects.yaml'));", afterNginx), keepsTab: true },
+  sendsRisky: {
+    ...lines("display(await cluster.kubectl('create -f risky.yaml'));", afterNginx),
+    keepsTab: true,
+  },
   readsInit: lines(INIT_RULE, { file: 'policy.yaml', after: 'message: No privileged containers.' }),
   level: between('enforce='),
 };
