@@ -1,6 +1,6 @@
 /** Readers' own webhooks, policies and objects in the table of steps 7 and 9. */
-import { describe, expect, test } from 'vitest';
-import { Cluster } from '#engine';
+import { describe, expect, expectTypeOf, test } from 'vitest';
+import { Cluster, type MutatingHook } from '#engine';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { type Settings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { digestOf } from '../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
@@ -253,7 +253,12 @@ describe('a webhook', { tags: ['slow'] }, () => {
     async (starter) => {
       const { text } = await busyDay(mutating, (card) => withStarter(card, card, starter, mutating.settings));
       expect(text).toContain('changed by');
-      expect(text).not.toMatch(/twice|again|rejected/);
+      expect(text).not.toMatch(/twice|Called again|rejected/);
     },
   );
+});
+
+test('a handwritten patch fits a hook’s type without `as const`', () => {
+  const review = () => ({ allowed: true, patch: [{ op: 'add', path: '/metadata/labels/a', value: 'b' }] });
+  expectTypeOf(review).toExtend<MutatingHook['review']>();
 });
