@@ -7,6 +7,7 @@ import { claimParagraphs } from './src/build/book/claim-paragraphs.ts';
 import { codeTheme } from './src/build/book/code-theme.ts';
 import { buildTargets } from './src/build/book/oldest-browsers.ts';
 import { isDraft, pages } from './src/build/book/pages.ts';
+import { stepEnding } from './src/build/book/step-ending.ts';
 import { thirdPartyNotices } from './src/build/book/third-party-notices.ts';
 import { drafts } from './src/build/integrations/drafts.ts';
 import { offline } from './src/build/integrations/offline.ts';
@@ -68,7 +69,7 @@ export default defineConfig({
     search(),
     ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
   ],
-  markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs] }) },
+  markdown: { shikiConfig: codeTheme, processor: satteri({ mdastPlugins: [claimParagraphs, stepEnding] }) },
   build: { inlineStylesheets: 'never' },
   devToolbar: { enabled: false },
   vite: {

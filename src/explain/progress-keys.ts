@@ -7,10 +7,13 @@ export const goalKey = (step: string, goal: number): string => `goals/${step}/${
 /** Such as `questions/4-node/no-container`. */
 export const questionKey = (chapter: string, id: string): string => `questions/${chapter}/${id}`;
 
-export type SolvedKind = 'exercise' | 'mystery' | 'goal' | 'question';
+type SolvedKind = 'exercise' | 'mystery' | 'goal' | 'question';
 
 export function kindOfKey(key: string): SolvedKind {
   if (key.startsWith('goals/')) return 'goal';
   if (key.startsWith('questions/')) return 'question';
   return isMysteryKey(key) ? 'mystery' : 'exercise';
 }
+
+export const countOfKind = (keys: readonly string[], kind: SolvedKind): number =>
+  keys.filter((key) => kindOfKey(key) === kind).length;

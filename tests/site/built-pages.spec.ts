@@ -40,6 +40,14 @@ test('each phase opens with a picture and the Pod before and after, also on the 
   expect(countIn('book/')).toEqual([6, 6, 6]);
 });
 
+test('each step has its ending right after Try it, also on the page with the whole book', () => {
+  for (const path of stepPages)
+    expect(textOf(path).split('<h2 id="try-it"')[1]?.split('<h2 id=')[0], path).toContain(
+      'class="step-ending"',
+    );
+  expect(textOf('book/').match(/class="step-ending"/g)).toHaveLength(stepPages.length);
+});
+
 test('the epilogue has all the answers', () => {
   expect(textOf('6-epilogue/').match(/<span class="answer"/g)).toHaveLength(stepPages.length);
 });

@@ -23,10 +23,13 @@ export const pages = [
   'playground/',
 ] as const;
 
-/** The pages that Next leads through: each chapter's own page, and then its steps. */
+/** The pages that Next leads through: each chapter's own page, its steps, and its questions. */
 export const readersWay: readonly string[] = pages
   .filter((path) => /^\d-/.test(path))
-  .flatMap((chapter) => [chapter, ...stepPages.filter((step) => step.startsWith(chapter))]);
+  .flatMap((chapter) => {
+    const steps = stepPages.filter((step) => step.startsWith(chapter));
+    return steps.length > 0 ? [chapter, ...steps, `${chapter}questions/`] : [chapter];
+  });
 
 /** One page of each kind, for the checks that only a soak makes on every page. */
 export const onePageOfEachKind: readonly string[] = [

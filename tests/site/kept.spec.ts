@@ -300,7 +300,7 @@ test('a step that was read to its end stays so: in the contents, in both overvie
   const progress = page.locator('.progress');
   await expect(progress).toContainText(
     new RegExp(
-      String.raw`^Read: 1 of ${stepPages.length} steps\. Solved: 0 of \d+ exercises\. Next: step 14, Score$`,
+      String.raw`^Read: 1 of ${stepPages.length} steps\. Solved: 0 of \d+ exercises\. Continue with step 13, Filter$`,
     ),
   );
   await page.goto('your-work/');

@@ -25,7 +25,10 @@ test('contents, steps and pager work', async ({ page }) => {
   await page.goto('');
   await (await openContents(page)).getByRole('link', { name: 'Step 2:' }).click();
   await expect(page).toHaveURL(/1-client\/kubeconfig\/$/);
-  await page.getByRole('link', { name: /^Next: / }).click();
+  await page
+    .getByRole('link', { name: /^Next: / })
+    .first()
+    .click();
   await expect(page).toHaveURL(/1-client\/tcp-and-tls\/$/);
 });
 

@@ -115,7 +115,7 @@ test('the instructor adds a mystery and chooses steps, and sees who solved what,
   await expect(instructor.getByTitle(/opened the solution$/)).toHaveText(['S']);
 
   await ada.goto(pageOf('handoff/gather.ts'));
-  await expect(ada.locator('.pager [rel="next"]')).toHaveText(/^Next: The node/);
+  await expect(ada.locator('.pager [rel="next"]')).toHaveText(/^Next: Three questions/);
   await ada.locator('.contents-menu > summary').click();
   await expect(ada.locator('.bar [data-to-step="14"]')).toBeVisible();
   await expect(ada.locator('.bar [data-to-step="15"]')).toBeHidden();

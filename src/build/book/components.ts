@@ -6,6 +6,7 @@ import Claim from '../../../components/Claim.astro';
 import CloseUp from '../../../components/CloseUp.astro';
 import Cue from '../../../components/Cue.astro';
 import DownloadWork from '../../../components/DownloadWork.astro';
+import Ending from '../../../components/Ending.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
 import Formerly from '../../../components/Formerly.astro';
@@ -32,6 +33,7 @@ export const components = {
   CloseUp,
   Cue,
   DownloadWork,
+  Ending,
   EngineSource,
   Exercise,
   Formerly,

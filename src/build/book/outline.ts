@@ -4,6 +4,7 @@ import { getCollection } from 'astro:content';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { stepTitles } from '../../explain/step-titles.ts';
+import { type ChapterQuestions, chapterQuestions } from './chapter-questions.ts';
 import { mistakesIn } from './chapter-text.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';
@@ -21,6 +22,8 @@ export interface Chapter {
   /** The prologue and the epilogue have none. */
   opening?: Opening | undefined;
   steps: readonly BookStep[];
+  /** The page after its last step. */
+  ending?: ChapterQuestions | undefined;
 }
 
 /** All chapters in order. Throws one error that lists every mistake an author made, each with file and line. */
@@ -33,6 +36,7 @@ export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
       slug: id,
       ...data,
       steps: all.filter(({ path }) => path.startsWith(`${id}/`)),
+      ending: chapterQuestions(id),
     }))
     .sort((a, b) => a.number - b.number);
 });

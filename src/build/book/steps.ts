@@ -12,7 +12,7 @@ export const stepFrontmatter = z.strictObject({
   number: z.int().min(1).max(stepTitles.length, 'Add the step to src/explain/step-titles.ts first'),
   /** The heading of the page: a few words that end in a question mark. */
   question: z.string().regex(/\?$/).max(60),
-  /** The answer in one line, for the epilogue. */
+  /** The answer in one line, for the step's ending and the epilogue. */
   answer: z.string().regex(/\.$/).max(80),
   /** Follows the answer at the end of the step, and says what the Pod still lacks. */
   afterward: z.string().min(1).optional(),

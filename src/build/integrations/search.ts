@@ -11,13 +11,14 @@ import { TEXT_BEGINS } from '../../browser/widgets/search/excerpt.ts';
 import { type Kind, normalizedName, unescaped } from '../../browser/widgets/search/ranking.ts';
 import { type Entry, entriesIn } from '../book/search-entries.ts';
 
-/** Pages that repeat others, what instructors say about them, and the engine's source: the reference finds that by its names. */
+/** Pages that repeat others or have wrong answers, what instructors say about them, and the engine's source: the reference finds that by its names. */
 const notSearched =
-  /^(?:book|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
+  /^(?:[\w-]+\/questions|book|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
 /** Drawings, buttons, marks and what a program printed; and the reference's declarations and lists of types. */
 const notText = [
   ...['svg', 'nav', '.where', '.effort', 'button', 'template', 'noscript', '.mend', '[data-part="output"]'],
   ...['a[tabindex="-1"]', 'article pre', 'ul.names', 'th[data-cell]', '.to-mystery', '.symptoms', '.topics'],
+  '.step-ending',
 ];
 /** Of what pagefind writes, the search needs no ready-made interface. */
 const needed = /^(?:pagefind(?:-worker|-entry)?\.js(?:on)?|wasm\.en\.pagefind|.*\.pf_\w+)$/;

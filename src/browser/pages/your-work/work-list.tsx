@@ -1,5 +1,6 @@
 /** One item for each program that the reader has changed or solved. */
 import type { VNode } from 'preact';
+import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { isLooseFile } from '../../state/saved-work/loose-files.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
@@ -15,7 +16,9 @@ interface WorkListProps {
 }
 
 export function WorkList({ contents: { revisions, solved }, places, onRestore }: WorkListProps): VNode {
-  const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))].sort();
+  const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
+    .filter((cell) => !['goal', 'question'].includes(kindOfKey(cell)))
+    .sort();
   return (
     <ul data-part="list" role="list">
       {cells.map((cell) => {

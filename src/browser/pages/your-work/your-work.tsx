@@ -1,6 +1,7 @@
 /** Lists everything that the reader has written, and saves it to a file, opens a file, or deletes it all. */
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { counted } from '../../base/words/count-words.ts';
 import { writeLooseFile } from '../../state/saved-work/loose-files.ts';
@@ -93,5 +94,15 @@ async function deleteAll(): Promise<string> {
 
 function sizeOf({ revisions, solved, read }: Contents): string {
   const cells = new Set(revisions.map(({ cell }) => cell)).size;
-  return `${counted(revisions.length, 'version')} of ${counted(cells, 'program')}, ${counted(solved.length, 'solved exercise')}, ${counted(read.length, 'step')} read`;
+  const keys = solved.map(({ cell }) => cell);
+  const [goals, questions] = [countOfKind(keys, 'goal'), countOfKind(keys, 'question')];
+  return [
+    `${counted(revisions.length, 'version')} of ${counted(cells, 'program')}`,
+    counted(solved.length - goals - questions, 'solved exercise'),
+    goals > 0 && `${counted(goals, 'goal')} reached`,
+    questions > 0 && `${counted(questions, 'question')} answered`,
+    `${counted(read.length, 'step')} read`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 }

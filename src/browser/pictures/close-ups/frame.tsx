@@ -21,6 +21,8 @@ export interface FrameProps extends StageProps {
   readonly whose?: Whose | undefined;
   /** The text hasn't explained the goal's idea yet. */
   readonly isGoalHidden?: boolean | undefined;
+  /** For each goal, whether the reader has ever reached it. */
+  readonly reached?: readonly boolean[] | undefined;
   readonly isPending?: boolean;
   /** Set while the picture is filling in with the pending run. */
   readonly stop?: (() => void) | undefined;
@@ -82,6 +84,7 @@ export function Frame(props: FrameProps): ComponentChildren {
         <GoalRow
           goal={props.isGoalHidden ? undefined : closeUp.goals[goal]}
           whose={props.whose}
+          wasReached={props.reached?.[goal] === true}
           isAttempt={isAttempt}
           scene={scene}
           label={label}

@@ -14,6 +14,8 @@ interface Props {
   readonly whose?: Whose | undefined;
   /** The reader has changed something since this goal appeared. */
   readonly isAttempt: boolean;
+  /** In this run or an earlier one. */
+  readonly wasReached: boolean;
   /** False while the picture is still on its way to the result. */
   readonly isJudged: boolean;
   /** Runs the picture's program again. */
@@ -28,31 +30,40 @@ export function GoalRow({
   label,
   whose,
   isAttempt,
+  wasReached,
   isJudged,
   run,
   next,
 }: Props): ComponentChildren {
   const counts = isJudged && !label?.isElsewhere && scene.facts !== undefined;
   const isMet = counts && meetsGoal(goal, scene);
+  // The check mark waits for a picture that's still on its way to the goal.
+  const isReached = isMet || (goal !== undefined && wasReached && (isJudged || !meetsGoal(goal, scene)));
   const note = label?.words ?? (counts && isAttempt && !isMet ? goal?.hint?.(scene.facts) : undefined);
   const [action, press] = label?.longer
     ? [`Run it for up to ${label.longer.ms / 1000} s`, label.longer.run]
     : label?.isElsewhere
       ? ['Back to the step', run]
-      : ['Next goal', isMet && next];
+      : ['Next goal', isReached && next];
   return (
-    <div class="close-up-goal" data-tone="good" data-met={isMet || undefined}>
+    <div
+      class="close-up-goal"
+      data-tone="good"
+      data-met={isMet || undefined}
+      data-reached={isReached || undefined}
+    >
       {goal && (
         <svg viewBox="0 0 32 32" aria-hidden="true">
           <circle cx="16" cy="16" r="15" />
-          <path d={isMet ? 'm9.5 16.5 4.5 4.5 8.5-9.5' : 'M11 24V9h11l-3 4 3 4H11'} />
+          <path d={isReached ? 'm9.5 16.5 4.5 4.5 8.5-9.5' : 'M11 24V9h11l-3 4 3 4H11'} />
         </svg>
       )}
       <div>
         <p role="status">
           {goal && (
             <>
-              <span>{isMet ? 'Done:' : 'Goal:'}</span> {isMet ? findingOf(goal, scene) : goal.text}{' '}
+              <span>{isMet ? 'Done:' : isReached ? 'Goal reached earlier:' : 'Goal:'}</span>{' '}
+              {isMet ? findingOf(goal, scene) : goal.text}{' '}
             </>
           )}
           {note && <small>{note}</small>}

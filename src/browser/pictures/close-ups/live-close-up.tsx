@@ -17,6 +17,7 @@ export type PageActions = Pick<Actions, 'showProgram' | 'openMap'> & {
   readonly text?: {
     readonly whose: ReadonlySignal<Whose | undefined>;
     readonly isGoalHidden: ReadonlySignal<boolean>;
+    readonly reached: ReadonlySignal<readonly boolean[]>;
   };
 };
 
@@ -50,6 +51,7 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
       whose={text?.whose.value}
       isGoalHidden={text?.isGoalHidden.value}
       stop={state.isFillingIn.value ? () => state.stop() : undefined}
+      reached={text?.reached.value}
       isPending={state.isPending.value}
       isReplaying={!playback.hasEnded.value}
       hasFocus={hasFocus.value}

@@ -6,10 +6,12 @@ const KEY = 'one-pod.kept';
 
 export interface Marker {
   readonly texts: readonly string[];
-  /** The step of each solved exercise. */
+  /** The step of each solved exercise and reached goal. Mysteries and chapter questions have 0. */
   readonly solved: Readonly<Record<string, number>>;
   /** Step numbers, in the order in which they were read. */
   readonly read: readonly number[];
+  /** The step that the reader last worked on, or went on to. */
+  readonly latest?: number | undefined;
 }
 
 export function readMarker(): Marker {
@@ -18,8 +20,9 @@ export function readMarker(): Marker {
       texts = [],
       solved = {},
       read = [],
+      latest,
     } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Marker>;
-    return { texts, solved, read };
+    return { texts, solved, read, latest };
   } catch {
     return { texts: [], solved: {}, read: [] }; // If storage is forbidden, there's no saved work either.
   }

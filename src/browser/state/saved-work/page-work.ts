@@ -1,12 +1,12 @@
 /** Reads and writes the reader's work. Each write goes to the database, to the other tabs, and to the marker. */
 
 import { addLooseFiles, changedLooseFiles, deleteLooseFiles } from './loose-files.ts';
-import { type Marker, readMarker, writeMarker } from './marker.ts';
+import { readMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
 import { askToKeep } from './persistence.ts';
-import { pageProgress, saveUsedSolutions } from './progress.ts';
+import { saveUsedSolutions, updateMarker } from './progress.ts';
 import type { Revision } from './revision.ts';
-import type { KeptRun, Read, Solved } from './schema.ts';
+import type { KeptRun, Solved } from './schema.ts';
 import { type Contents, Work } from './work.ts';
 
 type TabMessage = { readonly type: 'revision'; readonly revision: Revision } | { readonly type: 'replaced' };
@@ -34,7 +34,17 @@ export class PageWork {
   }
 
   async contents(): Promise<Contents> {
-    const { revisions } = await this.#work.contents();
+    const { revisions, solved, read } = await this.#work.contents();
+    // A page that was left in a hurry has only written the marker.
+    const [marker, at] = [readMarker(), Date.now()];
+    await this.store({
+      solved: Object.entries(marker.solved)
+        .filter(([cell]) => !solved.some((one) => one.cell === cell))
+        .map(([cell, step]) => ({ cell, step, at })),
+      read: marker.read
+        .filter((step) => !read.some((one) => one.step === step))
+        .map((step) => ({ step, at })),
+    });
     await Promise.all(changedLooseFiles(revisions, this.tab).map((revision) => this.#work.keep(revision)));
     return this.#work.contents();
   }
@@ -56,11 +66,12 @@ export class PageWork {
     await this.#work.solve(solved);
   }
 
-  async read(read: Read): Promise<void> {
-    const marker = readMarker();
-    if (marker.read.includes(read.step)) return;
-    updateMarker({ ...marker, read: [...marker.read, read.step] });
-    await this.#work.read(read);
+  /** Writes progress that's already in the marker to the database. */
+  async store({ solved = [], read = [] }: Partial<Pick<Contents, 'solved' | 'read'>>): Promise<void> {
+    await Promise.all([
+      ...solved.map((one) => this.#work.solve(one)),
+      ...read.map((one) => this.#work.read(one)),
+    ]);
   }
 
   keepRun(run: KeptRun): Promise<void> {
@@ -81,6 +92,7 @@ export class PageWork {
   async deleteAll(): Promise<void> {
     deleteLooseFiles();
     saveUsedSolutions([]);
+    updateMarker({ texts: [], solved: {}, read: [] });
     await this.#work.deleteAll();
     await this.#replaced();
   }
@@ -97,6 +109,7 @@ export class PageWork {
       texts: [...new Set(revisions.map(({ cell }) => cell))],
       solved: Object.fromEntries(solved.map(({ cell, step }) => [cell, step])),
       read: [...read].sort((a, b) => a.at - b.at).map(({ step }) => step),
+      latest: readMarker().latest,
     });
     this.#channel?.postMessage({ type: 'replaced' } satisfies TabMessage);
   }
@@ -112,11 +125,6 @@ declare global {
 export function pageWork(): Promise<PageWork> {
   document.work ??= Work.open().then((work) => new PageWork(work));
   return document.work;
-}
-
-function updateMarker(marker: Marker): void {
-  writeMarker(marker);
-  pageProgress().marker.value = readMarker();
 }
 
 /** There's no `crypto.randomUUID` over plain HTTP. */

@@ -1,11 +1,11 @@
 /** How far the reader is, as signals. They follow this page's changes and those of other tabs. */
 import { type Signal, signal } from '@preact/signals';
-import { type Marker, readMarker } from './marker.ts';
+import { type Marker, readMarker, writeMarker } from './marker.ts';
 
 const USED_SOLUTIONS = 'one-pod.used-solutions';
 
 export interface Progress {
-  /** `PageWork` updates it. */
+  /** `updateMarker` changes it. */
   readonly marker: Signal<Marker>;
   /** The exercises and mysteries whose solution the reader opened before solving them. Only a class learns about them. */
   readonly usedSolutions: Signal<readonly string[]>;
@@ -31,6 +31,11 @@ export function pageProgress(): Progress {
   for (const event of ['storage', 'pageshow']) addEventListener(event, reread);
   document.progress = progress;
   return progress;
+}
+
+export function updateMarker(marker: Marker): void {
+  writeMarker(marker);
+  pageProgress().marker.value = readMarker();
 }
 
 const differ = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);

@@ -11,7 +11,7 @@ export interface Solved {
   readonly cell: string;
   /** Milliseconds since 1970. */
   readonly at: number;
-  /** The step whose exercise it is; 0 for one that belongs to none. */
+  /** The step whose exercise or goal it is; 0 for one that belongs to none. */
   readonly step: number;
 }
 

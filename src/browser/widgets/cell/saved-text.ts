@@ -87,7 +87,8 @@ export class SavedText {
 
   async markSolved(step: number): Promise<void> {
     const { key } = this.#cell.source;
-    const before = Object.keys(readMarker().solved);
+    // Only programs count, and not goals or questions.
+    const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
     await this.work.solve({ cell: key, at: Date.now(), step });
     this.#tellTrouble();
     if ((before.length + 1) % BACKUP.every === BACKUP.after && !before.includes(key))

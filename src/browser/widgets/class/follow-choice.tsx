@@ -10,7 +10,7 @@ interface Stop {
   /** Its link in the contents. */
   readonly link: HTMLAnchorElement;
   readonly name: string;
-  /** Step numbers: [14] for step 14's page, or all of a chapter's steps for its opening page. */
+  /** Step numbers: [14] for step 14's page, or all of a chapter's steps for its opening and its questions. */
   readonly steps: readonly number[];
 }
 
@@ -27,9 +27,9 @@ export function choiceFollower(): (choice: Choice) => void {
   const here = stops.find(({ link }) => link.ariaCurrent && link.dataset['toStep']);
   const stopAt = ({ pathname }: HTMLAnchorElement): Stop | undefined =>
     stops.find(({ link }) => link.pathname === pathname);
-  const pagers = all<HTMLAnchorElement>('.bar a[rel], .pager a, .exercise > .next a:not([href^="#"])').map(
-    (link) => ({ link, stop: stopAt(link), href: link.href, words: [...link.childNodes] }),
-  );
+  const pagers = all<HTMLAnchorElement>(
+    '.bar a[rel], .pager a, .step-ending a[rel], .exercise > .next a:not([href^="#"])',
+  ).map((link) => ({ link, stop: stopAt(link), href: link.href, words: [...link.childNodes] }));
   let removeNote = (): void => {};
 
   return ({ hiddenSteps, hiddenMysteries }) => {

@@ -13,6 +13,7 @@ import type { Cell } from '../cell/cell.ts';
 import type { Notice } from '../cell/notices.tsx';
 import { bookRequest } from './book-request.ts';
 import { followText } from './follow-text.ts';
+import { saveGoals } from './save-goals.ts';
 import { shareWithCards } from './share-with-cards.tsx';
 import { skipCardWhileMoving } from './skip-card.ts';
 import { warmProgram } from './warm-program.ts';
@@ -33,12 +34,13 @@ export async function connectCloseUp(
     text: cell.text,
     preview: (text) => store.start(bookRequest(cell.source, text)),
   });
-  const isGoalHidden = signal(true);
+  const reached = saveGoals(figure.dataset['closeUp'] ?? '', state, textRun);
+  const isGoalHidden = signal(!reached.peek()[0]);
   const showGoal = (): void => void (isGoalHidden.value = false);
   textRun.whose.subscribe((whose) => whose?.kind === 'reader' && showGoal());
   cell.editor.subscribe((editor) => editor && showGoal());
   const playback = showLive(figure, state, {
-    text: { whose: textRun.whose, isGoalHidden },
+    text: { whose: textRun.whose, isGoalHidden, reached },
     step,
     showProgram: () => document.getElementById(cell.source.key)?.scrollIntoView({ block: 'center' }),
     openMap: () => {
@@ -53,8 +55,8 @@ export async function connectCloseUp(
   const card = document.getElementById(cell.source.key);
   if (card) skipCardWhileMoving(card, figure, state.isMoving);
   void showSavedWork(cell);
-  state.isGoalMet.subscribe(
-    (isMet) => isMet && document.querySelector('.bar [rel="next"]')?.classList.add('earned'),
+  reached.subscribe((goals) =>
+    document.querySelector('.bar [rel="next"]')?.classList.toggle('earned', goals.includes(true)),
   );
 
   const prepareEdits = (): void => void Promise.allSettled([cell.keep(), store.runtimes.warmParser()]);

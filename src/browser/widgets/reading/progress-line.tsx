@@ -1,10 +1,10 @@
-/** How many steps the reader has read, how many exercises they've solved, and which step comes next. */
+/** How many steps the reader has read, what they've solved, and where to continue. */
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { isMysteryKey } from '../../../explain/mystery/mystery-progress.ts';
+import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { nextStep, stepsRead } from './steps-read.ts';
+import { solvedWords, stepsRead, stepToContinue } from './steps-read.ts';
 
 /** What the build knows. */
 export interface BookSize {
@@ -18,17 +18,19 @@ function ProgressLine({ steps, exercises }: BookSize): VNode | null {
   const read = stepsRead(marker);
   const solved = Object.keys(marker.solved);
   if (read.length + solved.length === 0) return null;
-  const mysteries = solved.filter(isMysteryKey).length;
+  const mysteries = countOfKind(solved, 'mystery');
+  const others = solvedWords(solved.filter((key) => kindOfKey(key) !== 'exercise'));
   const leftOut = leftOutSteps();
   const next = stepToRead(steps);
   return (
     <>
       Read: {read.filter((step) => !leftOut.includes(step)).length} of {steps.length - leftOut.length} steps.
-      Solved: {solved.length - mysteries} of {exercises} exercises
+      Solved: {countOfKind(solved, 'exercise')} of {exercises} exercises
       {mysteries > 0 && `, and ${mysteries} ${mysteries === 1 ? 'mystery' : 'mysteries'}`}.{' '}
+      {others && `${others}. `}
       {next && (
         <>
-          Next:{' '}
+          Continue with{' '}
           <a href={next.href}>
             step {next.number}, {next.title}
           </a>
@@ -43,8 +45,7 @@ const leftOutSteps = (): readonly number[] => pageLesson().value?.hiddenSteps ??
 
 /** Undefined if the reader hasn't started, or has read everything. */
 function stepToRead(steps: BookSize['steps']): (BookSize['steps'][number] & { number: number }) | undefined {
-  const read = stepsRead(pageProgress().marker.value);
-  const number = read.length > 0 ? nextStep([...leftOutSteps(), ...read], steps.length) : undefined;
+  const number = stepToContinue(pageProgress().marker.value, steps.length, leftOutSteps());
   if (number === undefined) return undefined;
   const step = steps[number - 1];
   return step && { ...step, number };

@@ -1,30 +1,39 @@
-/** Saves that the reader has read this page's step. The database only loads once there's something to save. */
-import { readMarker } from '../../state/saved-work/marker.ts';
+/** Saves that the reader has read this page's step, and that it's the one to continue with. */
+import { noteLatest, noteRead } from '../../state/saved-work/note-progress.ts';
 import { ReadingTime, SKIMMED_MS } from './reading-time.ts';
 
-function watchReading(lastPart: Element, step: number): void {
+function watchReading(text: HTMLElement, step: number): void {
   const time = new ReadingTime();
-  const saveIfRead = async (): Promise<void> => {
-    if (!time.read(performance.now()).includes(step) || readMarker().read.includes(step)) return;
-    const { pageWork } = await import('../../state/saved-work/page-work.ts');
-    await (await pageWork()).read({ step, at: Date.now() });
-  };
+  let hasEnded = false;
+  const saveIfRead = (): void => time.read(performance.now()).forEach(noteRead);
   const noteVisibility = (): void => {
     time.stay(document.hidden ? undefined : step, performance.now());
-    void saveIfRead();
+    saveIfRead();
   };
-  const end = new IntersectionObserver(([entry]) => {
-    if (!entry?.isIntersecting) return;
+  const end = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     end.disconnect();
+    hasEnded = true;
     time.end(step);
-    void saveIfRead();
+    noteLatest(step);
+    saveIfRead();
     // A reader may stay at the end, and then close the page.
     setTimeout(saveIfRead, SKIMMED_MS);
   });
-  end.observe(lastPart);
+  for (const part of text.querySelectorAll('.step-ending, .pager')) end.observe(part);
   document.addEventListener('visibilitychange', noteVisibility);
   noteVisibility();
+
+  const noteWork = ({ target }: Event): void => {
+    const isIn = (selector: string): boolean => Boolean((target as Element).closest?.(selector));
+    // The header's Next is also for leafing through the book, so by itself it marks nothing.
+    if (isIn('[rel="next"]') && (hasEnded || isIn('main, .earned'))) {
+      noteRead(step);
+      noteLatest(step + 1);
+    } else if (!isIn('a, .bar')) noteLatest(step);
+  };
+  for (const type of ['click', 'input']) addEventListener(type, noteWork, true);
 }
 
 const text = document.querySelector<HTMLElement>('main[data-step]');
-if (text?.lastElementChild) watchReading(text.lastElementChild, Number(text.dataset['step']));
+if (text) watchReading(text, Number(text.dataset['step']));

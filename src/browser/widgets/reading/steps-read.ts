@@ -1,7 +1,8 @@
 /** Which steps the reader has been through, and which one comes next. */
+import { countOfKind } from '../../../explain/progress-keys.ts';
 import type { Marker } from '../../state/saved-work/marker.ts';
 
-/** A step counts as read if the reader got to its end or solved one of its exercises. The latest one comes last. */
+/** A step counts as read if the reader got to its end, reached a goal, or solved an exercise. The latest one comes last. */
 export function stepsRead({ read, solved }: Pick<Marker, 'read' | 'solved'>): readonly number[] {
   const onlySolved = Object.values(solved).filter((step) => step > 0 && !read.includes(step));
   return [...new Set(onlySolved), ...read];
@@ -16,3 +17,30 @@ export function nextStep(read: readonly number[], stepCount: number): number | u
   );
   return unread.find((step) => step > latest) ?? unread[0];
 }
+
+/** Where Continue leads. Work from a file or an older book has no `latest`. Undefined if there's nothing to continue. */
+export function stepToContinue(
+  marker: Omit<Marker, 'texts'>,
+  stepCount: number,
+  leftOut: readonly number[],
+): number | undefined {
+  const { latest } = marker;
+  if (latest && latest <= stepCount && !leftOut.includes(latest)) return latest;
+  const read = [...stepsRead(marker), ...(latest ? [latest] : [])];
+  return read.length > 0 ? nextStep([...leftOut, ...read], stepCount) : undefined;
+}
+
+const verbs = [
+  ['goal', 'reached'],
+  ['exercise', 'solved'],
+  ['question', 'answered'],
+] as const;
+
+/** Such as "2 goals reached, 1 exercise solved", or `''`. */
+export const solvedWords = (keys: readonly string[]): string =>
+  verbs
+    .flatMap(([kind, verb]) => {
+      const count = countOfKind(keys, kind);
+      return count > 0 ? `${count} ${kind}${count === 1 ? '' : 's'} ${verb}` : [];
+    })
+    .join(', ');

@@ -1,9 +1,7 @@
-/** Marks the links to the steps that the reader has read, and says how many of their exercises are solved. */
+/** Says in the contents what the reader has read, reached, solved and answered. */
 import { effect } from '@preact/signals';
-import { hasClass } from '../../state/class/has-class.ts';
-import { otherPort } from '../../state/saved-work/other-port.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { stepsRead } from './steps-read.ts';
+import { solvedWords, stepsRead } from './steps-read.ts';
 
 /** Each link's label as the build wrote it, such as "Step 14: Score". */
 const labels = new WeakMap<Element, string | null>();
@@ -12,10 +10,14 @@ const labels = new WeakMap<Element, string | null>();
 effect(() => {
   const marker = pageProgress().marker.value;
   const read = stepsRead(marker);
-  for (const link of document.querySelectorAll<HTMLElement>('a[data-to-step]')) {
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-to-step], a[data-to-questions]')) {
     const step = Number(link.dataset['toStep']);
-    const count = Object.values(marker.solved).filter((one) => one === step).length;
-    const solved = count > 0 && `${count} ${count === 1 ? 'exercise' : 'exercises'} solved`;
+    const questions = link.dataset['toQuestions'];
+    const solved = solvedWords(
+      Object.keys(marker.solved).filter((key) =>
+        questions ? key.startsWith(questions) : marker.solved[key] === step,
+      ),
+    );
     link.toggleAttribute('data-read', read.includes(step));
     if (solved) link.dataset['solved'] = solved;
     else delete link.dataset['solved'];
@@ -24,8 +26,3 @@ effect(() => {
     if (label) link.ariaLabel = [label, read.includes(step) && 'read', solved].filter(Boolean).join(', ');
   }
 });
-
-if (hasClass()) void import('../class/participant.tsx').then(({ takePart }) => takePart());
-
-const port = otherPort();
-if (port) void import('./other-port-notice.tsx').then(({ showWhereWorkIs }) => showWhereWorkIs(port));

@@ -1,0 +1,35 @@
+/**
+ * Saves progress in the marker right away, because the reader may be about to leave the page. If the database doesn't
+ * get it in time, `PageWork` copies it over later.
+ */
+import { readMarker } from './marker.ts';
+import type { PageWork } from './page-work.ts';
+import { updateMarker } from './progress.ts';
+
+export function noteRead(step: number): void {
+  const marker = readMarker();
+  if (marker.read.includes(step)) return;
+  updateMarker({ ...marker, read: [...marker.read, step] });
+  store((work) => work.store({ read: [{ step, at: Date.now() }] }));
+}
+
+/** `cell` is a goal's or a question's key, and `step` is 0 for a question. */
+export function noteSolved(cell: string, step: number): void {
+  const marker = readMarker();
+  if (cell in marker.solved) return;
+  updateMarker({ ...marker, solved: { ...marker.solved, [cell]: step } });
+  store((work) => work.store({ solved: [{ cell, step, at: Date.now() }] }));
+}
+
+export function noteLatest(step: number): void {
+  const marker = readMarker();
+  if (marker.latest !== step) updateMarker({ ...marker, latest: step });
+}
+
+function store(write: (work: PageWork) => Promise<void>): void {
+  // Leaving the page can cancel the download.
+  void import('./page-work.ts').then(
+    ({ pageWork }) => pageWork().then(write),
+    () => {},
+  );
+}

@@ -1,0 +1,35 @@
+/** The questions at the end of each chapter. The build runs all of them, and fails if an output has changed. */
+import { expect, test } from 'vitest';
+import { chapterQuestions, type Question } from '../../src/build/book/chapter-questions.ts';
+import { habitIn } from '../../src/build/book/habits.ts';
+import { bookMystery } from '../../src/build/book/mysteries.ts';
+import { runQuestion } from '../../src/build/book/question-run.ts';
+import { bookSteps } from '../../src/build/book/steps.ts';
+
+const lastSteps = new Map(bookSteps().map(({ path, number }) => [path.split('/')[0] ?? '', number]));
+
+test.each([...lastSteps])(
+  '%s ends with three questions about steps up to %i, and a mystery',
+  (slug, last) => {
+    const { questions = [], mystery = '' } = chapterQuestions(slug) ?? {};
+    expect(new Set(questions.map(({ key }) => key)).size).toBe(3);
+    expect(() => bookMystery(mystery)).not.toThrow();
+    const choices = questions.flatMap((question) => question.choices);
+    expect(choices.filter(({ reread = 0 }) => reread > last)).toEqual([]);
+    expect(choices.flatMap(({ says, because }) => [says, ...because.split('. ')]).filter(habitIn)).toEqual(
+      [],
+    );
+  },
+);
+
+test('a question quotes its run, and is refused if the run shows something else', {
+  tags: ['slow'],
+}, async () => {
+  const question = chapterQuestions('4-node')?.questions[0] as Question;
+  const { commands, proof } = await runQuestion(question);
+  expect(commands).toMatchObject([{ output: expect.stringMatching(/10\.244\.1\.2 +<none>/) }]);
+  expect(proof).toMatchObject([{ command: 'kubectl get pods' }]);
+  const working = ['kubectl run nginx --image nginx', 'sleep 5s'];
+  await expect(runQuestion({ ...question, setup: working })).rejects.toThrow('should show');
+  await expect(runQuestion({ ...question, setup: ['kubectl run'] })).rejects.toThrow('should succeed');
+});

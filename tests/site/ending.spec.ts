@@ -1,0 +1,83 @@
+/** How steps and chapters end, and the progress that's saved on the way. */
+import { readFile } from 'node:fs/promises';
+import { closeUpOf, setControl, useMenu } from './close-up-controls.ts';
+import { expect, overflow, phone, test, violations } from './fixtures.ts';
+
+const score = '3-handoff/score/';
+const questions = '4-node/questions/';
+
+test('Next marks a step as read, even if the database never loaded', async ({ page }) => {
+  await page.route(/page-work\./, (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: 'await new Promise(() => {})' }),
+  );
+  await page.goto(score);
+  const next = page.locator('.step-ending').getByRole('link', { name: /^Next: / });
+  await next.scrollIntoViewIfNeeded();
+  await page.waitForFunction(() => localStorage.getItem('one-pod.kept'));
+  await next.click();
+  await expect(page).toHaveURL(/bind\/$/);
+  await page.unrouteAll();
+  await page.goto('your-work/');
+  await expect(page.getByRole('link', { name: 'step 15, Bind' })).toBeVisible();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  expect(JSON.parse(await readFile(await (await download).path(), 'utf8')).read).toMatchObject([
+    { step: 14 },
+  ]);
+});
+
+test('goals and answers stay, travel in a work file, and go with Delete all', async ({ page }) => {
+  await page.goto(score);
+  const closeUp = await closeUpOf(page);
+  await setControl(closeUp, 'favorite', 'node-3', 'mouse');
+  await setControl(closeUp, 'yourWeight', 4, 'mouse');
+  await expect(closeUp).toContainText('Done:');
+  await useMenu(closeUp, 'Reset');
+  await expect(closeUp).toContainText('Goal reached earlier:');
+  await page.reload();
+  await expect(await closeUpOf(page)).toContainText('Goal reached earlier:');
+
+  await page.goto(questions);
+  const right = page.getByRole('radio', { name: /^Its sandbox is ready/ });
+  await right.check();
+  await page.getByRole('radio', { name: /has a typo/ }).check();
+  expect(await violations(page)).toEqual([]);
+  await page.reload();
+  await expect(right).toBeChecked();
+
+  await page.goto('#contents');
+  await expect(page.locator('a.continue')).toHaveText('Continue with step 14');
+  for (const name of [/Score.*✓ read, 1 goal reached/, /✓ 1 question answered/])
+    await expect(page.getByRole('main').getByRole('link', { name })).toBeVisible();
+
+  await page.goto('your-work/');
+  const progress = page.locator('main .progress');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  const file = await (await download).path();
+  await page.getByRole('button', { name: 'Delete all' }).click();
+  await page
+    .getByRole('button', { name: /delete/i })
+    .last()
+    .click();
+  await expect(page.getByText('Deleted.')).toBeVisible();
+  await expect(progress).toBeEmpty();
+  await page.getByLabel('Open a file').setInputFiles(file);
+  await expect(progress).toContainText(/Solved: 0 of \d+ exercises\. 1 goal reached, 1 question answered\./);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false, viewport: phone });
+
+  test('a wrong choice gets its reason and a step, and the right one its proof', async ({ page }) => {
+    await page.goto(questions);
+    const question = page.getByRole('radiogroup').first();
+    await question.getByLabel('Only to the scheduler').check();
+    await expect(question.getByText('The address comes from a CNI plugin')).toBeVisible();
+    await expect(question.getByRole('link')).toHaveAttribute('href', /cni-add\/$/);
+    await expect(question.getByText('ErrImagePull')).toBeHidden();
+    await question.getByLabel('Its sandbox is ready').check();
+    await expect(question.getByText('ErrImagePull')).toBeVisible();
+    expect(await overflow(page)).toBe(0);
+  });
+});
