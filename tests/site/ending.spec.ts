@@ -56,10 +56,7 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
   await page.getByRole('button', { name: 'Save as a file' }).click();
   const file = await (await download).path();
   await page.getByRole('button', { name: 'Delete all' }).click();
-  await page
-    .getByRole('button', { name: /delete/i })
-    .last()
-    .click();
+  await page.getByRole('button', { name: 'Delete all now' }).click();
   await expect(page.getByText('Deleted.')).toBeVisible();
   await expect(progress).toBeEmpty();
   await page.getByLabel('Open a file').setInputFiles(file);

@@ -23,7 +23,13 @@ export async function GET(): Promise<Response> {
     ),
     exercises: chapters.flatMap(exercisesOf),
     goals: (await Promise.all(goals)).flat(),
-    questions: [],
+    questions: chapters.flatMap(({ ending, steps }) =>
+      (ending?.questions ?? []).map(({ key, title }) => ({
+        cell: key,
+        title: title.replaceAll('`', ''),
+        step: steps.at(-1)?.number ?? 0,
+      })),
+    ),
     cards: steps.flatMap(({ number, text, path }) =>
       cellsIn(text).map(({ file, exercise }) => ({
         cell: file,
