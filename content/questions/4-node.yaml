@@ -15,7 +15,7 @@ questions:
       - says: To the kubelet, which is still waiting for a volume.
         because: The volumes come first. Until they're mounted, there's no sandbox that could have an address.
         reread: 16
-      - says: Its sandbox is ready, so the image is the next thing to check.
+      - says: To containerd, which has finished its sandbox.
         because: The address belongs to the sandbox, so the volumes and the network are done. The download comes next, and this Pod's image doesn't exist.
     proof:
       - { run: kubectl get pods, shows: ImagePull }

@@ -38,7 +38,7 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
   await expect(await closeUpOf(page)).toContainText('Goal reached earlier:');
 
   await page.goto(questions);
-  const right = page.getByRole('radio', { name: /^Its sandbox is ready/ });
+  const right = page.getByRole('radio', { name: /^To containerd/ });
   await right.check();
   await page.getByRole('radio', { name: /has a typo/ }).check();
   expect(await violations(page)).toEqual([]);
@@ -73,7 +73,7 @@ test.describe('without JavaScript', () => {
     await expect(question.getByText('The address comes from a CNI plugin')).toBeVisible();
     await expect(question.getByRole('link')).toHaveAttribute('href', /cni-add\/$/);
     await expect(question.getByText('ErrImagePull')).toBeHidden();
-    await question.getByLabel('Its sandbox is ready').check();
+    await question.getByLabel('To containerd').check();
     await expect(question.getByText('ErrImagePull')).toBeVisible();
     expect(await overflow(page)).toBe(0);
   });
