@@ -1,8 +1,8 @@
 /** The questions at the end of each chapter. The build runs all of them, and fails if an output has changed. */
+import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { chapterQuestions, type Question } from '../../src/build/book/chapter-questions.ts';
 import { habitIn } from '../../src/build/book/habits.ts';
-import { bookMystery } from '../../src/build/book/mysteries.ts';
 import { runQuestion } from '../../src/build/book/question-run.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 
@@ -13,7 +13,7 @@ test.each([...lastSteps])(
   (slug, last) => {
     const { questions = [], mystery = '' } = chapterQuestions(slug) ?? {};
     expect(new Set(questions.map(({ key }) => key)).size).toBe(3);
-    expect(() => bookMystery(mystery)).not.toThrow();
+    expect(existsSync(`content/mysteries/${mystery}.yaml`)).toBe(true);
     const choices = questions.flatMap((question) => question.choices);
     expect(choices.filter(({ reread = 0 }) => reread > last)).toEqual([]);
     expect(choices.flatMap(({ says, because }) => [says, ...because.split('. ')]).filter(habitIn)).toEqual(

@@ -34,7 +34,7 @@ export async function connectCloseUp(
     text: cell.text,
     preview: (text) => store.start(bookRequest(cell.source, text)),
   });
-  const reached = saveGoals(figure.dataset['closeUp'] ?? '', state, textRun);
+  const reached = saveGoals(figure.dataset['closeUp'] ?? '', state, textRun, cell.isForeign);
   const isGoalHidden = signal(!reached.peek()[0]);
   const showGoal = (): void => void (isGoalHidden.value = false);
   textRun.whose.subscribe((whose) => whose?.kind === 'reader' && showGoal());

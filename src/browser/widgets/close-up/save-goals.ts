@@ -12,14 +12,15 @@ export function saveGoals(
   name: string,
   state: CloseUpState,
   { whose }: TextRun,
+  isForeign: ReadonlySignal<boolean>,
 ): ReadonlySignal<readonly boolean[]> {
   const step = Number(document.querySelector('main')?.dataset['step'] ?? 0);
   const { goals } = state.closeUp;
   for (const [index, goal] of goals.entries())
     computed(
-      // A button in the text doesn't reach a goal for the reader.
+      // Neither a button in the text nor someone else's code reaches a goal for the reader.
       () => state.isGoalMet.value && whose.value?.kind !== 'text' && meetsGoal(goal, state.scene.value),
-    ).subscribe((isMet) => isMet && noteSolved(goalKey(name, index + 1), step));
+    ).subscribe((isMet) => isMet && !isForeign.peek() && noteSolved(goalKey(name, index + 1), step));
   return computed(() =>
     goals.map((_, index) => goalKey(name, index + 1) in pageProgress().marker.value.solved),
   );

@@ -32,7 +32,8 @@ function watchReading(text: HTMLElement, step: number): void {
       noteLatest(step + 1);
     } else if (!isIn('a, .bar')) noteLatest(step);
   };
-  for (const type of ['click', 'input']) addEventListener(type, noteWork, true);
+  // Saving redraws the picture, so it has to come after a slider's own listener has read the new value.
+  for (const type of ['click', 'input']) addEventListener(type, noteWork);
 }
 
 const text = document.querySelector<HTMLElement>('main[data-step]');
