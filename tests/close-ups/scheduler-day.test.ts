@@ -1,5 +1,5 @@
 /** Steps 13 and 14 say what a reader's own rule did, for one Pod and on 30 busy days. */
-import { readFileSync } from 'node:fs';
+
 import { describe, expect, test } from 'vitest';
 import { BUSY_DAY, type CloseUp, VIEW } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { closeUp as filter } from '../../src/browser/pictures/close-ups/steps/filter.tsx';
@@ -17,6 +17,7 @@ import { comparisonOf } from '../../src/explain/questions/comparison.ts';
 import { cyclesOf } from '../../src/explain/questions/scheduling.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { cloudExport } from '../engine/comparison/clusters.ts';
+import { recordedProgram } from '../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
@@ -217,7 +218,7 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
 });
 
 test('an older plugin moves over with its imports, helpers, other functions and settings', async () => {
-  const older = readFileSync('tests/close-ups/older-score.txt', 'utf8')
+  const older = recordedProgram('steps/score.ts')
     .replace('display }', 'display, Status }')
     .replace("'none'", "'node-3'")
     .replace('yourWeight = 1', 'yourWeight = 4')

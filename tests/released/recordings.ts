@@ -38,3 +38,7 @@ export const recordedWorkFile = textOf('work.json');
 export const recordedLinks = rowsOf<RecordedLink>('links.jsonl');
 /** Each step's defaults, each value of each control, and the settings that meet its goals. */
 export const recordedEmbeds = rowsOf<RecordedEmbed>('embeds.jsonl');
+
+/** The first saved text of a program, which has that release's default settings. */
+export const recordedProgram = (cell: string): string =>
+  JSON.parse(recordedWorkFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;

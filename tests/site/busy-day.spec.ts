@@ -1,8 +1,9 @@
 /** Step 14's thirty days in the page: picking one, a reader's own cluster, and an older program. */
-import { readFileSync } from 'node:fs';
+
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/comparison/clusters.ts';
+import { recordedProgram } from '../released/recordings.ts';
 import { cell, rewrite, run, use } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
@@ -75,7 +76,7 @@ test('a large cluster can be stopped after its first days, and a larger one is r
 
 test('an older program gets its day drawn, and can move its function over', async ({ page }) => {
   const { card, closeUp } = await open(page);
-  const older = readFileSync('tests/close-ups/older-score.txt', 'utf8');
+  const older = recordedProgram('steps/score.ts');
   await rewrite(card, () =>
     older
       .replace('busyDay = false', 'busyDay = true')

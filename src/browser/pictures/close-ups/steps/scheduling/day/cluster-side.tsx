@@ -86,6 +86,24 @@ export function ClusterSide(props: Props): ComponentChildren {
       </Text>
       <Nodes {...props} {...layout} />
       <Pods {...props} {...layout} />
+      {day.columns.map(
+        ({ name, isGroup }, at) =>
+          isGroup && (
+            <At key={at} spot={[layout.xOf(at), layout.floor - 6]} turn={-90}>
+              <g
+                stroke="var(--card)"
+                stroke-width={3}
+                stroke-linejoin="round"
+                paint-order="stroke"
+                pointer-events="none"
+              >
+                <Text anchor="start" color="var(--ink)" width={layout.floor - layout.ceiling}>
+                  {name}
+                </Text>
+              </g>
+            </At>
+          ),
+      )}
     </g>
   );
 }

@@ -9,6 +9,8 @@ type ComparedNode = Comparison['nodes'][number];
 export interface Column {
   readonly name: string;
   readonly shortName: string;
+  /** Then `name` is the nodes' type, and `shortName` is their number. */
+  readonly isGroup?: boolean;
   readonly zone: string;
   /** Indexes into the comparison's nodes. */
   readonly nodes: readonly number[];
@@ -66,7 +68,7 @@ export function columnsOf({ nodes }: Comparison, resource: string): Column[] {
     const column = { zone, nodes: indexes, capacity: capacityOf(members, resource) };
     const [node] = members;
     if (!node || nodes.length > COLUMNS_MAX)
-      return { ...column, name: `${members.length} × ${name}`, shortName: `×${members.length}`, notes: [] };
+      return { ...column, name, isGroup: true, shortName: `×${members.length}`, notes: [] };
     const price = priceOf(node);
     const notes = [node.metadata.labels?.['disk'] ?? [], price === undefined ? [] : `$${price}`].flat();
     return { ...column, name, shortName: shortNames[at] ?? name, notes };
