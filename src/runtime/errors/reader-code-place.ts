@@ -40,7 +40,8 @@ function indexOfMethod(source: string, name: number, message: string): number | 
   const isOnly = new Set(written.map(([, method]) => method)).size === 1;
   const said = new RegExp(`\\b(?:${METHODS})\\b`).exec(message)?.[0];
   const found = said === undefined ? isOnly && written[0] : written.find(([, method]) => method === said);
-  if (!found) return undefined;
+  // A factory can put the name and the function together somewhere else.
+  if (!found) return new RegExp(`^function ${said}\\b`, 'm').exec(source)?.index;
   // `{ score }` and `{ score: packTightly }` name a function that's written elsewhere.
   const declared = /[,}]$/.test(found[0])
     ? source.search(new RegExp(`\\b(?:function|const|let)\\s+${found[2] ?? found[1]}\\b`))

@@ -21,6 +21,13 @@ export function shareWithCards(own: Cell, state: CloseUpState, playback: Playbac
     (run) => run && run === own.store.run.peek()?.id && playback.finish(),
   );
 
+  // A close-up can know better which calls belong to its picture, such as those of one day in 30.
+  effect(() => {
+    const [run, shown] = [own.result.value?.run, own.store.run.value?.id];
+    if (closeUp.calls && run && run === shown && own.store.side.value === 'yours')
+      own.calls.value = scene.value.calls ?? [];
+  });
+
   scene.subscribe(({ subject }) => (own.drawnPod.value = subject && nameOf(subject)));
   const stops = computed(() => stopsOf(closeUp, scene.value));
   const playing = computed(() => callAt(stops.value, scene.value, clock.time.value)?.id);

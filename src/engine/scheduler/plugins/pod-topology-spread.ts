@@ -312,13 +312,18 @@ function countDomains(
     start: () => all.map(() => new Map<string, number>()),
     count(domains, node, by) {
       if (needsAllKeys && !hasKeys(node, all)) return;
+      // The default constraints share one selector, so they share one count.
+      let selector: Selector | undefined;
+      let pods = 0;
       for (const [index, constraint] of all.entries()) {
         const counted = domains[index];
         // A hostname constraint ignores `nodeAffinityPolicy` and `nodeTaintsPolicy` here.
         const isHost = constraint.topologyKey === HOSTNAME;
         if (!counted || !(isHost || counts(constraint, pod, node))) continue;
         const domain = isHost ? node.name : (node.labels[constraint.topologyKey] ?? '');
-        const pods = countPods(node, constraint.selector, pod.metadata.namespace);
+        if (constraint.selector !== selector)
+          pods = countPods(node, constraint.selector, pod.metadata.namespace);
+        selector = constraint.selector;
         counted.set(domain, (counted.get(domain) ?? 0) + by * pods);
       }
     },
