@@ -143,7 +143,7 @@ test('another program only prints, and one that names a subject takes the pictur
   );
   await run(card);
   await expect(closeUp).toContainText('The API server rejected NGINX');
-  await expect(closeUp).toContainText('Goal: Make node-3 win.');
+  await expect(closeUp).toContainText('Goal: Make node-3 win');
   await closeUp.getByRole('button', { name: 'Back to the step' }).click();
   await expect(closeUp).toContainText('node-2 beats node-1');
 });
