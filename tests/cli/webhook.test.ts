@@ -171,3 +171,10 @@ describe('a hook that looks into the simulated cluster', () => {
     });
   });
 });
+
+test('a syntax error inside a callback is reported on its line', async () => {
+  const { stderr } = await onePod('webhook hook.ts', {
+    'hook.ts': '[].map(({ spec }) => {\n  spec spec;\n});',
+  });
+  expect(stderr).toMatch(/hook.ts:2:\d+: SyntaxError/);
+});

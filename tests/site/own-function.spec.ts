@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { Cluster } from '#engine';
+import { fileIn } from '../../src/runtime/card-text.ts';
 import { cell, codeOf, editorOf, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
@@ -75,7 +76,7 @@ test('a pasted program replaces the folded lines too, and its denial is in the s
   await card.locator('.line', { hasText: 'allowed: true, patch' }).click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
   const program = (await codeOf(card)).replace('true, patch', "false, status: { message: 'Not here' }");
-  await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
+  await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), fileIn(program));
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.press('ControlOrMeta+v');
   await expect(outputOf(card)).toContainText('Not here');

@@ -5,7 +5,7 @@
 import { parse } from 'sucrase/dist/parser/index.js';
 import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
-import { state } from 'sucrase/dist/parser/traverser/base.js';
+import * as traverser from 'sucrase/dist/parser/traverser/base.js';
 
 export interface SyntaxMistake {
   readonly line: number;
@@ -73,6 +73,8 @@ function wordsOf(source: string): Word[] {
     // The parser keeps the tokens that it has read.
   }
   let [line, lineStart, at] = [1, 0, 0];
+  // Node.js loads this module as CommonJS, where only the default export has the current state.
+  const { state }: typeof traverser = Reflect.get(traverser, 'default') ?? traverser;
   return state.tokens
     .filter(({ type }) => type !== tt.eof)
     .map(({ type, start, end }) => {
