@@ -10,7 +10,7 @@ import { closeUp as score } from '../../src/browser/pictures/close-ups/steps/sco
 import { closeUp as watches } from '../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import type { RunRequest } from '../../src/browser/state/run/run.ts';
 import { solutions } from '../../src/build/book/goal-solutions.ts';
-import { programOfText } from '../../src/runtime/card-text.ts';
+import { programOfText, withFile } from '../../src/runtime/card-text.ts';
 import { nodeStore } from '../browser/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
 
@@ -156,4 +156,20 @@ test('one write among commands that only read changes the picture', async () => 
   for (const line of ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx', 'get pods'])
     await store.command({ kind: 'kubectl', line });
   expect(state.scene.value.facts).toMatchObject({ winner: 'node-2' });
+});
+
+test('the table has every row of a file whose trace is very long', { tags: ['slow'] }, async () => {
+  const { state, store, edit } = await stepWith(admission as CloseUp);
+  const deployment = state.original.split('---\n').find((text) => text.includes('kind: Deployment')) ?? '';
+  const objects = Array.from({ length: 150 }, (_, index) => deployment.replaceAll('shop', `shop-${index}`));
+  await edit(
+    withFile(
+      withSettings(state.original, { busyDay: true }, admission.settings),
+      'objects.yaml',
+      objects.join('---\n'),
+    ),
+    { timeoutMs: 60_000 },
+  );
+  expect(store.run.value?.events.length).toBeGreaterThan(20_000);
+  expect(JSON.stringify(state.scene.value.facts).match(/Its Pods/g)).toHaveLength(objects.length);
 });

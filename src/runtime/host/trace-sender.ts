@@ -4,6 +4,8 @@ import type { RunMessage } from '../protocol.ts';
 
 /** How many events a page gets without asking for more. */
 export const EVENTS_UNASKED = 20_000;
+/** The table of requests needs a row for each object in a file, so each one allows for more events, up to a limit. */
+const [EVENTS_PER_MANIFEST, EVENTS_WITH_MANIFESTS] = [300, 170_000];
 /** A batch is posted when it is this old or this long, and always when a program or a command ends. */
 const BATCH_MS = 50;
 const BATCH_EVENTS = 500;
@@ -72,6 +74,10 @@ export class TraceSender {
   end(): void {
     const trace = this.#trace;
     if (!trace) return;
-    this.flush(EVENTS_UNASKED, trace.untraced.length <= UNTRACED_UNASKED ? trace.untraced : undefined);
+    const wanted = EVENTS_UNASKED + EVENTS_PER_MANIFEST * trace.ofKind('manifest.sent').length;
+    this.flush(
+      Math.min(wanted, EVENTS_WITH_MANIFESTS),
+      trace.untraced.length <= UNTRACED_UNASKED ? trace.untraced : undefined,
+    );
   }
 }

@@ -60,7 +60,11 @@ export function byTitle(admissions: readonly Admission[]): Map<string, Admission
   );
 }
 
-export function tableOf({ events }: Run, requests: ReadonlyMap<string, Admission>, subject: string): Table {
+export function tableOf(
+  { events, kept }: Run & { readonly kept?: number },
+  requests: ReadonlyMap<string, Admission>,
+  subject: string,
+): Table {
   const open = requests.get(subject);
   const noted = ofKind(events, 'manifest.noted').map(({ data: { file, line, message, isWarning } }) =>
     isWarning ? `${file}, line ${line}: ${message}` : message,
@@ -71,7 +75,11 @@ export function tableOf({ events }: Run, requests: ReadonlyMap<string, Admission
   ];
   return {
     rows: [...requests].map(([title, admission]) => rowOf(title, admission)),
-    notes: [clusterUseWarning(events) ?? [], noted].flat(),
+    notes: [
+      kept ? 'This run is too long for the table, so the last requests may be missing.' : [],
+      clusterUseWarning(events) ?? [],
+      noted,
+    ].flat(),
     details,
   };
 }
