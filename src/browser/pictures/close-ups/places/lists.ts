@@ -1,7 +1,7 @@
 /** Places that hold a list, so that several switches can share them. */
 import { between } from './command.ts';
 import { lines } from './lines.ts';
-import { mapped, type Place, type Setting } from './place.ts';
+import type { Place, Setting } from './place.ts';
 
 const itemsOf = (value: Setting): string[] => [value].flat().map(String);
 
@@ -9,14 +9,20 @@ const itemsOf = (value: Setting): string[] => [value].flat().map(String);
 const flagsIn = (words: Setting): string[] => `${words}`.split(/(?<! --(?: .*)?) +(?=-)/);
 
 /** The flags that follow `--image` in a `kubectl run`, each with its value. */
-export const runFlags: Place = mapped(
-  between('--image'),
-  (written) => flagsIn(written).slice(1),
-  (flags, written) => {
+export const runFlags: Place = {
+  find(text) {
+    const found = between('--image').find(text);
+    if (!found?.range) return undefined;
+    const [image = '', ...flags] = flagsIn(found.value);
     const isLast = (flag: string): number => Number(flag.startsWith('-- '));
-    return [flagsIn(written)[0], ...itemsOf(flags).sort((a, b) => isLast(a) - isLast(b))].join(' ');
+    return {
+      value: flags,
+      range: [found.range[0] + image.length, found.range[1]],
+      write: (value) =>
+        found.write([image, ...itemsOf(value).sort((a, b) => isLast(a) - isLast(b))].join(' ')),
+    };
   },
-);
+};
 
 /** The components that the program stops above the line with `before`. Each has a line of its own. */
 export const stoppedBefore = (before: string): Place => ({

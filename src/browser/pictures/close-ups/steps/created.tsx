@@ -25,7 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="image" label="Image" options={images} />
-      <Choice setting="nodeName" label="nodeName" options={nodes} />
+      <Choice setting="nodeName" label="Node" options={nodes} />
       <Switch setting="stopped" item="kube-scheduler" label="scheduler" inverted />
       <Switch setting="stopped" item="kubelet/node-1" label="kubelet" inverted />
     </>

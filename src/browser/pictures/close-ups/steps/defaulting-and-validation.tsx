@@ -24,7 +24,7 @@ export const closeUp: CloseUp<Facts> = {
     'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',
   Controls: () => (
     <>
-      <Choice setting="cpuLimit" label="CPU limit" options={[NONE, ...optionsOf('1', '2')]} />
+      <Choice setting="cpuLimit" label="CPU limit" options={[NONE, ...optionsOf('2')]} />
       <Choice setting="cpuRequest" label="request" options={[NONE, ...optionsOf('500m', '3')]} />
       <Choice setting="image" label="Image" options={optionsOf('nginx', 'nginx:1.29')} />
     </>
