@@ -13,7 +13,12 @@ test.each(partOneSteps())('step $number opens on nginx getting through', async (
   const closeUp = await loadCloseUp(name);
   assert(closeUp);
   const scene = sceneOf(closeUp, run);
-  expect(scene.subject).toMatch(/\bnginx\b/);
+  // The subject of steps 5 and 6 is a request, because the API server hasn't read the Pod's name yet.
+  if (closeUp.program === 'steps/authentication.ts')
+    expect(scene.facts).toMatchObject({ hasPod: true, user: { name: 'kubernetes-admin' } });
+  else if (closeUp.program === 'steps/authorization.ts')
+    expect(scene.facts).toMatchObject({ create: { user: 'kubernetes-admin', isAllowed: true } });
+  else expect(scene.subject).toMatch(/\bnginx\b/);
   expect(scene.facts).toBeDefined();
   expect(stopsOf(closeUp, scene).filter(({ isMissed }) => isMissed)).toEqual([]);
 
