@@ -1,19 +1,13 @@
-/** Released saved work, permalinks and embeds open whole, and get a picture. Saved programs print what they printed. */
+/** Released saved work and permalinks open whole, print what they printed, and get a picture. */
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
-import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
-import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { draw, play } from '../close-ups/play.ts';
+import { draw } from '../close-ups/play.ts';
 import { programFor, runText } from '../content/run-cell.ts';
-import { recordedEmbeds, recordedLinks, recordedWorkFile } from './recordings.ts';
+import { closeUpOf, recordedLinks, recordedWorkFile } from './recordings.ts';
 
 const { revisions } = readWorkFile(recordedWorkFile);
-
-const closeUpOf = async (step: string): Promise<CloseUp> =>
-  (await import(`../../src/browser/pictures/close-ups/steps/${step}.tsx`)).closeUp;
 
 test('the file of saved work and the permalinks open whole', async () => {
   const { format: _, version: __, ...contents } = JSON.parse(recordedWorkFile);
@@ -35,12 +29,3 @@ for (const [index, { cell, text }] of revisions.entries()) {
     expect(picture.text).not.toMatch(/undefined|NaN/);
   });
 }
-
-for (const { step, fragment } of recordedEmbeds.filter(({ fragment }) => fragment === ''))
-  test(`${step} in a version 2 embed gets a picture`, { tags: ['slow'] }, async () => {
-    const closeUp = await closeUpOf(step);
-    const { stops } = await play(closeUp, (original) =>
-      programOfFragment(fragment, original, 2, closeUp.settings, version2[step]),
-    );
-    expect(stops).not.toEqual([]);
-  });

@@ -1,6 +1,7 @@
 /** What readers could keep from release 43a60b4a, as that release wrote and ran it. Never edit the recordings. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { PodProgress } from '../../src/explain/questions/pod-progress.ts';
 
@@ -42,3 +43,6 @@ export const recordedEmbeds = rowsOf<RecordedEmbed>('embeds.jsonl');
 /** The first saved text of a program, which has that release's default settings. */
 export const recordedProgram = (cell: string): string =>
   JSON.parse(recordedWorkFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
+
+export const closeUpOf = async (step: string): Promise<CloseUp> =>
+  (await import(`../../src/browser/pictures/close-ups/steps/${step}.tsx`)).closeUp;

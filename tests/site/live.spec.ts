@@ -69,6 +69,34 @@ test('an endless loop doesn’t stop the reader from typing', async ({ page }) =
   await expect(caption).toContainText('node-2 beats node-1');
 });
 
+test('a typed run doesn’t see what the runs before it left behind', async ({ page }) => {
+  await chooseEditor(page, 'codemirror');
+  const { card } = await open(page);
+  await clickBeforeZero(card);
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  await page.keyboard.insertText('(globalThis.n ??= 0, globalThis.n++) + ');
+  for (const added of [10, 20, 30, 40]) {
+    await page.keyboard.insertText('10 + ');
+    await expect(card.locator('.calls')).toContainText(`→ ${added}`);
+  }
+});
+
+test('a time-out says that the program took too long, and offers more time', async ({ page }) => {
+  await chooseEditor(page, 'codemirror');
+  const { card, closeUp } = await open(page);
+  await clickBeforeZero(card);
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  // The plugin is called for three nodes.
+  await page.keyboard.insertText(
+    '((end) => { while (performance.now() < end); })(performance.now() + 2500) ?? 7 + ',
+  );
+  await expect(closeUp).toContainText('Your program took too long.');
+  await expect(statusOf(card)).toHaveText('Took too long');
+  await closeUp.getByRole('button', { name: 'Run it for up to 30 s' }).click();
+  await expect(card.locator('.calls')).toContainText('node-2 → 7');
+  await expect(closeUp).not.toContainText('too long');
+});
+
 test('the call that’s playing is lit in the card and in the picture', async ({ page }) => {
   const { card, closeUp } = await open(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
