@@ -87,12 +87,12 @@ const stillShown = 'Your program has an error. This is the last run that worked.
 
 test('after a syntax error, the label says that the picture is from the run before', async () => {
   const { state, bookScene, edit } = await stepWith(score as CloseUp);
-  const broken = `${withSettings(state.original, { taintWeight: 9 })}\nconst = ;`;
+  const broken = `const = ;\n${withSettings(state.original, { taintWeight: 9 }, score.settings)}`;
   await edit(broken);
   expect(state.label.value?.words).toBe(stillShown);
   expect([state.scene.value, state.program.value]).toEqual([bookScene, state.original]);
 
-  await edit(`${state.original}\n// A note.`);
+  await edit(`// A note.\n${state.original}`);
   expect(state.label.value).toBeUndefined();
 });
 

@@ -7,24 +7,26 @@ import { expect, test } from 'vitest';
 import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
-import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { type Drawn, draw, play } from '../close-ups/play.ts';
 import { runText } from '../content/run-cell.ts';
-import { closeUpOf, recordedEmbeds, recordedWorkFile } from './recordings.ts';
+import { closeUpOf, recordedEmbeds, recordedProgram } from './recordings.ts';
 
-const { revisions } = readWorkFile(recordedWorkFile);
-
-/** Today's programs may run for longer, so times and counts of requests can differ. Step 9's policy has another name. */
+/**
+ * Leaves out what differs on purpose. Today's programs may run for longer, step 13 calls the reader's filter last, and
+ * step 9's policy has another name and a rule for each list.
+ */
 const situationOf = ({ stops, caption }: Drawn<unknown>): object => ({
-  stops,
-  caption: caption.replace(/[\d.]+ (?=ms|requests)/g, '').replace('your-policy', 'no-privileged'),
+  stops: stops.filter((name) => name !== 'Yours'),
+  caption: caption
+    .replace(/[\d.]+ (?=ms|requests)/g, '')
+    .replace('your-policy', 'no-privileged')
+    .replace('“containers” and ', ''),
 });
 
 for (const { step, fragment, settings, printed } of recordedEmbeds)
   test(`${step} with ${JSON.stringify(settings)}`, async () => {
     const closeUp = await closeUpOf(step);
-    const released = revisions.find(({ cell }) => cell === closeUp.program)?.text ?? '';
-    const run = await runText(withSettings(released, settings));
+    const run = await runText(withSettings(recordedProgram(closeUp.program), settings));
     expect(run.shown).toEqual(printed);
     const before = draw(closeUp, run);
     const today = await play(closeUp, (text) =>

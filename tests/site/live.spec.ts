@@ -92,7 +92,7 @@ test('a time-out says that the program took too long, and offers more time', asy
   );
   await expect(closeUp).toContainText('Your program took too long.');
   await expect(statusOf(card)).toHaveText('Took too long');
-  await closeUp.getByRole('button', { name: 'Run it for up to 30 s' }).click();
+  await closeUp.getByRole('button', { name: 'Give it 30 s' }).click();
   await expect(card.locator('.calls')).toContainText('node-2 → 7');
   await expect(closeUp).not.toContainText('too long');
 });
@@ -141,8 +141,8 @@ test.describe('on a phone', () => {
     await card.getByText("'none'", { exact: true }).last().tap();
     await expect(editorOf(card).locator(':focus')).toBeAttached();
     await page.keyboard.press('End');
-    for (const _ of "none';") await page.keyboard.press('Backspace');
-    await page.keyboard.insertText("node-2';");
+    for (const _ of "none') return 100;") await page.keyboard.press('Backspace');
+    await page.keyboard.insertText("node-2') return 100;");
     const small = card.locator('.small-picture');
     await expect(small).toContainText('node-2 beats node-1');
     await expect(small).toBeInViewport({ ratio: 0.99 });

@@ -41,7 +41,7 @@ export function GoalRow({
   const isReached = isMet || (goal !== undefined && wasReached && (isJudged || !meetsGoal(goal, scene)));
   const note = label?.words ?? (counts && isAttempt && !isMet ? goal?.hint?.(scene.facts) : undefined);
   const [action, press] = label?.longer
-    ? [`Run it for up to ${label.longer.ms / 1000} s`, label.longer.run]
+    ? [`Give it ${label.longer.ms / 1000} s`, label.longer.run]
     : label?.isElsewhere
       ? ['Back to the step', run]
       : ['Next goal', isReached && next];
