@@ -7,6 +7,7 @@ import { withSeed } from '../../../runtime/replay/seed.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import { longerMsOf, type PageRun, type RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
+import { CLUSTER_FILE } from './own-cluster.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
 const explanations = () => import('./explain.ts');
@@ -102,9 +103,13 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
-    timeoutMs: cell.grantedMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
+    timeoutMs: cell.grantedMs ?? (isBooks || hasLargeCluster(code) ? BOOK_RUN_TIMEOUT_MS : undefined),
   };
 }
+
+/** One day of a large cluster takes seconds, even with a quick plugin. */
+const hasLargeCluster = (code: string): boolean =>
+  (splitFiles(code).others[CLUSTER_FILE]?.length ?? 0) > 30_000;
 
 const hasOnlyOtherSettings = (cell: Cell): boolean =>
   isStepProgram(cell.source) && cell.hasOnlyOtherSettings();
