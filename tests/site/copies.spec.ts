@@ -60,6 +60,7 @@ async function journey(page: Page, root: string): Promise<void> {
   }
 
   await open('mysteries/play/', '#forbidden');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
 
   await open('search/');

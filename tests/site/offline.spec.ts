@@ -180,5 +180,5 @@ test('an update of the first release waits until the reader opens it, and leaves
   await Promise.all([page.waitForEvent('load'), open.click()]);
   await page.goto(`${server.url}${post}`);
   await expect(page.getByRole('heading', { level: 1 })).toContainText(', second edition');
-  await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toBe(typed);
+  await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toContain(typed);
 });

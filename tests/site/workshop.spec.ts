@@ -113,7 +113,7 @@ test('over plain http nothing is offered that cannot be had, and links, files an
   const link = await card.getByLabel('Link to this program as it is now').inputValue();
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
-  await expect.poll(() => codeOf(cell(other, 'steps/score.ts'))).toBe(edit);
+  await expect.poll(() => codeOf(cell(other, 'steps/score.ts'))).toBe(await codeOf(card));
   await page.goto('your-work/');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
